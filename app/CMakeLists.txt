@@ -123,8 +123,12 @@ add_library(
   program.h
   storage/cacheshelf.cpp
   storage/cacheshelf.h
+  storage/conflictsdialog.cpp
+  storage/conflictsdialog.h
   storage/healthstore.cpp
   storage/healthstore.h
+  storage/keychainnotice.cpp
+  storage/keychainnotice.h
   storage/waitingwork.cpp
   storage/waitingwork.h
   storage/workkeyring.cpp
@@ -204,6 +208,7 @@ target_link_libraries(
           etcdscope_ui_datadir
           etcdscope_ui_query
           etcdscope_ui_values
+          etcdscope_ui_review
           etcdscope_ui_keys
           etcdscope_ui_leases
           etcdscope_ui_locks

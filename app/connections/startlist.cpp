@@ -316,11 +316,16 @@ void StartList::discardWork(const QString &id)
     withWorkKeys(
         m_workKeys, this,
         [folder = m_workFolder, id](WorkKeys &keys) { return discardWaitingWork(folder, id, keys); },
-        [this, isOpen](const Result<void> &discarded, bool isKeyMissing) {
+        [this, id, isOpen](const Result<void> &discarded, bool isKeyMissing) {
             look();
             if (discarded || !m_page)
                 return;
-            if (isKeyMissing)
+            if (isKeyMissing && m_workKeys && m_workKeys->isLocked())
+                letFinish(m_workKeys->unlock(), this, [this, id](const Result<void> &unlocked) {
+                    if (m_page)
+                        unlocked ? discardWork(id) : m_page->showProblem(WorkShelf::missingKeyText());
+                });
+            else if (isKeyMissing)
                 m_page->showProblem(WorkShelf::missingKeyText());
             else if (discarded.error().kind == ErrorKind::Conflict)
                 m_page->showProblem(isOpen);

@@ -39,10 +39,36 @@ WorkKeyring::WorkKeyring(SecretStore &keychain, const QString &stateFolder)
 
 Call<void> WorkKeyring::load(const QUuid &id)
 {
+    return load(id, Prompting::Never);
+}
+
+Call<void> WorkKeyring::provideKey()
+{
+    return provideKey(Prompting::Never);
+}
+
+/// A file's key comes first, because it may be in another keyring than the one for new keys.
+Call<void> WorkKeyring::unlock()
+{
+    return chained<void>(m_lockedKey.isNull() ? answered<void>({}) : load(m_lockedKey, Prompting::Allowed),
+                         this, [this](const Result<void> &loaded) {
+                             if (!loaded && loaded.error().kind != ErrorKind::NotFound)
+                                 return answered(loaded);
+                             return chained<void>(provideKey(Prompting::Allowed), this,
+                                                  [this](const Result<void> &provided) {
+                                                      if (provided)
+                                                          emit unlocked();
+                                                      return answered(provided);
+                                                  });
+                         });
+}
+
+Call<void> WorkKeyring::load(const QUuid &id, Prompting prompting)
+{
     if (known().contains(id))
         return answered<void>({});
-    return request(id, [this, id] {
-        letFinish(read(id), this, [this, id](const Result<WorkKey> &key) {
+    return request(id, [this, id, prompting] {
+        letFinish(read(id, prompting), this, [this, id](const Result<WorkKey> &key) {
             if (key)
                 add(*key);
             finish(id, key ? Result<void>() : key.error());
@@ -50,9 +76,9 @@ Call<void> WorkKeyring::load(const QUuid &id)
     });
 }
 
-Call<void> WorkKeyring::provideKey()
+Call<void> WorkKeyring::provideKey(Prompting prompting)
 {
-    return known().latest() ? answered<void>({}) : request({}, [this] { findCurrent(); });
+    return known().latest() ? answered<void>({}) : request({}, [this, prompting] { findCurrent(prompting); });
 }
 
 Call<void> WorkKeyring::request(const QUuid &id, const std::function<void()> &begin)
@@ -66,14 +92,18 @@ Call<void> WorkKeyring::request(const QUuid &id, const std::function<void()> &be
 
 void WorkKeyring::finish(const QUuid &id, const Result<void> &result)
 {
+    m_isLocked = !result && needsUnlock(result.error());
+    if (m_isLocked && !id.isNull())
+        m_lockedKey = id;
     const auto ended = m_requests.extract(id);
     for (const Promise<void> &promise : ended.mapped())
         promise.finish(result);
 }
 
-Call<WorkKey> WorkKeyring::read(const QUuid &id)
+Call<WorkKey> WorkKeyring::read(const QUuid &id, Prompting prompting)
 {
-    return m_keychain.read({id, SecretKind::WorkKey})
+    return m_keychain.with(prompting)
+        .read({id, SecretKind::WorkKey})
         .transform([id](const Result<std::optional<QString>> &text) -> Result<WorkKey> {
             if (!text)
                 return text.error();
@@ -83,23 +113,23 @@ Call<WorkKey> WorkKeyring::read(const QUuid &id)
         });
 }
 
-void WorkKeyring::findCurrent()
+void WorkKeyring::findCurrent(Prompting prompting)
 {
     inBackground(
         this, [path = m_idPath] { return currentKeyId(path); },
-        [this](const QUuid &id) {
+        [this, prompting](const QUuid &id) {
             if (id.isNull())
-                return claimAndCreate(id);
-            letFinish(load(id), this, [this, id](const Result<void> &loaded) {
+                return claimAndCreate(id, prompting);
+            letFinish(load(id, prompting), this, [this, id, prompting](const Result<void> &loaded) {
                 if (!loaded && loaded.error().kind == ErrorKind::NotFound)
-                    claimAndCreate(id);
+                    claimAndCreate(id, prompting);
                 else
                     finish({}, loaded);
             });
         });
 }
 
-void WorkKeyring::claimAndCreate(const QUuid &formerId)
+void WorkKeyring::claimAndCreate(const QUuid &formerId, Prompting prompting)
 {
     const auto claim = std::make_shared<FileClaim>(m_idPath);
     inBackground(
@@ -109,26 +139,28 @@ void WorkKeyring::claimAndCreate(const QUuid &formerId)
             const FileClaim::Outcome outcome = claim->take();
             return std::pair(outcome, currentKeyId(path));
         },
-        [this, claim, formerId](const std::pair<FileClaim::Outcome, QUuid> &found) {
+        [this, claim, formerId, prompting](const std::pair<FileClaim::Outcome, QUuid> &found) {
             if (found.second != formerId) // another program was first
-                findCurrent();
+                findCurrent(prompting);
             else if (found.first == FileClaim::Outcome::Ours)
-                create(claim);
+                create(claim, prompting);
             else if (found.first == FileClaim::Outcome::Others)
-                QTimer::singleShot(keyClaimPause, this, [this, formerId] { claimAndCreate(formerId); });
+                QTimer::singleShot(keyClaimPause, this,
+                                   [this, formerId, prompting] { claimAndCreate(formerId, prompting); });
             else
                 finish({}, Error::local(QStringLiteral("%1 cannot be locked").arg(m_idPath)));
         });
 }
 
-void WorkKeyring::create(const std::shared_ptr<FileClaim> &claim)
+void WorkKeyring::create(const std::shared_ptr<FileClaim> &claim, Prompting prompting)
 {
     const WorkKey created = WorkKey::generate();
-    const auto readBack = [this, id = created.id()](const Result<std::monostate> &written) {
-        return written ? read(id) : answered<WorkKey>(written.error());
+    const auto readBack = [this, id = created.id(), prompting](const Result<std::monostate> &written) {
+        return written ? read(id, prompting) : answered<WorkKey>(written.error());
     };
-    letFinish(chained<WorkKey>(m_keychain.write({created.id(), SecretKind::WorkKey}, created.toText()), this,
-                               readBack),
+    letFinish(chained<WorkKey>(
+                  m_keychain.with(prompting).write({created.id(), SecretKind::WorkKey}, created.toText()),
+                  this, readBack),
               this, [this, claim](const Result<WorkKey> &key) {
                   if (!key)
                       return finish({}, key.error());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/workkeysource.h"
+#include "core/profiles/secretstore.h"
 
 #include <functional>
 #include <map>
@@ -11,7 +12,6 @@
 namespace etcdscope {
 
 class FileClaim;
-class SecretStore;
 
 /// Keeps the keys of work files in the keychain, which it does not touch until it is asked for a key. With
 /// the first key, it encrypts the older work files that no tab has open.
@@ -29,21 +29,27 @@ public:
 
     [[nodiscard]] Call<void> load(const QUuid &id) override;
     [[nodiscard]] Call<void> provideKey() override;
+    [[nodiscard]] bool isLocked() const override { return m_isLocked; }
+    [[nodiscard]] Call<void> unlock() override;
 
 private:
+    [[nodiscard]] Call<void> load(const QUuid &id, Prompting prompting);
+    [[nodiscard]] Call<void> provideKey(Prompting prompting);
     /// Starts `begin`, unless the same request is under way. The null id stands for provideKey().
     [[nodiscard]] Call<void> request(const QUuid &id, const std::function<void()> &begin);
     void finish(const QUuid &id, const Result<void> &result);
     /// The error is NotFound if the keychain has answered without that key.
-    [[nodiscard]] Call<WorkKey> read(const QUuid &id);
-    void findCurrent();
-    void claimAndCreate(const QUuid &formerId);
-    void create(const std::shared_ptr<FileClaim> &claim);
+    [[nodiscard]] Call<WorkKey> read(const QUuid &id, Prompting prompting);
+    void findCurrent(Prompting prompting);
+    void claimAndCreate(const QUuid &formerId, Prompting prompting);
+    void create(const std::shared_ptr<FileClaim> &claim, Prompting prompting);
     void encryptOlderFiles(const QString &folder);
 
     SecretStore &m_keychain;
     const QString m_idPath;
     std::map<QUuid, std::vector<Promise<void>>> m_requests;
+    bool m_isLocked = false;
+    QUuid m_lockedKey; // the last one that could not be read without a prompt
 };
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workoffer.h"
 
+#include "app/storage/keychainnotice.h"
 #include "core/base/chained.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
@@ -64,12 +65,14 @@ bool WorkName::isFor(const QByteArray &name, const WorkOrigin &origin) const
     return origin.users.contains(name) || (user.isEmpty() ? origin.users.isEmpty() : user == tagOf(name));
 }
 
-WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys)
+WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys,
+                     KeychainNotice &notice)
     : QObject(&view)
     , m_view(view)
     , m_keys(keys)
     , m_ownPath(ownPath)
     , m_workKeys(workKeys)
+    , m_notice(notice)
     , m_user(view.session().user())
 {
     m_again.setSingleShot(true);
@@ -117,6 +120,10 @@ void WorkOffer::reportMissingKey(const QString &path)
         m_seen.remove(path);
         look();
     };
+    if (m_notice.showIfLocked(KeychainNotice::Effect::OtherDataUnread)) {
+        connect(m_workKeys, &WorkKeySource::unlocked, this, retry, Qt::SingleShotConnection);
+        return;
+    }
     m_view.messages().show(topicOfWork(path),
                            {.text = tr("Other local data for a cluster with this ID cannot be decrypted, "
                                        "because its key is not available."),

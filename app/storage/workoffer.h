@@ -10,6 +10,7 @@
 
 namespace etcdscope {
 
+class KeychainNotice;
 class KeySpace;
 class SessionView;
 class WorkKeySource;
@@ -43,8 +44,9 @@ class WorkOffer final : public QObject
 
 public:
     /// `view` becomes the parent. `ownPath` is the file of `keys`, also if the session keeps no work.
-    /// `workKeys` is borrowed, and may be null.
-    WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys);
+    /// `workKeys` and `notice` are borrowed. `workKeys` may be null.
+    WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys,
+              KeychainNotice &notice);
 
     /// Looks for the work of the session's present user. The file of `keys` must have been read by now.
     void look();
@@ -60,6 +62,7 @@ private:
     KeySpace &m_keys;
     const QString m_ownPath;
     WorkKeySource *const m_workKeys;
+    KeychainNotice &m_notice;
     QByteArray m_user;
     QSet<QString> m_seen; // files that were read for this user, or are being read
     QTimer m_again;       // while a file has a keeper

@@ -2,23 +2,22 @@
 #include "app/storage/workshelf.h"
 
 #include "app/common/connectionnames.h"
+#include "app/storage/conflictsdialog.h"
+#include "app/storage/keychainnotice.h"
 #include "app/storage/workoffer.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workconflicts.h"
 #include "core/edit/workkeysource.h"
 #include "core/preferences/preferences.h"
 #include "core/profiles/secretstore.h"
 #include "core/session/session.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QMessageBox>
-#include <QPushButton>
 
 #include <algorithm>
 
@@ -60,6 +59,7 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder, WorkKeySource *wo
     , m_view(view)
     , m_folder(folder)
     , m_workKeys(workKeys)
+    , m_notice(new KeychainNotice(view, workKeys))
 {
     m_clearing.setSingleShot(true);
     m_clearing.setInterval(clearingPause);
@@ -120,7 +120,7 @@ void WorkShelf::look()
             continue;
         m_done.insert(link);
         const QString path = pathFor(*link);
-        auto *const offer = new WorkOffer(m_view, keys, path, m_workKeys);
+        auto *const offer = new WorkOffer(m_view, keys, path, m_workKeys, *m_notice);
         if (m_view.session().settings().keepWork) {
             keep(keys, path);
             connect(keys.workKeeper(), &WorkKeeper::restored, offer, &WorkOffer::look);
@@ -176,36 +176,32 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
         keys += left.newKey.name.toUtf8();
     for (const SharedChange &change : left.staged)
         keys += change->write.key;
-    auto *const question = new QMessageBox(&m_view);
-    question->setObjectName(QStringLiteral("keptEdits"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setIcon(QMessageBox::Question);
-    question->setWindowTitle(tr("Unsaved Edits"));
-    setPlainText(*question,
-                 tr("%n unsaved edit(s) from an earlier session with %1 found.", nullptr, int(keys.size()))
-                     .arg(m_view.session().name()),
-                 tr("%1\n\nThis session does not keep edits on disk. Continue editing to save them to the "
-                    "cluster, or discard them.")
-                     .arg(namesOf(keys)));
-    QPushButton *const restore = question->addButton(tr("Continue Editing"), QMessageBox::AcceptRole);
-    restore->setObjectName(QStringLiteral("keptEdits.restore"));
-    QPushButton *const remove = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
-    setButtonRole(*remove, ButtonRole::Danger);
-    remove->setObjectName(QStringLiteral("keptEdits.delete"));
-    QPushButton *const later = question->addButton(tr("Decide Later"), QMessageBox::RejectRole);
-    later->setObjectName(QStringLiteral("keptEdits.later"));
-    question->setDefaultButton(restore);
-    question->setEscapeButton(later);
-    connect(restore, &QPushButton::clicked, this, [&space, path, left] {
+    const QByteArray topic = "left " + path.toUtf8();
+    const auto restore = [this, &space, path, left, topic] {
+        m_view.messages().dismiss(topic);
         // A key that is edited here keeps this edit, and the other one stays on disk.
         bool isAllBack = space.stage().restore(left.staged) == 0;
         for (const Draft &draft : left.drafts)
             isAllBack = space.drafts().restore(draft) && isAllBack;
         if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
             (void)WorkKeeper::remove(path);
-    });
-    connect(remove, &QPushButton::clicked, this, [path] { (void)WorkKeeper::remove(path); });
-    question->open();
+    };
+    const auto discard = [this, path, topic] {
+        m_view.messages().dismiss(topic);
+        (void)WorkKeeper::remove(path);
+    };
+    m_view.messages().show(
+        topic,
+        {.severity = Severity::Warning,
+         .text =
+             tr("%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.",
+                nullptr, int(keys.size()))
+                 .arg(namesOf(keys)),
+         .buttons = {
+             {.text = tr("Continue Editing"),
+              .objectName = QStringLiteral("keptEdits.restore"),
+              .clicked = restore},
+             {.text = tr("Discard"), .objectName = QStringLiteral("keptEdits.delete"), .clicked = discard}}});
 }
 
 void WorkShelf::keep(KeySpace &space, const QString &path)
@@ -263,6 +259,7 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
     followKey(keeper);
+    followConflicts(space, keeper);
     followSecrets(keeper);
     keeper.start();
 }
@@ -280,6 +277,12 @@ QString WorkShelf::missingKeyText()
 void WorkShelf::reportMissingKey(const QString &path, const QString &effect,
                                  const std::function<void()> &retry)
 {
+    using enum KeychainNotice::Effect;
+    if (m_notice->showIfLocked(effect.isEmpty() ? OtherDataUnread : NotKept)) {
+        m_view.messages().dismiss(topicOfKey(path));
+        connect(m_workKeys, &WorkKeySource::unlocked, this, retry, Qt::SingleShotConnection);
+        return;
+    }
     const auto clicked = [this, path, retry] {
         m_view.messages().dismiss(topicOfKey(path));
         retry();
@@ -299,19 +302,17 @@ void WorkShelf::followKey(WorkKeeper &keeper)
     const QByteArray topic = topicOfKey(keeper.path());
     const QString effect = tr("Until then, edits and undo in this tab are not kept on disk.");
     connect(&keeper, &WorkKeeper::keyMissing, this, [this, &keeper, effect] {
-        reportMissingKey(keeper.path(), effect, [&keeper] { keeper.retry(); });
+        reportMissingKey(keeper.path(), effect, [keeper = QPointer(&keeper)] {
+            if (keeper)
+                keeper->retry();
+        });
     });
     connect(&keeper, &WorkKeeper::waitingForKey, this, [this, topic, effect] {
         m_view.messages().show(topic,
                                {.text = tr("Local data opens once its key is unlocked.") + u' ' + effect});
     });
-    connect(&keeper, &WorkKeeper::editsConflict, this, [this, topic, effect] {
-        m_view.messages().show(topic,
-                               {.severity = Severity::Warning,
-                                .text = tr("Local data has other edits of keys that you have edited here. It "
-                                           "opens once you save or discard yours.") +
-                                        u' ' + effect});
-    });
+    connect(&keeper, &WorkKeeper::keyLocked, this,
+            [this] { m_notice->showIfLocked(KeychainNotice::Effect::NotEncrypted); });
     connect(&keeper, &WorkKeeper::restored, this, [this, topic] { m_view.messages().dismiss(topic); });
     connect(&keeper, &WorkKeeper::encrypted, this, [this] {
         for (const char *outdated : {"secrets", "stored secrets"})
@@ -319,11 +320,42 @@ void WorkShelf::followKey(WorkKeeper &keeper)
     });
 }
 
+void WorkShelf::followConflicts(KeySpace &space, WorkKeeper &keeper)
+{
+    WorkConflicts &conflicts = keeper.conflicts();
+    const auto resolve = [this, &space, conflicts = QPointer(&conflicts)] {
+        if (conflicts)
+            (new ConflictsDialog(space, *conflicts, &m_view))->open();
+    };
+    const auto report = [this, &conflicts, resolve,
+                         topic = QByteArray("conflicts " + keeper.path().toUtf8())] {
+        QByteArrayList keys;
+        for (const WorkConflicts::Conflict &conflict : conflicts.all())
+            keys += conflict.key;
+        if (keys.isEmpty())
+            return m_view.messages().dismiss(topic);
+        m_view.messages().show(
+            topic,
+            {.severity = Severity::Warning,
+             .text = tr("%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the "
+                        "stored version is kept on disk.",
+                        nullptr, int(keys.size()))
+                         .arg(namesOf(keys)),
+             .buttons = {{.text = tr("Resolve Conflicts…"),
+                          .objectName = QStringLiteral("session.resolveWork"),
+                          .clicked = resolve}}});
+    };
+    connect(&keeper, &WorkKeeper::restored, this, report);
+    connect(&conflicts, &WorkConflicts::resolved, this, report);
+}
+
 void WorkShelf::followSecrets(WorkKeeper &keeper)
 {
     if (m_view.session().settings().keepSecrets)
         return keeper.keepSecrets();
     connect(&keeper, &WorkKeeper::secretsWithheld, this, [this, &keeper] {
+        if (!keeper.secrets().key && m_notice->showIfLocked(KeychainNotice::Effect::NotEncrypted))
+            return;
         m_view.messages().show(
             "secrets",
             {.text =

@@ -12,6 +12,7 @@
 namespace etcdscope {
 
 class Journal;
+class KeychainNotice;
 class KeySpace;
 class Link;
 class SessionView;
@@ -24,7 +25,7 @@ struct SessionSettings;
 /// answers. There is one file for each combination of profile (or address), cluster, user and API; a
 /// WorkOffer finds the others of the same cluster and user. A tab stays with the file of its first user. If
 /// work must not be saved on disk, an existing journal is deleted as soon as no other tab uses its file.
-/// Existing edits are not deleted: when their cluster answers, the user is asked whether to restore or delete
+/// Existing edits are not deleted: when their cluster answers, a message offers to restore or delete
 /// them. Owned by the view.
 class WorkShelf final : public QObject
 {
@@ -43,6 +44,7 @@ private:
     void keep(KeySpace &space, const QString &path);
     void followKey(WorkKeeper &keeper);
     void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
+    void followConflicts(KeySpace &space, WorkKeeper &keeper);
     void followSecrets(WorkKeeper &keeper);
     void tellOfSettled(const Journal &journal, quint64 run);
     void keepPreferences(Link &link);
@@ -53,6 +55,7 @@ private:
     SessionView &m_view;
     const QString m_folder;
     WorkKeySource *const m_workKeys;
+    KeychainNotice *const m_notice;
     QSet<const Link *> m_followed; // their preferences are kept
     QSet<const Link *> m_done;
     QSet<QString> m_asked;  // files about whose edits the user was asked

@@ -5,6 +5,7 @@
 #include "core/base/wholefile.h"
 #include "core/net/unixendpoint.h"
 #include "core/profiles/profilestore.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
 #include "ui/window/sessionview.h"
@@ -92,6 +93,7 @@ bool SessionRestore::start()
     if (m_pages.isEmpty())
         return false;
     m_window.showTab(std::clamp(remembered.current, 0, int(m_window.tabs().size()) - 1));
+    m_unasked.insert(m_window.currentTab());
     return true;
 }
 
@@ -138,12 +140,13 @@ void SessionRestore::addPage(const RememberedTab &tab)
     m_pages.insert(page, tab);
     connect(page, &QObject::destroyed, this, [this, page] {
         m_pages.remove(page);
+        m_unasked.remove(page);
         m_awaited.removeIf([page](const Awaited &one) { return one.page == page; });
     });
     connect(page, &RestoredPage::requested, this, [this, page, tab] {
         if (std::ranges::none_of(m_awaited, [page](const Awaited &one) { return one.page == page; }))
             m_awaited.append({page, tab});
-        emit openRequested(tab);
+        emit openRequested(tab, m_unasked.remove(page) ? Prompting::Never : Prompting::Allowed);
     });
 }
 
@@ -166,9 +169,38 @@ bool SessionRestore::request(const QUuid &profile)
         if (page != m_pages.cend() && page->profile == profile)
             pages += static_cast<RestoredPage *>(tab);
     }
-    for (RestoredPage *page : std::as_const(pages))
+    for (RestoredPage *page : std::as_const(pages)) {
+        m_unasked.insert(page);
         page->request();
+    }
     return !pages.isEmpty();
+}
+
+void SessionRestore::requestInFront(const Profile &profile)
+{
+    RememberedTab tab;
+    tab.profile = profile.id;
+    tab.name = profileTitle(profile);
+    tab.environment = profile.environment;
+    // The tab opens with these if its connection is removed meanwhile.
+    tab.endpoints = profile.endpoints;
+    tab.tunnel = profile.tunnel;
+    tab.readOnly = profile.readOnly;
+    tab.keepWork = profile.keepWork;
+    tab.isFromOthers = profile.isFromOthers;
+    addPage(tab);
+    m_window.showTab(int(m_window.tabs().size()) - 1);
+    (void)request(profile.id);
+}
+
+void SessionRestore::waitForUser(const QUuid &profile)
+{
+    const auto waits = [&profile](const Awaited &one) { return one.tab.profile == profile; };
+    for (const Awaited &one : std::as_const(m_awaited)) {
+        if (waits(one))
+            one.page->waitForUser();
+    }
+    m_awaited.removeIf(waits); // so that the session goes to the page whose button is pressed
 }
 
 void SessionRestore::leaveOut(SessionView *view)

@@ -3,6 +3,7 @@
 
 #include "app/tabs/rememberedtabs.h"
 #include "core/base/storedfile.h"
+#include "core/profiles/secretstore.h"
 
 #include <QHash>
 #include <QObject>
@@ -15,6 +16,7 @@
 namespace etcdscope {
 
 class MainWindow;
+struct Profile;
 class ProfileStore;
 class RestoredPage;
 class SessionView;
@@ -49,6 +51,11 @@ public:
     [[nodiscard]] bool request(const QUuid &profile);
     /// Returns a restored tab of this profile that was not shown yet; null when there is none.
     [[nodiscard]] RestoredPage *pageOf(const QUuid &profile) const;
+    /// As request(), in a new tab. The tab comes to the front now, and not when its session is ready, because
+    /// the user may be typing by then.
+    void requestInFront(const Profile &profile);
+    /// Lets the requested tabs of a connection that cannot open without a prompt wait for the user.
+    void waitForUser(const QUuid &profile);
     /// Says that this session must not be saved.
     void leaveOut(SessionView *view);
     /// Returns the restored page for which a session with these settings was requested. Null when there is
@@ -60,8 +67,9 @@ public:
     void forgetWorkspaces();
 
 signals:
-    /// The user shows a restored tab for the first time: open its session in the tab.
-    void openRequested(const etcdscope::RememberedTab &tab);
+    /// A restored tab is shown for the first time: open its session in the tab. `prompting` is Never if
+    /// start() or request() is the reason, and not the user.
+    void openRequested(const etcdscope::RememberedTab &tab, etcdscope::Prompting prompting);
     /// The file could not be read or written. `detail` is technical.
     void failed(const QString &detail);
 
@@ -86,7 +94,8 @@ private:
     bool m_isAside = false;
     QStringList m_crashed; // files to remove once their tabs are saved
     QHash<const QObject *, RememberedTab> m_pages;
-    QList<Awaited> m_awaited; // sessions that were requested and are not shown yet
+    QList<Awaited> m_awaited;        // sessions that were requested and are not shown yet
+    QSet<const QObject *> m_unasked; // pages whose next request is not the user's
     QSet<const QObject *> m_leftOut;
     bool m_failing = false; // failed() still has to be emitted
     QTimer m_pause;

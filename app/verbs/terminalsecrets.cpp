@@ -44,7 +44,8 @@ QString TerminalSecrets::nameOf(SecretKind kind) const
 Call<QString> TerminalSecrets::find(SecretKind kind)
 {
     return chained<QString>(
-        m_keeper.find(m_profile, kind), this, [this, kind](const Result<SecretKeeper::Found> &found) {
+        m_keeper.find(m_profile, kind, Prompting::Allowed), this,
+        [this, kind](const Result<SecretKeeper::Found> &found) {
             if (found && found->place != SecretKeeper::Place::Nowhere)
                 return answered(Result<QString>(found->secret));
             QString missing = SecretText::tr("%1: it is not known, and there is no terminal to ask on.",
@@ -73,7 +74,8 @@ Call<QString> TerminalSecrets::answer(const SshQuestion &question, bool mayAskUs
         m_sentAnswers.contains(question.id))
         return askForSsh(question, mayAskUser);
     m_sentAnswers.insert(question.id);
-    return chained<QString>(m_sshAnswers.find(question.id), this,
+    const Prompting prompting = mayAskUser ? Prompting::Allowed : Prompting::Never;
+    return chained<QString>(m_sshAnswers.find(question.id, prompting), this,
                             [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
                                 return saved && *saved ? answered(Result<QString>(**saved))
                                                        : askForSsh(question, mayAskUser);

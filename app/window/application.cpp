@@ -96,7 +96,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
                                                   [this](const QUuid &id) { showConnection(id); });
     m_window->addFinder(m_finder.get());
     connect(m_window.get(), &MainWindow::startPageMade, this, &Application::fillStartPage);
-    connect(&m_profiles->connections, &Connections::sessionRequested, this, &Application::openSettings);
+    connect(&m_profiles->connections, &Connections::sessionRequested, this,
+            [this](const SessionSettings &requested) { openSettings(requested, Prompting::Allowed); });
     connect(&m_profiles->connections, &Connections::problemFound, this, &Application::tellOfConnections);
     m_tabs = std::make_unique<TabConnections>(*m_window, m_profiles->connections);
     connect(m_tabs.get(), &TabConnections::replacementReady, this, &Application::replaceSession);
@@ -246,7 +247,7 @@ void Application::openUnsaved(const Profile &way, const std::optional<QString> &
 }
 
 /// Whichever way one comes to production, it is treated as such.
-SessionView *Application::openByAddress(SessionSettings settings)
+SessionView *Application::openByAddress(SessionSettings settings, Prompting prompting)
 {
     const auto production = m_profiles->productionAt(settings);
     if (production) {
@@ -254,7 +255,7 @@ SessionView *Application::openByAddress(SessionSettings settings)
         settings.readOnly = settings.readOnly || production->readOnly;
         settings.keepWork = settings.keepWork && production->keepWork;
     }
-    SessionView *view = showSession(makeSession(std::move(settings)));
+    SessionView *view = showSession(makeSession(std::move(settings), prompting));
     m_startList->follow(*view);
     if (production)
         view->showInformation(tr("This address belongs to the production connection “%1”. This session is "
@@ -265,20 +266,33 @@ SessionView *Application::openByAddress(SessionSettings settings)
 
 /// The one place where a tab of an earlier run becomes a session: what has a profile is opened by it where
 /// there are profiles, everything else by its address.
-void Application::openRemembered(const RememberedTab &tab)
+void Application::openRemembered(const RememberedTab &tab, Prompting prompting)
 {
-    if (m_profiles->store.profile(tab.profile)) {
-        m_profiles->connections.open(tab.profile, m_window.get());
+    if (const auto profile = m_profiles->store.profile(tab.profile)) {
+        if (prompting == Prompting::Allowed)
+            m_profiles->connections.open(tab.profile, m_window.get());
+        else
+            openUnasked(*profile);
         return;
     }
     if (auto settings = tab.settings())
-        openByAddress(std::move(*settings));
+        openByAddress(std::move(*settings), prompting);
     else
         m_window->showStartPage()->showProblem(
             tr("%1 could not be reopened because its saved address is damaged. Enter the address again.",
                "a tab of an earlier run")
                 .arg(tab.title()),
             settings.error().detail);
+}
+
+void Application::openUnasked(const Profile &profile)
+{
+    m_profiles->connections.prepareUnasked(
+        profile, [this](const SessionSettings &settings) { openSettings(settings, Prompting::Never); },
+        [this, id = profile.id] {
+            if (m_restore)
+                m_restore->waitForUser(id);
+        });
 }
 
 void Application::askLink(const QString &text)
@@ -342,13 +356,16 @@ void Application::openAutomatically()
 {
     const auto opened = m_profiles->opened();
     for (const QUuid &id : opened) {
-        if (!m_restore || !m_restore->request(id))
-            m_profiles->connections.open(id, m_window.get());
+        const auto profile = m_profiles->store.profile(id);
+        if (profile && !m_restore)
+            openUnasked(*profile);
+        else if (profile && !m_restore->request(id))
+            m_restore->requestInFront(*profile);
     }
 }
 
 /// A tab of the same connection that could not be opened is not left beside the one that may.
-void Application::openSettings(const SessionSettings &settings)
+void Application::openSettings(const SessionSettings &settings, Prompting prompting)
 {
     const bool isAwaited = m_restore && m_restore->pageFor(settings);
     const auto views = m_window->sessions();
@@ -358,7 +375,7 @@ void Application::openSettings(const SessionSettings &settings)
                session.settings().profile == settings.profile;
     });
     SessionView *const replaced = isAwaited || failing == views.end() ? nullptr : *failing;
-    SessionView *view = showSession(makeSession(settings), replaced);
+    SessionView *view = showSession(makeSession(settings, prompting), replaced);
     m_startList->follow(*view);
     if (replaced)
         m_window->bringToFront(view);
@@ -538,10 +555,18 @@ void Application::failErrand(const QString &text, const QString &details)
     }
 }
 
-std::unique_ptr<Session> Application::makeSession(SessionSettings settings) const
+std::unique_ptr<Session> Application::makeSession(SessionSettings settings, Prompting prompting) const
 {
     settings.keepWork = settings.keepWork && m_dialogs->settings().keepWork;
-    return std::make_unique<Session>(std::move(settings));
+    auto session = std::make_unique<Session>(std::move(settings));
+    if (session->tunnel() && !m_commandLine.runsAnErrand()) {
+        const auto isInFront = [window = m_window.get(), own = session.get()] {
+            return window->currentSession() && &window->currentSession()->session() == own;
+        };
+        session->setSshAnswerer(
+            m_profiles->connections.sshAnswerer(session->settings(), m_window.get(), prompting, isInFront));
+    }
+    return session;
 }
 
 SessionView *Application::showSession(std::unique_ptr<Session> session, SessionView *replaced)
@@ -549,8 +574,6 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     const bool isKept = !m_stateFolder.isEmpty() && !session->snapshot() && !session->settings().isTemporary;
     // The cache reads its file while the view is made.
     const IndexCache *const cache = isKept ? m_caches->provide(*session) : nullptr;
-    if (session->tunnel() && !m_commandLine.runsAnErrand())
-        session->setSshAnswerer(m_profiles->connections.sshAnswerer(session->settings(), m_window.get()));
     m_definitions->follow(*session);
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window->replaceSession(replaced, std::move(session))

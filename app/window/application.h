@@ -3,6 +3,7 @@
 
 #include "app/common/commandline.h"
 #include "app/window/theme.h"
+#include "core/profiles/secretstore.h"
 
 #include <QObject>
 #include <QPointer>
@@ -21,7 +22,6 @@ class PlaygroundLauncher;
 class ConnectionFinder;
 struct ProfileServices;
 class ProgramDialogs;
-class SecretStore;
 class Session;
 class SessionRestore;
 class SessionView;
@@ -65,15 +65,16 @@ signals:
 private:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void openEndpoints(const EndpointSet &endpoints, const QList<QUrl> &older);
-    void openRemembered(const RememberedTab &tab);
+    void openRemembered(const RememberedTab &tab, Prompting prompting);
+    void openUnasked(const Profile &profile);
     void openUnsaved(const Profile &way, const std::optional<QString> &password);
     void askLink(const QString &text);
     void openLink(const EtcdLink &link);
-    SessionView *openByAddress(SessionSettings settings);
+    SessionView *openByAddress(SessionSettings settings, Prompting prompting = Prompting::Allowed);
     void openNamed(const QString &name);
     void showConnection(const QUuid &id);
     void openAutomatically();
-    void openSettings(const SessionSettings &settings);
+    void openSettings(const SessionSettings &settings, Prompting prompting);
     void showProblem(const QString &text, const QString &details);
     void tellOfConnections(const QString &text, const QString &details);
     void failErrand(const QString &text, const QString &details);
@@ -88,7 +89,9 @@ private:
     void snapshotReady(std::unique_ptr<Session> &session);
     SessionView *showFiles(std::unique_ptr<Session> session, SessionView *replaced);
     void fileFailed(const QString &text, const QString &details);
-    [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings) const;
+    /// `prompting` is for the first ssh of its tunnel.
+    [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings,
+                                                       Prompting prompting = Prompting::Allowed) const;
     /// Shows the session in a new tab, or in place of `replaced`.
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
     void replaceSession(SessionView *view, const SessionSettings &settings);

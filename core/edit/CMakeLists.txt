@@ -64,6 +64,8 @@ etcdscope_room(
   templatestore.h
   uploadwindow.cpp
   uploadwindow.h
+  workconflicts.cpp
+  workconflicts.h
   workkeeper.cpp
   workkeeper.h
   workkey.cpp

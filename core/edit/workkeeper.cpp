@@ -9,6 +9,7 @@
 #include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workconflicts.h"
 #include "core/edit/workkeysource.h"
 #include "core/edit/writeaheadlog.h"
 #include "core/values/secretrules.h"
@@ -138,6 +139,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
     , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets))
+    , m_conflicts(std::make_unique<WorkConflicts>(drafts, stage, templates))
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(usualPause);
@@ -160,6 +162,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
     connect(m_log.get(), &WriteAheadLog::ended, this, &WorkKeeper::changed);
     connect(m_log.get(), &WriteAheadLog::failed, this, &WorkKeeper::undoNotKept);
+    connect(m_conflicts.get(), &WorkConflicts::resolved, this, [this] { (void)save(); });
 }
 
 WorkKeeper::~WorkKeeper()
@@ -324,15 +327,6 @@ void WorkKeeper::read()
                 wait();
             } else if (!reading.missingKey.isNull()) {
                 loadKey(reading.missingKey);
-            } else if (m_waits > 0 && wouldLose(reading.work)) {
-                m_file->stored.release(); // no worker has it: none is asked before the next turn
-                wait();
-            } else if (m_hasLoadedKey && wouldLose(reading.work)) {
-                m_file->stored.release();
-                m_turn.start(m_firstWait << mostDoublings);
-                suspendLog();
-                if (!std::exchange(m_hasReportedConflict, true))
-                    emit editsConflict();
             } else if (rules != m_secrets.rules && reading.complaint.isEmpty()) {
                 read(); // the new rules may find more secrets that have to stay
             } else {
@@ -366,7 +360,6 @@ void WorkKeeper::useKeys(WorkKeySource *source)
 
 void WorkKeeper::loadKey(const QUuid &id)
 {
-    m_hasLoadedKey = true;
     m_keyWait.start();
     m_keyCall = m_keys ? m_keys->load(id) : answered<void>(Error{.kind = ErrorKind::Unsupported});
     m_keyCall.then(this, [this, id](const Result<void> &loaded) {
@@ -385,7 +378,7 @@ void WorkKeeper::retry()
         read();
 }
 
-/// Asks once, so that a user who has dismissed the keychain's prompt is left alone.
+/// Asks once. A key that comes later reaches takeKey().
 void WorkKeeper::requestKey()
 {
     if (!m_started || !m_keys || m_secrets.key || std::exchange(m_hasAskedForKey, true))
@@ -394,7 +387,9 @@ void WorkKeeper::requestKey()
     m_log->setHeld(true);
     m_keyWait.start();
     m_keyCall = m_keys->provideKey();
-    m_keyCall.then(this, [this](const Result<void> &) {
+    m_keyCall.then(this, [this](const Result<void> &provided) {
+        if (!provided && m_keys && m_keys->isLocked())
+            emit keyLocked();
         if (m_isWaitingForKey) // else takeKey() was called, or the time is over
             endKeyWait();
     });
@@ -433,29 +428,18 @@ bool WorkKeeper::hasWork() const
            m_stage.counts().changes > 0 || !m_templates.texts().isEmpty();
 }
 
-/// What is edited here would take the place of what was left there.
-bool WorkKeeper::wouldLose(const SavedWork &work) const
-{
-    if (std::ranges::any_of(work.staged,
-                            [this](const SharedChange &left) { return bool(m_stage.find(left->write.key)); }))
-        return true;
-    if (!work.newKey.isEmpty() && !m_drafts.newKey().isEmpty() && work.newKey != m_drafts.newKey())
-        return true;
-    return std::ranges::any_of(work.drafts, [this](const Draft &left) {
-        const Draft *const here = m_drafts.find(left.key);
-        return here && here->value != left.value;
-    });
-}
-
 void WorkKeeper::take(const Reading &reading)
 {
+    SavedWork mergeable = reading.work;
+    m_conflicts->takeFrom(mergeable);
     m_started = !reading.isInTheWay;
     const bool hadWork = std::exchange(m_dirty, false);
     m_secrets.key = m_keys ? m_keys->known().latest() : std::nullopt;
     const bool needsMigration = m_secrets.key && !reading.work.key && !reading.work.isEmpty();
     if (!reading.work.isEmpty())
         requestKey();
-    m_drafts.setKept(reading.claim == FileClaim::Outcome::Ours && !reading.isInTheWay);
+    m_drafts.setKept(reading.claim == FileClaim::Outcome::Ours && !reading.isInTheWay &&
+                     m_conflicts->all().isEmpty());
     if (!reading.complaint.isEmpty())
         emit failed(reading.complaint);
     QByteArrayList keys;
@@ -464,7 +448,7 @@ void WorkKeeper::take(const Reading &reading)
             keys += draft.key;
     }
     addStoredSecrets(reading.work);
-    restoreWork(reading.work, m_drafts, m_journal, m_stage, m_templates);
+    restoreWork(mergeable, m_drafts, m_journal, m_stage, m_templates);
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
@@ -513,9 +497,11 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         m_secrets.rules = rules;
         return;
     }
+    SavedWork onDisk = workOf(m_drafts, m_journal, m_stage, m_templates);
+    m_conflicts->putInto(onDisk);
     m_changingRules = onWorker(
         this,
-        [work = workOf(m_drafts, m_journal, m_stage, m_templates), former = m_secrets, rules]() mutable {
+        [work = std::move(onDisk), former = m_secrets, rules]() mutable {
             work.withhold(former);
             work.findSecrets(rules);
             work.secrets -= former.stored;
@@ -578,10 +564,11 @@ Call<void> WorkKeeper::save()
     if (m_isWaitingForKey)
         return m_deferredSaves.emplace_back().call();
     SavedWork work = workOf(m_drafts, m_journal, m_stage, m_templates);
+    m_conflicts->putInto(work);
     work.origin = m_origin;
     work.lastIntent = m_log->lastNumber();
     work.openIntents = m_log->openNumbers();
-    const bool isWhole = work.draftsLeftOut == 0;
+    const bool isWhole = work.draftsLeftOut == 0 && m_conflicts->all().isEmpty();
     m_drafts.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));

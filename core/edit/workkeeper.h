@@ -21,6 +21,7 @@ namespace etcdscope {
 class Journal;
 class Stage;
 class TemplateStore;
+class WorkConflicts;
 class WorkKeySource;
 class WriteAheadLog;
 struct SavedWork;
@@ -41,8 +42,8 @@ struct SavedWork;
 /// there until removeStoredSecrets().
 ///
 /// A file has one keeper at a time, among all running programs. If another keeper has the file, this one
-/// waits and saves nothing until then. It also waits if the file has a draft of a key that has a different
-/// draft here, because writing would lose the draft in the file.
+/// waits and saves nothing until then. The file's work is then merged with the work that was done meanwhile;
+/// see conflicts().
 class WorkKeeper final : public QObject
 {
     Q_OBJECT
@@ -55,7 +56,7 @@ public:
                const QString &path, QObject *parent = nullptr);
     ~WorkKeeper() override;
 
-    /// Restores the contents of the file. Call it once. A draft that exists already is not replaced.
+    /// Restores the contents of the file. Call it once.
     void start();
     /// Saves nothing from now on, and deletes the file and its log. The work stays in memory. A file that was
     /// not restored here is left alone.
@@ -65,6 +66,8 @@ public:
     /// Adds to the origin in the file. A connection that is not empty replaces the former one.
     void addOrigin(const WorkOrigin &origin);
     [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
+    /// Known from restored() on. While there are any, the drafts do not count as kept.
+    [[nodiscard]] WorkConflicts &conflicts() const { return *m_conflicts; }
 
     /// Call it before start(). `source` is borrowed, and may be null.
     void useKeys(WorkKeySource *source);
@@ -133,8 +136,8 @@ signals:
     void waitingForKey();
     /// The file is encrypted, and the keychain is locked or lacks the key. Nothing is saved; see retry().
     void keyMissing();
-    /// The key has come, but keys of the file were edited here meanwhile. It is restored once they are not.
-    void editsConflict();
+    /// The files stay unencrypted until the keychain is unlocked; see WorkKeySource::unlock().
+    void keyLocked();
 
 private:
     struct File;
@@ -164,7 +167,6 @@ private:
     void reportStoredSecrets();
     [[nodiscard]] bool hasWork() const;
     void take(const Reading &reading);
-    [[nodiscard]] bool wouldLose(const SavedWork &work) const;
     void changed();
 
     DraftStore &m_drafts;
@@ -182,8 +184,6 @@ private:
     bool m_hasStoredKubernetesSecrets = false;
     bool m_hasAskedForKey = false;  // to encrypt with
     bool m_isWaitingForKey = false; // the same; the log is held, and saves are deferred
-    bool m_hasLoadedKey = false;    // so time has passed since start()
-    bool m_hasReportedConflict = false;
     QUuid m_missingKey;
     QPointer<WorkKeySource> m_keys;
     QTimer m_keyWait;
@@ -194,6 +194,7 @@ private:
     SecretFilter m_secrets;
     std::shared_ptr<File> m_file; // shared with the workers
     std::unique_ptr<WriteAheadLog> m_log;
+    std::unique_ptr<WorkConflicts> m_conflicts;
     WorkOrigin m_origin;
 };
 

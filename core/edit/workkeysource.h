@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// Provides the keys of work files. Both calls may make the desktop ask for the keychain's password, and then
-/// take as long as the user does. Use it on the GUI thread.
+/// Provides the keys of work files. Only unlock() lets the desktop ask for the keychain's password. Use it on
+/// the GUI thread.
 class WorkKeySource : public QObject
 {
     Q_OBJECT
@@ -27,10 +27,17 @@ public:
     [[nodiscard]] virtual Call<void> load(const QUuid &id) = 0;
     /// Makes sure that known() has a key, and creates one if needed.
     [[nodiscard]] virtual Call<void> provideKey() = 0;
+    /// Whether the last call has failed only because the keychain would have had to prompt the user.
+    [[nodiscard]] virtual bool isLocked() const = 0;
+    /// As provideKey(), but the desktop may prompt, and the call then takes as long as the user does. Call it
+    /// only when the user asks for it. An error if the user cancels.
+    [[nodiscard]] virtual Call<void> unlock() = 0;
 
 signals:
     /// Emitted before the call that brought the key is answered.
     void keyAdded();
+    /// The calls that have failed with isLocked() are worth another try.
+    void unlocked();
 
 protected:
     /// `key` must have been read from the keychain.
@@ -40,6 +47,7 @@ protected:
             return;
         m_known.add(key);
         emit keyAdded();
+        emit unlocked();
     }
 
 private:

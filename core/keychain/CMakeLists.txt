@@ -1,9 +1,12 @@
 etcdscope_room(
   keychain
   SOURCES
+  keychainprobe.cpp
+  keychainprobe.h
   keychainsecretstore.cpp
   keychainsecretstore.h
   USES
   profiles
   LIBRARIES
-  Qt6Keychain::Qt6Keychain)
+  Qt6Keychain::Qt6Keychain
+  $<$<BOOL:${ETCDSCOPE_FREEDESKTOP}>:Qt6::DBus>)

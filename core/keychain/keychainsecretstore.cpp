@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keychain/keychainsecretstore.h"
 
+#include "core/base/chained.h"
+#include "core/keychain/keychainprobe.h"
+
 #include <QAbstractEventDispatcher>
 #include <QFileInfo>
 
@@ -79,15 +82,40 @@ std::optional<Error> errorOf(const QKeychain::Job &job)
 KeychainSecretStore::KeychainSecretStore(const QString &service, QObject *parent)
     : SecretStore(parent)
     , m_service(service)
+    , m_probe(std::make_shared<KeychainProbe>())
 {
+}
+
+SecretStore &KeychainSecretStore::promptingStore()
+{
+    if (!m_promptingStore) {
+        m_promptingStore = new KeychainSecretStore(m_service, this);
+        m_promptingStore->m_prompting = Prompting::Allowed;
+        m_promptingStore->m_probe = m_probe;
+    }
+    return *m_promptingStore;
+}
+
+template<class T, class Start>
+Call<T> KeychainSecretStore::afterProbe(const SecretId &id, bool isWrite, Start start)
+{
+    if (const auto error = obstacle())
+        return answered(Result<T>(*error));
+    const bool mayPrompt = m_prompting == Prompting::Allowed;
+    const auto proceed = [mayPrompt, start](const Result<void> &probed) {
+        if (!probed && !mayPrompt)
+            return answered(Result<T>(probed.error()));
+        return start(!probed && needsUnlock(probed.error()));
+    };
+    const Promise<T> promise;
+    letFinish(chained<T>(m_probe->check({m_service, keyOf(id), isWrite, mayPrompt}), this, proceed), this,
+              [promise](const Result<T> &result) { promise.finish(result); });
+    return promise.call();
 }
 
 template<class T, class Job, class Take>
 Call<T> KeychainSecretStore::run(const SecretId &id, Job *job, Take take)
 {
-    std::unique_ptr<Job> owned(job);
-    if (const auto error = obstacle())
-        return answered(Result<T>(*error));
     const Promise<T> promise;
     auto call = promise.call();
     // The Credential Manager lists the secrets of all programs together, and QtKeychain gives it the key
@@ -95,7 +123,7 @@ Call<T> KeychainSecretStore::run(const SecretId &id, Job *job, Take take)
     job->setKey(hasCredentialManager ? QString(m_service + u'/' + keyOf(id)) : keyOf(id));
     job->setInsecureFallback(false);
     // The job deletes itself when it is done, and not before: the library's answer comes to it.
-    QObject::connect(owned.release(), &QKeychain::Job::finished, job, [promise, job, take](QKeychain::Job *) {
+    QObject::connect(job, &QKeychain::Job::finished, job, [promise, job, take](QKeychain::Job *) {
         const auto error = errorOf(*job);
         promise.finish(error ? Result<T>(*error) : Result<T>(take(*job)));
     });
@@ -105,23 +133,47 @@ Call<T> KeychainSecretStore::run(const SecretId &id, Job *job, Take take)
 
 Call<std::optional<QString>> KeychainSecretStore::read(const SecretId &id)
 {
-    return run<std::optional<QString>>(
-        id, new QKeychain::ReadPasswordJob(m_service), [](const QKeychain::ReadPasswordJob &job) {
-            return job.error() == QKeychain::EntryNotFound ? std::nullopt : std::optional(job.textData());
+    using Secret = std::optional<QString>;
+    return afterProbe<Secret>(id, false, [this, id](bool wasLocked) {
+        auto reading = run<Secret>(
+            id, new QKeychain::ReadPasswordJob(m_service), [](const QKeychain::ReadPasswordJob &job) {
+                return job.error() == QKeychain::EntryNotFound ? std::nullopt : Secret(job.textData());
+            });
+        return chained<Secret>(std::move(reading), this, [this, id, wasLocked](const Result<Secret> &read) {
+            if (!wasLocked || (read && *read))
+                return answered(read);
+            // libsecret answers "not found" if the user has cancelled its prompt.
+            return m_probe->check({m_service, keyOf(id)}).transform([read](const Result<void> &probed) {
+                return probed ? read : Result<Secret>(probed.error());
+            });
         });
+    });
 }
 
 Call<std::monostate> KeychainSecretStore::write(const SecretId &id, const QString &secret)
 {
-    auto *job = new QKeychain::WritePasswordJob(m_service);
-    job->setTextData(secret);
-    return run<std::monostate>(id, job, [](const QKeychain::Job &) { return std::monostate(); });
+    return afterProbe<std::monostate>(id, true, [this, id, secret](bool) {
+        auto *job = new QKeychain::WritePasswordJob(m_service);
+        job->setTextData(secret);
+        return run<std::monostate>(id, job, [](const QKeychain::Job &) { return std::monostate(); });
+    });
 }
 
 Call<std::monostate> KeychainSecretStore::remove(const SecretId &id)
 {
-    return run<std::monostate>(id, new QKeychain::DeletePasswordJob(m_service),
-                               [](const QKeychain::Job &) { return std::monostate(); });
+    const auto removeNow = [this, id] {
+        return run<std::monostate>(id, new QKeychain::DeletePasswordJob(m_service),
+                                   [](const QKeychain::Job &) { return std::monostate(); });
+    };
+    return afterProbe<std::monostate>(id, false, [this, id, removeNow](bool isLocked) {
+        if (!isLocked)
+            return removeNow();
+        // libsecret skips a locked secret and reports success. Reading it makes the desktop prompt.
+        return chained<std::monostate>(read(id), this,
+                                       [removeNow](const Result<std::optional<QString>> &read) {
+                                           return read ? removeNow() : answered<std::monostate>(read.error());
+                                       });
+    });
 }
 
 } // namespace etcdscope

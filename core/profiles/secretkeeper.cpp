@@ -35,7 +35,7 @@ SecretKeeper::SecretKeeper(SecretStore &keychain, SecretStore &thisRun,
 {
 }
 
-Call<SecretKeeper::Found> SecretKeeper::find(const Profile &profile, SecretKind kind)
+Call<SecretKeeper::Found> SecretKeeper::find(const Profile &profile, SecretKind kind, Prompting prompting)
 {
     const Promise<Found> promise;
     auto call = promise.call();
@@ -44,7 +44,7 @@ Call<SecretKeeper::Found> SecretKeeper::find(const Profile &profile, SecretKind 
     } else if (profile.secretKeeping == Profile::SecretKeeping::ThisRun) {
         findInThisRun(profile, kind, {}, promise);
     } else {
-        follow(this, m_keychain.read({profile.id, kind}), promise,
+        follow(this, m_keychain.with(prompting).read({profile.id, kind}), promise,
                [=, this](const Result<std::optional<QString>> &read) {
                    if (read && *read)
                        promise.finish(Found{Place::Keychain, **read, {}});
@@ -115,12 +115,13 @@ Call<SecretKeeper::Kept> SecretKeeper::keep(const Profile &profile, SecretKind k
         keepForThisRun({});
         return call;
     }
-    follow(this, m_keychain.write(id, secret), promise, [=](const Result<std::monostate> &written) {
-        if (written)
-            promise.finish(Kept{Place::Keychain, {}});
-        else
-            keepForThisRun(written.error());
-    });
+    follow(this, m_keychain.with(Prompting::Allowed).write(id, secret), promise,
+           [=](const Result<std::monostate> &written) {
+               if (written)
+                   promise.finish(Kept{Place::Keychain, {}});
+               else
+                   keepForThisRun(written.error());
+           });
     return call;
 }
 
@@ -129,9 +130,11 @@ Call<SecretKeeper::Kept> SecretKeeper::move(const Profile &profile, Profile::Sec
     const Promise<Kept> promise;
     auto call = promise.call();
     if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime) {
-        follow(this, forget(profile.id), promise, [promise](const Result<std::monostate> &forgotten) {
-            promise.finish(Kept{Place::Nowhere, forgotten ? std::nullopt : std::optional(forgotten.error())});
-        });
+        follow(this, forget(profile.id, Prompting::Allowed), promise,
+               [promise](const Result<std::monostate> &forgotten) {
+                   promise.finish(
+                       Kept{Place::Nowhere, forgotten ? std::nullopt : std::optional(forgotten.error())});
+               });
     } else {
         moveNext(profile, former, 0, {}, promise);
     }
@@ -155,12 +158,13 @@ void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping forme
     if (id.kind == SecretKind::SshAnswers) { // never moved: the user has chosen the place of each
         if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
             return proceed({});
-        follow(this, forget(id.profile, id.kind), promise,
+        follow(this, forget(id.profile, id.kind, Prompting::Allowed), promise,
                [proceed](const Result<std::monostate> &forgotten) {
                    proceed(forgotten ? std::nullopt : std::optional(forgotten.error()));
                });
         return;
     }
+    SecretStore *const keychain = &m_keychain.with(Prompting::Allowed);
     const auto put = [=, this](const QString &secret) {
         follow(this, keep(profile, id.kind, secret), promise, [=, this](const Result<Kept> &kept) {
             const auto error = kept ? kept->error : std::optional(kept.error());
@@ -168,7 +172,7 @@ void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping forme
                 proceed(error);
                 return;
             }
-            SecretStore &other = kept->place == Place::Keychain ? m_thisRun : m_keychain;
+            SecretStore &other = kept->place == Place::Keychain ? m_thisRun : *keychain;
             follow(this, other.remove(id), promise, [proceed](const Result<std::monostate> &removed) {
                 const bool failed = !removed && removed.error().kind != ErrorKind::Unsupported;
                 proceed(failed ? std::optional(removed.error()) : std::nullopt);
@@ -177,8 +181,8 @@ void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping forme
     };
     // The keychain may not have taken one that it was to keep: it is looked for in both.
     const bool isInKeychain = former != Profile::SecretKeeping::ThisRun;
-    SecretStore &first = isInKeychain ? m_keychain : m_thisRun;
-    SecretStore &second = isInKeychain ? m_thisRun : m_keychain;
+    SecretStore &first = isInKeychain ? *keychain : m_thisRun;
+    SecretStore &second = isInKeychain ? m_thisRun : *keychain;
     using Read = Result<std::optional<QString>>;
     follow(this, first.read(id), promise, [=, this, &second](const Read &read) {
         if (read && *read) {
@@ -218,34 +222,36 @@ bool SecretKeeper::isForOthers(const Profile &changed, const Profile &saved)
     });
 }
 
-Call<std::monostate> SecretKeeper::forget(const QUuid &profile)
+Call<std::monostate> SecretKeeper::forget(const QUuid &profile, Prompting prompting)
 {
     const Promise<std::monostate> promise;
     auto call = promise.call();
-    forgetNext(profile, {allKinds.begin(), allKinds.end()}, 0, {}, promise);
+    forgetNext(m_keychain.with(prompting), profile, {allKinds.begin(), allKinds.end()}, 0, {}, promise);
     return call;
 }
 
-Call<std::monostate> SecretKeeper::forget(const QUuid &profile, SecretKind kind)
+Call<std::monostate> SecretKeeper::forget(const QUuid &profile, SecretKind kind, Prompting prompting)
 {
     const Promise<std::monostate> promise;
     auto call = promise.call();
-    forgetNext(profile, {kind}, 0, {}, promise);
+    forgetNext(m_keychain.with(prompting), profile, {kind}, 0, {}, promise);
     return call;
 }
 
-void SecretKeeper::forgetNext(const QUuid &profile, std::vector<SecretKind> kinds, int step,
-                              const std::optional<Error> &error, const Promise<std::monostate> &promise)
+void SecretKeeper::forgetNext(SecretStore &keychain, const QUuid &profile, std::vector<SecretKind> kinds,
+                              int step, const std::optional<Error> &error,
+                              const Promise<std::monostate> &promise)
 {
     if (step == int(2 * kinds.size())) {
         promise.finish(error ? Result<std::monostate>(*error) : Result(std::monostate()));
         return;
     }
-    SecretStore &store = step % 2 ? m_keychain : m_thisRun;
+    SecretStore &store = step % 2 ? keychain : m_thisRun;
     follow(this, store.remove({profile, kinds[size_t(step / 2)]}), promise,
-           [=, this](const Result<std::monostate> &removed) {
+           [=, this, &keychain](const Result<std::monostate> &removed) {
                const bool failed = !removed && removed.error().kind != ErrorKind::Unsupported;
-               forgetNext(profile, kinds, step + 1, failed ? std::optional(removed.error()) : error, promise);
+               forgetNext(keychain, profile, kinds, step + 1, failed ? std::optional(removed.error()) : error,
+                          promise);
            });
 }
 

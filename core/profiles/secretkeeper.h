@@ -14,7 +14,7 @@ namespace etcdscope {
 
 /// Finds and stores the secrets of profiles, each in the place that the profile chooses. It never asks the
 /// user; find() only reports that nobody but the user knows the secret. Both stores are borrowed and must
-/// outlive this object.
+/// outlive this object. keep() and move() store what the user has just entered, so the keychain may prompt.
 class SecretKeeper final : public QObject
 {
     Q_OBJECT
@@ -49,7 +49,8 @@ public:
     /// then, for a password, in the environment. The environment's password is used only if the user matches,
     /// and never for an address that comes from others (Profile::isFromOthers). With AskEachTime, only the
     /// environment is searched. The call never fails: a missing secret has Place::Nowhere.
-    [[nodiscard]] Call<Found> find(const Profile &profile, SecretKind kind);
+    [[nodiscard]] Call<Found> find(const Profile &profile, SecretKind kind,
+                                   Prompting prompting = Prompting::Never);
 
     /// Whether `changed` sends its password or token to an address that `saved` does not have, or to the same
     /// address without TLS. The saved password must not go there, because the user gave it for the other
@@ -75,9 +76,10 @@ public:
 
     /// Deletes all secrets of a profile that was removed. Returns the keychain's last error, except that a
     /// missing keychain is no error.
-    [[nodiscard]] Call<std::monostate> forget(const QUuid &profile);
+    [[nodiscard]] Call<std::monostate> forget(const QUuid &profile, Prompting prompting = Prompting::Never);
     /// Deletes one secret of a profile. The answer is as above.
-    [[nodiscard]] Call<std::monostate> forget(const QUuid &profile, SecretKind kind);
+    [[nodiscard]] Call<std::monostate> forget(const QUuid &profile, SecretKind kind,
+                                              Prompting prompting = Prompting::Never);
 
 private:
     [[nodiscard]] Found fromEnvironment(const Profile &profile, SecretKind kind,
@@ -86,7 +88,7 @@ private:
                        const Promise<Found> &promise);
     void moveNext(const Profile &profile, Profile::SecretKeeping former, int kind, const Kept &sum,
                   const Promise<Kept> &promise);
-    void forgetNext(const QUuid &profile, std::vector<SecretKind> kinds, int step,
+    void forgetNext(SecretStore &keychain, const QUuid &profile, std::vector<SecretKind> kinds, int step,
                     const std::optional<Error> &error, const Promise<std::monostate> &promise);
 
     SecretStore &m_keychain;

@@ -36,9 +36,19 @@ struct SecretId
     bool operator==(const SecretId &) const = default;
 };
 
+/// Whether a call may open a prompt. A prompt takes the keyboard, so only what the user has just asked for
+/// may.
+enum class Prompting { Never, Allowed };
+
+/// Whether a SecretStore has failed because it is locked, or because the user has not set it up yet.
+[[nodiscard]] inline bool needsUnlock(const Error &error)
+{
+    return error.kind == ErrorKind::Unauthenticated;
+}
+
 /// A place for secrets. Secrets are never written to another file, a log or an error text. Errors are
-/// Unsupported (there is no such store here, such as no keychain) or Local (the store refused: locked,
-/// denied).
+/// Unsupported (there is no such store here, such as no keychain), Local (the store refused), or those of
+/// needsUnlock(). A call never prompts the user, unless it goes through with().
 class SecretStore : public QObject
 {
     Q_OBJECT
@@ -55,6 +65,15 @@ public:
     [[nodiscard]] virtual Call<std::monostate> write(const SecretId &id, const QString &secret) = 0;
     /// Also succeeds when there is no such secret.
     [[nodiscard]] virtual Call<std::monostate> remove(const SecretId &id) = 0;
+
+    /// Returns a store with the same secrets, which lives as long as this one.
+    [[nodiscard]] SecretStore &with(Prompting prompting)
+    {
+        return prompting == Prompting::Allowed ? promptingStore() : *this;
+    }
+
+protected:
+    [[nodiscard]] virtual SecretStore &promptingStore() { return *this; }
 };
 
 } // namespace etcdscope

@@ -36,9 +36,9 @@ SshAnswerStore::SshAnswerStore(SecretStore &store, const QUuid &profile, QObject
 {
 }
 
-Call<std::optional<QString>> SshAnswerStore::find(const QString &id)
+Call<std::optional<QString>> SshAnswerStore::find(const QString &id, Prompting prompting)
 {
-    return m_store.read(m_id).transform([id](const SavedAnswers &saved) -> SavedAnswers {
+    return m_store.with(prompting).read(m_id).transform([id](const SavedAnswers &saved) -> SavedAnswers {
         if (!saved)
             return saved;
         const QJsonValue answer = sshAnswersIn(*saved).value(id);
@@ -48,20 +48,23 @@ Call<std::optional<QString>> SshAnswerStore::find(const QString &id)
 
 Call<std::monostate> SshAnswerStore::change(const Changes &changes)
 {
-    return chained<std::monostate>(m_store.read(m_id), this, [this, changes](const SavedAnswers &saved) {
-        if (!saved)
-            return answered(Result<std::monostate>(saved.error()));
-        QJsonObject answers = sshAnswersIn(*saved);
-        for (const auto &[id, answer] : changes.asKeyValueRange()) {
-            if (answer)
-                answers.insert(id, *answer);
-            else
-                answers.remove(id);
-        }
-        if (answers.isEmpty())
-            return m_store.remove(m_id);
-        return m_store.write(m_id, QString::fromUtf8(QJsonDocument(answers).toJson(QJsonDocument::Compact)));
-    });
+    SecretStore &store = m_store.with(Prompting::Allowed);
+    return chained<std::monostate>(
+        store.read(m_id), this, [this, &store, changes](const SavedAnswers &saved) {
+            if (!saved)
+                return answered(Result<std::monostate>(saved.error()));
+            QJsonObject answers = sshAnswersIn(*saved);
+            for (const auto &[id, answer] : changes.asKeyValueRange()) {
+                if (answer)
+                    answers.insert(id, *answer);
+                else
+                    answers.remove(id);
+            }
+            if (answers.isEmpty())
+                return store.remove(m_id);
+            return store.write(m_id,
+                               QString::fromUtf8(QJsonDocument(answers).toJson(QJsonDocument::Compact)));
+        });
 }
 
 } // namespace etcdscope

@@ -27,7 +27,8 @@ public:
     SshAnswerStore(SecretStore &store, const QUuid &profile, QObject *parent = nullptr);
 
     /// The errors of both are those of SecretStore.
-    [[nodiscard]] Call<std::optional<QString>> find(const QString &id);
+    [[nodiscard]] Call<std::optional<QString>> find(const QString &id, Prompting prompting);
+    /// The user has asked to save the answers, so the keychain may prompt.
     [[nodiscard]] Call<std::monostate> change(const Changes &changes);
 
 private:

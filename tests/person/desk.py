@@ -83,7 +83,7 @@ class Desk:
             "LC_ALL": "C.UTF-8",
         })
         for name in ("WAYLAND_DISPLAY", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME", "XDG_STATE_HOME",
-                     "AT_SPI_BUS_ADDRESS", "LANGUAGE"):
+                     "AT_SPI_BUS_ADDRESS", "LANGUAGE", "XDG_CURRENT_DESKTOP", "KDE_SESSION_VERSION", "GNOME_KEYRING_CONTROL"):
             os.environ.pop(name, None)
         # It has a bus of its own, which it ends only when it is asked to go.
         self._processes.append(start(["/usr/libexec/at-spi-bus-launcher", "--launch-immediately"], self.log,

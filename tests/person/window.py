@@ -158,7 +158,7 @@ class Window:
         self._bus, self._children = accessibility_bus(), {}
         self._program = wait_until(self._find_program, "the program shows no window")
         self._program.set_cache_mask(Atspi.Cache.NONE)
-        wait_until(self._has_keyboard, "the window does not get the keyboard")
+        wait_until(self.has_keyboard, "the window does not get the keyboard")
 
     def _find_program(self):
         assert self.process.poll() is None, f"the program ended with {self.process.returncode}"
@@ -173,7 +173,7 @@ class Window:
                 pass  # one that ends just now
         return None
 
-    def _has_keyboard(self):
+    def has_keyboard(self):
         return any(thing.active for thing in self.things() if thing.role == "frame")
 
     def things(self):

@@ -12,7 +12,12 @@ namespace etcdscope {
 class MemoryWorkKeys final : public WorkKeySource
 {
 public:
-    enum class State { Open, Locked, Prompting };
+    enum class State {
+        Open,
+        Absent,
+        Locked,
+        Slow, ///< answers after open()
+    };
 
     WorkKey key = WorkKey::generate();
     State state = State::Open;
@@ -25,14 +30,20 @@ public:
     [[nodiscard]] Call<void> provideKey() override
     {
         ++requests;
-        if (state == State::Locked)
+        if (state == State::Absent || state == State::Locked)
             return answered<void>(Error{});
         if (state == State::Open)
             QMetaObject::invokeMethod(
-                this, [this] { unlock(); }, Qt::QueuedConnection);
+                this, [this] { open(); }, Qt::QueuedConnection);
         return m_waiting.emplace_back().call();
     }
-    void unlock()
+    [[nodiscard]] bool isLocked() const override { return state == State::Locked; }
+    [[nodiscard]] Call<void> unlock() override
+    {
+        open();
+        return answered<void>({});
+    }
+    void open()
     {
         state = State::Open;
         add(key);

@@ -83,6 +83,18 @@ void Connections::prepare(const QUuid &id, const ProfileSecrets &known, QWidget 
             });
 }
 
+void Connections::prepareUnasked(const Profile &profile,
+                                 const std::function<void(const SessionSettings &)> &proceed,
+                                 const std::function<void()> &needsUser)
+{
+    auto *inquiry = new SecretInquiry(m_secrets, profile, {}, SecretDialog::Purpose::Open, true, nullptr);
+    inquiry->setParent(this);
+    connect(inquiry, &SecretInquiry::found, this,
+            [this, profile, proceed](const ProfileSecrets &secrets) { resolve(profile, secrets, proceed); });
+    connect(inquiry, &SecretInquiry::missed, this, needsUser);
+    inquiry->start();
+}
+
 void Connections::prepareUnsaved(Profile profile, const ProfileSecrets &known, QWidget *window,
                                  const std::function<void(const SessionSettings &)> &proceed)
 {

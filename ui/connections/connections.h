@@ -40,6 +40,10 @@ public:
     /// Opens a connection: finds the secrets, or asks the user for them, and then emits sessionRequested().
     /// Does nothing when there is no such connection.
     void open(const QUuid &id, QWidget *window);
+    /// Like prepare(), if the user has not asked for the connection just now: calls `needsUser` instead of
+    /// showing a dialog or letting the keychain prompt.
+    void prepareUnasked(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
+                        const std::function<void()> &needsUser);
     /// Like open(), for a session that exists already. Secrets in `known` are used and not looked up. At the
     /// end `proceed` is called instead of emitting a signal; it is never called if the user cancels.
     void prepare(const QUuid &id, const ProfileSecrets &known, QWidget *window,
@@ -71,7 +75,10 @@ public:
                    const std::function<void(const QString &)> &entered);
     /// Makes what answers the questions of ssh for one session or test, over `window`. Answers can be kept
     /// where the connection keeps its passwords, and in memory for a session without a saved connection.
-    [[nodiscard]] std::shared_ptr<SshAnswerer> sshAnswerer(const SessionSettings &settings, QWidget *window);
+    /// For `first` and `isAttended`, see SshInquiry::restrictPrompts().
+    [[nodiscard]] std::shared_ptr<SshAnswerer> sshAnswerer(const SessionSettings &settings, QWidget *window,
+                                                           Prompting first = Prompting::Allowed,
+                                                           std::function<bool()> isAttended = {});
     /// Lets the user import connections from addresses, flags, variables or a file.
     ImportDialog *import(QWidget *window);
 

@@ -50,7 +50,7 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
         if (placeOf(typed, kind))
             continue;
         ++*left;
-        auto call = m_secrets.forget(changed.id, kind);
+        auto call = m_secrets.forget(changed.id, kind, Prompting::Allowed);
         call.then(this, [proceed, left](const Result<std::monostate> &) {
             if (--*left == 0)
                 proceed();
@@ -200,7 +200,8 @@ void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QW
         });
 }
 
-std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &settings, QWidget *window)
+std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &settings, QWidget *window,
+                                                      Prompting first, std::function<bool()> isAttended)
 {
     using Keeping = Profile::SecretKeeping;
     using Place = SshInquiry::Place;
@@ -218,6 +219,7 @@ std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &set
         profileTitle(profileOf(settings)),
         keeping == Keeping::AskEachTime ? nullptr : std::make_unique<SshAnswerStore>(*secrets, id), place,
         window);
+    inquiry->restrictPrompts(first, std::move(isAttended));
     // The keychain may take longer than a connection test lives.
     connect(inquiry.get(), &SshInquiry::changesWanted, this,
             [this, id, secrets, keeping, currentKeeping](const SshAnswerStore::Changes &changes) {
@@ -269,7 +271,8 @@ void Connections::lookForKeychain(const Profile &profile, QObject *context,
     asked.secretKeeping = Profile::SecretKeeping::Keychain;
     auto look = std::make_shared<Call<SecretKeeper::Found>>(m_secrets.find(asked, SecretKind::Password));
     look->then(context, [proceed, look](const Result<SecretKeeper::Found> &found) {
-        proceed(found && found->error ? found->error->detail : QString());
+        // A locked keychain is no problem: it prompts when a secret is saved.
+        proceed(found && found->error && !needsUnlock(*found->error) ? found->error->detail : QString());
     });
 }
 

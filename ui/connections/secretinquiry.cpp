@@ -46,9 +46,9 @@ void SecretInquiry::findNext()
         return;
     }
     const SecretKind kind = m_open.takeFirst();
-    m_call = m_keeper.find(m_profile, kind);
+    m_call = m_keeper.find(m_profile, kind, m_window ? Prompting::Allowed : Prompting::Never);
     m_call.then(this, [this, kind](const Result<SecretKeeper::Found> &result) {
-        if (result && result->error)
+        if (result && result->error && !needsUnlock(*result->error))
             m_keychainProblem = result->error->detail;
         const bool isFound = result && result->place != SecretKeeper::Place::Nowhere;
         if (isFound && fits(kind, result->secret)) {

@@ -17,7 +17,8 @@ class SecretInquiry final : public QObject
 
 public:
     /// `keeper` is borrowed and must outlive this object. `window` is the parent. Unless `mayUseSaved`, the
-    /// user is asked for the password even if it is saved: see SecretKeeper::isForOthers().
+    /// user is asked for the password even if it is saved: see SecretKeeper::isForOthers(). Without a
+    /// window, the keychain does not prompt either.
     SecretInquiry(SecretKeeper &keeper, const Profile &profile, const ProfileSecrets &typed,
                   SecretDialog::Purpose purpose, bool mayUseSaved, QWidget *window);
 

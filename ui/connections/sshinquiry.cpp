@@ -29,14 +29,23 @@ SshInquiry::SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved
 {
 }
 
+void SshInquiry::restrictPrompts(Prompting first, std::function<bool()> isAttended)
+{
+    m_prompting = first;
+    m_isAttended = std::move(isAttended);
+}
+
 Call<QString> SshInquiry::answer(const SshQuestion &question, bool mayAskUser)
 {
+    mayAskUser = mayAskUser && m_prompting == Prompting::Allowed && (!m_isAttended || m_isAttended());
+    if (question.kind == SshQuestion::Kind::Notice && !mayAskUser)
+        return Promise<QString>().call(); // an answer would end ssh, which may only wait for a security key
     if (!m_saved || question.id.isEmpty())
         return ask(question, mayAskUser, false);
     if (m_sent.contains(question.id))
         m_refused.insert(question.id);
-    return chained<QString>(m_saved->find(question.id), this,
-                            [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
+    return chained<QString>(m_saved->find(question.id, mayAskUser ? Prompting::Allowed : Prompting::Never),
+                            this, [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
                                 if (!saved || !*saved || question.isRepeated ||
                                     m_refused.contains(question.id))
                                     return ask(question, mayAskUser, bool(saved));
@@ -84,6 +93,7 @@ Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool
 
 void SshInquiry::finish(bool isLoggedIn)
 {
+    m_prompting = Prompting::Allowed;
     m_sent.clear();
     const SshAnswerStore::Changes changes = std::exchange(m_changes, {});
     if (!isLoggedIn || changes.isEmpty())

@@ -10,6 +10,7 @@
 #include <QPointer>
 #include <QSet>
 
+#include <functional>
 #include <memory>
 
 namespace etcdscope {
@@ -32,6 +33,10 @@ public:
     /// `connection` is the name to show. Without `saved`, nothing is looked up or saved.
     SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, Place place, QWidget *window);
 
+    /// Neither the user nor the keychain is prompted while `isAttended` returns false. With Prompting::Never,
+    /// the same holds for the first ssh, which the user has not asked for.
+    void restrictPrompts(Prompting first, std::function<bool()> isAttended);
+
     [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
     void finish(bool isLoggedIn) override;
 
@@ -46,6 +51,8 @@ private:
     const std::unique_ptr<SshAnswerStore> m_saved;
     const Place m_place;
     const QPointer<QWidget> m_window;
+    Prompting m_prompting = Prompting::Allowed; // for the present ssh
+    std::function<bool()> m_isAttended;
     QSet<QString> m_sent;              // ids whose saved answer this ssh has got last
     QSet<QString> m_refused;           // ids whose saved answer is wrong
     SshAnswerStore::Changes m_changes; // wait for the login

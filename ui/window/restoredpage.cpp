@@ -30,8 +30,16 @@ void RestoredPage::request()
     if (std::exchange(m_requested, true))
         return;
     // The page stays if the user declines to give a password.
-    m_view->setContent(m_view->title(), tr("It is not connected yet."), tr("Open"));
+    m_view->setContent(tr("%1 is not connected yet").arg(m_name), {}, tr("Open"));
     emit requested();
+}
+
+void RestoredPage::waitForUser()
+{
+    m_view->setContent(m_view->title(), tr("It needs a password or a token, or the keychain is locked."),
+                       tr("Open"));
+    if (isVisible())
+        focusFirst();
 }
 
 void RestoredPage::focusFirst()

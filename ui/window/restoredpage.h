@@ -20,6 +20,8 @@ public:
     [[nodiscard]] const QString &name() const { return m_name; }
     /// Emits requested(), unless that has happened before.
     void request();
+    /// Says that opening the session needs a prompt, and waits for the button.
+    void waitForUser();
     void focusFirst();
 
 signals:

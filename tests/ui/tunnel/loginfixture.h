@@ -12,6 +12,30 @@
 
 namespace etcdscope {
 
+/// A keychain in memory that counts how often it was allowed to prompt.
+class CountingKeychain final : public SecretStore
+{
+public:
+    int prompts = 0;
+
+    Call<std::optional<QString>> read(const SecretId &id) override { return m_secrets.read(id); }
+    Call<std::monostate> write(const SecretId &id, const QString &secret) override
+    {
+        return m_secrets.write(id, secret);
+    }
+    Call<std::monostate> remove(const SecretId &id) override { return m_secrets.remove(id); }
+
+protected:
+    SecretStore &promptingStore() override
+    {
+        ++prompts;
+        return *this;
+    }
+
+private:
+    MemorySecretStore m_secrets;
+};
+
 /// Saved connections in a temporary folder, with a keychain in memory and a window to ask in.
 struct LoginFixture
 {
@@ -45,7 +69,7 @@ struct LoginFixture
 
     QTemporaryDir folder;
     ProfileStore store{folder.filePath(QStringLiteral("profiles.json"))};
-    MemorySecretStore keychain;
+    CountingKeychain keychain;
     MemorySecretStore thisRun;
     SecretKeeper keeper;
     Connections connections{store, keeper};

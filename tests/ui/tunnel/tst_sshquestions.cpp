@@ -54,6 +54,8 @@ wants() {
     exit 255
 }
 case "$*" in
+*' late') [ -e %2/up ] || { echo 'ssh: connect to host late port 22: No route to host' >&2; exit 255; }
+    wants "ops@node$(printf '\47')s password: " right;;
 *' pass') wants "ops@node$(printf '\47')s password: " right;;
 *' code') wants '(ops@node) Password: ' right; echo 'Open your app.' >&2; wants '(ops@node) <b>Code</b>: ' 123456;;
 esac
@@ -85,6 +87,8 @@ private slots:
     void aWrongSavedAnswerIsSentOnce();
     void aCodeIsNeverSaved();
     void aRestartAsksNothing();
+    void aHostThatComesUpLaterAsksNothing();
+    void aTabThatNobodyWaitsForAsksNothing();
     void aPassphraseKeptUntilQuittingSurvivesAReconnect();
     void anUnsavedConnectionKeepsAnAnswerOnRequest();
     void otherProcessesCannotAsk();
@@ -397,9 +401,40 @@ void TestSshQuestions::aRestartAsksNothing()
     m_session->refresh();
     QVERIFY(answer(u"open sesame"_s, true));
     QTRY_VERIFY_WITH_TIMEOUT(keychain().contains(u"open sesame"), 20'000);
-    QVERIFY(cut());
+    const int prompts = m_saved->keychain.prompts;
+    QVERIFY(prompts > 0 && cut());
     (void)m_etcd.etcdctl({"put", "back", "1"});
     QTRY_VERIFY_WITH_TIMEOUT(seesKey(*m_session, "back"), 30'000);
+    QCOMPARE(m_saved->keychain.prompts, prompts);
+}
+
+void TestSshQuestions::aHostThatComesUpLaterAsksNothing()
+{
+    open(m_server->at("late"));
+    QTRY_VERIFY_WITH_TIMEOUT(m_session->tunnel()->failure().has_value(), 20'000);
+    writeFile(path("up"), u"yes"_s);
+    QVERIFY(givesUp(Cause::NeedsAnswer));
+    QVERIFY(!question() && m_saved->keychain.prompts == 0);
+    m_session->refresh();
+    QVERIFY(answer(u"right"_s) && becomesLive());
+}
+
+void TestSshQuestions::aTabThatNobodyWaitsForAsksNothing()
+{
+    m_profile.tunnel = {.kind = TunnelSettings::Kind::Ssh, .host = m_server->at("locked")};
+    const auto isInFront = std::make_shared<bool>(true);
+    m_session = std::make_unique<Session>(*sessionSettings(m_profile));
+    m_session->setSshAnswerer(m_saved->connections.sshAnswerer(
+        m_session->settings(), &m_saved->window, Prompting::Never, [isInFront] { return *isInFront; }));
+    m_session->open(); // as at startup
+    QVERIFY(givesUp(Cause::NeedsAnswer));
+    m_session->refresh();
+    *isInFront = false;
+    QVERIFY(givesUp(Cause::NeedsAnswer));
+    QVERIFY(!question() && m_saved->keychain.prompts == 0);
+    *isInFront = true;
+    m_session->refresh();
+    QVERIFY(answer(u"open sesame"_s) && becomesLive());
 }
 
 void TestSshQuestions::aPassphraseKeptUntilQuittingSurvivesAReconnect()

@@ -171,12 +171,14 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     QVERIFY(w.type("valueText", "edited"));
 
     // Nothing is done in the tab while the token expires.
+    const QSignalSpy asked(w.view, &SessionView::loginRequested);
+    const QWidget *const editor = w.window.focusWidget();
     w.view->setLogin({.user = {}, .password = {}, .token = tokenOf(etcd)});
     ETCDSCOPE_SOON(summary.state == u"signed out" && w.says("window.tabAlert", "Signed out"));
     QCOMPARE(summary.level, SessionSummary::Level::Failed);
     QCOMPARE(summary.user, QString());
     ETCDSCOPE_SOON(health().words == u"Signed out");
-    const QSignalSpy asked(w.view, &SessionView::loginRequested);
+    QVERIFY(asked.isEmpty() && w.window.focusWidget() == editor);
     QVERIFY(w.click("window.tabAlert"));
     QCOMPARE(asked.size(), 1);
 

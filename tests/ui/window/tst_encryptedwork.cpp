@@ -9,10 +9,12 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
+#include "tests/ui/window/windowsupport.h"
 
 #include <QApplication>
 #include <QDirIterator>
 #include <QProcess>
+#include <QPushButton>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -73,7 +75,9 @@ int runUntilKilled(int argc, char **argv)
     Application program(line, settings, words.value(2), &keychain);
     program.start();
     SessionView *const view = program.window().currentSession();
-    const auto isLocked = [view] { return view->findChild<QWidget *>(u"session.retryKey"_s) != nullptr; };
+    const auto isLocked = [view] {
+        return view->findChild<QWidget *>(u"session.unlockKeychain"_s) != nullptr;
+    };
     const auto isKept = [view] {
         return view->session().firstLink() && view->session().firstLink()->keys().drafts().isKept();
     };
@@ -157,7 +161,7 @@ private slots:
     {
         begin();
         MemoryWorkKeys locked;
-        locked.state = MemoryWorkKeys::State::Locked;
+        locked.state = MemoryWorkKeys::State::Absent;
         openWith(locked);
         ETCDSCOPE_SOON(keys().drafts().isKept());
         QVERIFY(workWithPasswords(keys()) && w->trigger("view.changes"));
@@ -165,12 +169,12 @@ private slots:
         QVERIFY(w->select("journalList", "undo not saved on disk") &&
                 w->select("stageList", "not saved on disk"));
         QVERIFY(!w->row("journalList", "/plain").contains("not saved"));
-        locked.unlock();
+        locked.open();
         QVERIFY(endsWell(keys().workKeeper()->save()) && w->view->unsavedCount() == 0);
 
         MemoryWorkKeys again;
         again.key = locked.key;
-        again.state = MemoryWorkKeys::State::Locked;
+        again.state = MemoryWorkKeys::State::Absent;
         openWith(again);
         ETCDSCOPE_SOON(w->says("session.messages", "cannot be decrypted"));
         again.state = MemoryWorkKeys::State::Open;
@@ -184,6 +188,54 @@ private slots:
         QVERIFY(w->click("session.takeWork"));
         ETCDSCOPE_SOON(WorkKeeper::filesIn(shelf(), u"*.work"_s) == QStringList{keys().workPath()});
         QVERIFY(keys().drafts().contains("/env") && filesWithPassword().isEmpty());
+        w.reset();
+    }
+
+    void oneNoticeOffersUnlockAndTheWorkMerges_data()
+    {
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<QByteArray>("value");
+        QTest::newRow("stored") << QByteArray("workConflicts.stored") << QByteArray("stored\nb\nc\n");
+        QTest::newRow("new") << QByteArray("workConflicts.allNew") << QByteArray("a\nb\nnew\n");
+        QTest::newRow("both") << QByteArray("workConflicts.both") << QByteArray("stored\nb\nnew\n");
+    }
+    void oneNoticeOffersUnlockAndTheWorkMerges()
+    {
+        QFETCH(const QByteArray, button);
+        QFETCH(const QByteArray, value);
+        begin();
+        fill(2);
+        const auto edit = [this](const QByteArray &key, const QByteArray &text) {
+            keys().drafts().put({.key = key, .base = entry(key), .value = text});
+        };
+        MemoryWorkKeys first;
+        first.state = MemoryWorkKeys::State::Locked;
+        openWith(first);
+        ETCDSCOPE_SOON(keys().drafts().isKept());
+        edit("/many/1000", "stored\nb\nc\n");
+        edit("/many/1001", "password: " + plantedPassword());
+        QVERIFY(endsWell(keys().workKeeper()->save()));
+        QVERIFY(w->says("session.messages", "kept on disk unencrypted") &&
+                w->click("session.unlockKeychain"));
+        QVERIFY(endsWell(keys().workKeeper()->save()) && !w->part("session.messages"));
+
+        MemoryWorkKeys second;
+        second.key = first.key;
+        second.state = MemoryWorkKeys::State::Locked;
+        openWith(second);
+        ETCDSCOPE_SOON(w->says("session.messages", "Stored edits cannot be opened"));
+        edit("/many/1000", "a\nb\nnew\n");
+        QVERIFY(w->click("session.unlockKeychain"));
+        ETCDSCOPE_SOON(w->says("session.messages", "conflict with new ones: /many/1000."));
+        QVERIFY(keys().drafts().contains("/many/1001") && w->view->unsavedCount() > 0);
+        QVERIFY(!QApplication::activeModalWidget() && w->click("session.resolveWork"));
+        const QPointer<QWidget> dialog = w->view->findChild<QWidget *>(u"workConflicts"_s);
+        ETCDSCOPE_SOON(dialog->findChild<QPushButton *>(u"workConflicts.both"_s));
+        QCOMPARE(namelessWidgets(*dialog), QString());
+        dialog->findChild<QPushButton *>(QLatin1String(button))->click();
+        ETCDSCOPE_SOON(!dialog || !dialog->isVisible());
+        QCOMPARE(keys().drafts().find("/many/1000")->value, value);
+        QVERIFY(w->view->unsavedCount() == 0 && !w->says("session.messages", "conflict"));
         w.reset();
     }
 

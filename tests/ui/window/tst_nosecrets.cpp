@@ -10,6 +10,7 @@
 #include "tests/ui/window/windowsupport.h"
 #include "ui/connections/secretdialog.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -220,6 +221,9 @@ void TestNoSecrets::aDayOfWorkLeavesNone()
         for (QWidget *widget : QApplication::topLevelWidgets())
             window = window ? window : qobject_cast<MainWindow *>(widget);
         QVERIFY(window);
+        auto *const waiting = window->findChild<EmptyView *>(QStringLiteral("session.restoredView"));
+        QTRY_VERIFY_WITH_TIMEOUT(!waiting->explanation().isEmpty(), 30'000);
+        emit waiting->activated();
         QTRY_VERIFY_WITH_TIMEOUT(window->findChild<SecretDialog *>(), 30'000);
         auto *const sheet = window->findChild<SecretDialog *>();
         const auto fields = sheet->findChildren<QLineEdit *>();

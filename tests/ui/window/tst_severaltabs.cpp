@@ -209,7 +209,7 @@ void TestSeveralTabs::editsThatAreNotToBeKeptAreAskedAbout_data()
     QTest::addColumn<int>("files");
     QTest::newRow("brought back") << QStringLiteral("keptEdits.restore") << true << 0;
     QTest::newRow("deleted") << QStringLiteral("keptEdits.delete") << false << 0;
-    QTest::newRow("later") << QStringLiteral("keptEdits.later") << false << 1;
+    QTest::newRow("later") << QString() << false << 1;
 }
 
 void TestSeveralTabs::editsThatAreNotToBeKeptAreAskedAbout()
@@ -239,12 +239,11 @@ void TestSeveralTabs::editsThatAreNotToBeKeptAreAskedAbout()
     QCOMPARE(kept().size(), 1);
     run.tabs()->setCurrentWidget(first);
     run.window->findChild<QAction *>(QStringLiteral("file.closeTab"))->trigger();
-    QMessageBox *question = nullptr;
-    QTRY_VERIFY_WITH_TIMEOUT((question = second->findChild<QMessageBox *>(QStringLiteral("keptEdits"))),
-                             30'000);
-    QVERIFY2(question->informativeText().contains(QStringLiteral("/a")), qPrintable(question->text()));
+    QTRY_VERIFY_WITH_TIMEOUT(saidIn(second).contains(u"earlier session: /a"), 30'000);
+    QVERIFY(!QApplication::activeModalWidget()); // it comes at any time, so it must not take the keyboard
     QCOMPARE(kept().size(), 1);
-    question->findChild<QPushButton *>(answer)->click();
+    if (!answer.isEmpty())
+        second->findChild<QPushButton *>(answer)->click();
     QCOMPARE(kept().size(), files);
     DraftStore &drafts = second->session().firstLink()->keys().drafts();
     QCOMPARE(drafts.contains("/a"), areBack);

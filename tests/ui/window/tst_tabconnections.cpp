@@ -8,6 +8,7 @@
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/testdialog.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
@@ -204,6 +205,9 @@ void TestTabConnections::aPasswordDoesNotFollowAChangedAddress()
     profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
     QVERIFY(!keep(profile).isNull());
     run();
+    QTRY_VERIFY(part<EmptyView>("session.restoredView")->explanation().contains(u"needs a password"));
+    QVERIFY(!part<QLineEdit>("secrets.password")); // nothing asks by itself at startup
+    emit part<EmptyView>("session.restoredView")->activated();
     QTRY_VERIFY(part<QLineEdit>("secrets.password"));
     part<QLineEdit>("secrets.password")->setText(QStringLiteral("for the first address"));
     QVERIFY(click("secrets.open"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/owneronly.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workconflicts.h"
 #include "core/edit/workkeeper.h"
 #include "core/values/secretrules.h"
 #include "tests/support/memoryworkkeys.h"
@@ -189,34 +190,72 @@ private slots:
         QVERIFY(m_run->drafts.contains("/b") && m_run->failed.isEmpty());
     }
 
-    void aLateKeyLosesNeitherEdit()
+    void aLateKeyLosesNeitherSide_data()
     {
+        QTest::addColumn<QByteArray>("choice");
+        QTest::addColumn<QByteArray>("expected");
+        const QByteArray stored = "/a=stored /mine=1 /old=1 form=stored +/kept=1 +/r= +/s=stored +/t=x";
+        QTest::newRow("none") << QByteArray() << stored;
+        QTest::newRow("stored") << QByteArray("stored") << stored;
+        QTest::newRow("new") << QByteArray("new")
+                             << QByteArray("/a=typed /mine=1 /old=1 form=typed +/kept=1 +/s=typed +/t=typed");
+    }
+    void aLateKeyLosesNeitherSide()
+    {
+        QFETCH(const QByteArray, choice);
+        QFETCH(const QByteArray, expected);
         QVERIFY(open());
         edit("/a", "stored");
+        edit("/old", "1");
+        m_run->drafts.setNewKey({.name = u"/n"_s, .value = "stored"});
+        m_run->stage.put({Write::create("/s", "stored"), Write::create("/kept", "1")});
+        Write from = Write::remove({.key = "/r", .value = "x", .modRevision = 4});
+        Write to = Write::create("/t", "x");
+        from.partner = to.key;
+        to.partner = from.key;
+        m_run->stage.add({sharedChange({from}), sharedChange({to})});
+        m_run->templates.setTexts({{u"one"_s, u"stored"_s}});
         QVERIFY(succeeds(m_run->keeper.save()));
-        create(State::Prompting);
-        const QSignalSpy conflict(&m_run->keeper, &WorkKeeper::editsConflict);
+
+        create(State::Slow);
+        const QSignalSpy restored(&m_run->keeper, &WorkKeeper::restored);
         m_run->keeper.setKeyWait(0);
         m_run->keeper.start();
         (void)beginDelete("/b", "1");
         QTRY_VERIFY_WITH_TIMEOUT(!m_run->journal.log(), 30'000); // writes do not wait for the user
         edit("/a", "typed");
-        m_run->keys.unlock();
-        QTRY_COMPARE_WITH_TIMEOUT(conflict.size(), 1, 30'000);
-        QCOMPARE(m_run->drafts.find("/a")->value, "typed");
-        m_run->drafts.remove("/a");
-        QTRY_VERIFY_WITH_TIMEOUT(m_run->drafts.contains("/a"), 30'000);
-        QCOMPARE(m_run->drafts.find("/a")->value, "stored");
+        edit("/mine", "1");
+        m_run->drafts.setNewKey({.name = u"/n"_s, .value = "typed"});
+        m_run->stage.put({Write::create("/s", "typed"), Write::create("/t", "typed")});
+        m_run->templates.setTexts({{u"one"_s, u"typed"_s}});
+        m_run->keys.open();
+        QTRY_COMPARE_WITH_TIMEOUT(restored.size(), 1, 30'000);
+        QCOMPARE(workText(), "/a=typed /mine=1 /old=1 form=typed +/kept=1 +/s=typed +/t=typed");
+        QCOMPARE(m_run->templates.texts().values(), QStringList({u"typed"_s, u"stored"_s}));
+        WorkConflicts &conflicts = m_run->keeper.conflicts();
+        QSet<qsizetype> ids;
+        for (const WorkConflicts::Conflict &conflict : conflicts.all())
+            ids += conflict.id;
+        QCOMPARE(ids.size(), 4);
+        QVERIFY(!succeeds(m_run->keeper.save()) && !m_run->drafts.isKept()); // so closing the tab asks
+        if (!choice.isEmpty()) {
+            conflicts.resolve(ids, choice == "new" ? WorkConflicts::Side::New : WorkConflicts::Side::Stored);
+            QCOMPARE(workText(), expected);
+            QVERIFY(m_run->drafts.isKept() &&
+                    m_run->drafts.findDiscarded("/a", choice == "new" ? "stored" : "typed"));
+        }
+        QVERIFY(open());
+        QCOMPARE(workText(), expected);
     }
 
     void anOpenPromptHoldsNoWriteBack()
     {
-        QVERIFY(open(State::Prompting));
+        QVERIFY(open(State::Slow));
         m_run->keeper.setKeyWait(0);
         QVERIFY(beginDelete("/a", "ordinary"));
         edit("/db/password", "hunter2");
         QVERIFY(succeeds(m_run->keeper.save()) && isOnDisk("ordinary") && !isOnDisk("hunter2"));
-        m_run->keys.unlock();
+        m_run->keys.open();
         close();
         QVERIFY(!isOnDisk("ordinary") && open() && m_run->drafts.contains("/db/password"));
         QCOMPARE(previousValues(), "ordinary");
@@ -332,6 +371,18 @@ private:
             {Write::remove({.key = key, .value = value, .modRevision = 4})}};
         return succeeds(
             m_run->journal.beginWrites(m_run->journal.newRun(), std::make_shared<WriteList>(groups)));
+    }
+    /// The drafts, the New Key form, and the staged changes with a plus.
+    [[nodiscard]] QByteArray workText() const
+    {
+        QByteArrayList parts;
+        for (const QByteArray &key : m_run->drafts.keys())
+            parts += key + '=' + m_run->drafts.find(key)->value;
+        std::ranges::sort(parts);
+        parts += "form=" + m_run->drafts.newKey().value;
+        for (const SharedChange &change : m_run->stage.changes())
+            parts += '+' + change->write.key + '=' + change->write.value;
+        return parts.join(' ');
     }
     [[nodiscard]] QByteArray previousValues() const
     {

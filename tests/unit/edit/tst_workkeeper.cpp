@@ -3,6 +3,7 @@
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workconflicts.h"
 #include "core/edit/workkeeper.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/journalentries.h"
@@ -106,7 +107,7 @@ private slots:
     void whatIsTypedBeforeItIsReadIsWritten();
     void oneFileHasOneKeeper();
     void theNextKeeperGoesOnWithTheWork();
-    void whatWouldBeLostIsWaitedFor();
+    void twoEditsOfOneKeyAreAConflict();
     void whoComesBackAtOnceFindsTheLastChange();
     void workIsRemovedUnlessItHasAKeeper();
     void onlyTheNewestOfTheJournalStays();
@@ -393,7 +394,7 @@ void TestWorkKeeper::theNextKeeperGoesOnWithTheWork()
     QCOMPARE(again.drafts.size(), 2);
 }
 
-void TestWorkKeeper::whatWouldBeLostIsWaitedFor()
+void TestWorkKeeper::twoEditsOfOneKeyAreAConflict()
 {
     auto first = std::make_unique<Work>(m_path);
     QVERIFY(first->start());
@@ -407,14 +408,12 @@ void TestWorkKeeper::whatWouldBeLostIsWaitedFor()
     second.drafts.put(draftOf("/b", 1));
     QTRY_COMPARE(second.waiting.size(), 1);
     first.reset();
-    QVERIFY(waitForFile());
-    // It has been its turn when somebody else could have the file: it gave that back.
-    QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(m_path + QStringLiteral(".lock")), 30'000);
-    const bool tookIt = QTest::qWaitFor([&second] { return second.restored.size() > 0; }, 500);
-    QVERIFY(!tookIt);
-    QVERIFY(!second.drafts.isKept());
-    second.drafts.remove("/a");
     QTRY_COMPARE_WITH_TIMEOUT(second.restored.size(), 1, 30'000);
+    WorkConflicts &conflicts = second.keeper->conflicts();
+    QCOMPARE(conflicts.all().size(), 1);
+    QCOMPARE(second.drafts.find("/a")->value, other.value);
+    QVERIFY(!second.drafts.isKept());
+    conflicts.resolve({conflicts.all().first().id}, WorkConflicts::Side::Stored);
     QCOMPARE(second.drafts.find("/a")->value, allBytes());
     QVERIFY(second.drafts.isKept());
 }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keychain/keychainsecretstore.h"
 
+#include "core/keychain/keychainprobe.h"
 #include "tests/support/testclass.h"
 
 #include <QDBusConnection>
 #include <QDBusConnectionInterface>
+#include <QDBusMessage>
+#include <QDBusVirtualObject>
 #include <QDirIterator>
 #include <QFile>
 #include <QLibrary>
@@ -12,6 +15,8 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <atomic>
 
 using namespace etcdscope;
 
@@ -47,6 +52,59 @@ void expectUnsupported()
     QCOMPARE(removed->error().kind, ErrorKind::Unsupported);
 }
 
+/// A service on the bus that counts its calls. It answers as KWallet, and refuses everything else.
+class CountingService final : public QDBusVirtualObject
+{
+public:
+    std::atomic<int> refused = 0;
+    std::atomic<bool> isWalletOpen = false;
+
+    explicit CountingService(const QString &name)
+    {
+        QDBusConnection bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, name);
+        bus.registerVirtualObject(QStringLiteral("/"), this, QDBusConnection::SubPath);
+        bus.registerService(name);
+    }
+
+    QString introspect(const QString &) const override { return {}; }
+    bool handleMessage(const QDBusMessage &call, const QDBusConnection &bus) override
+    {
+        if (call.member() == u"networkWallet")
+            return bus.send(call.createReply(QStringLiteral("kdewallet")));
+        if (call.member() == u"isOpen" && call.arguments() == QVariantList{QStringLiteral("kdewallet")})
+            return bus.send(call.createReply(bool(isWalletOpen)));
+        ++refused;
+        return bus.send(call.createErrorReply(QDBusError::Failed, QStringLiteral("refused")));
+    }
+};
+
+template<class T> bool endsLocked(Call<T> call)
+{
+    const auto answer = wait(std::move(call));
+    return answer && !answer->ok() && needsUnlock(answer->error());
+}
+
+bool restartKeyring(QProcess &daemon, bool isUnlocked)
+{
+    const auto isThere = [] {
+        return QDBusConnection::sessionBus()
+            .interface()
+            ->isServiceRegistered(QStringLiteral("org.freedesktop.secrets"))
+            .value();
+    };
+    daemon.kill();
+    daemon.waitForFinished(Patience);
+    if (!QTest::qWaitFor([&isThere] { return !isThere(); }, Patience))
+        return false;
+    QStringList arguments{QStringLiteral("--foreground"), QStringLiteral("--components=secrets")};
+    if (isUnlocked)
+        arguments += QStringLiteral("--unlock");
+    daemon.start(QStringLiteral("gnome-keyring-daemon"), arguments);
+    daemon.write("password of the keyring");
+    daemon.closeWriteChannel();
+    return QTest::qWaitFor(isThere, Patience);
+}
+
 } // namespace
 
 /// Each function runs in a process with a session bus of its own, see TestKeychainSecretStore.
@@ -59,6 +117,48 @@ private slots:
     {
         QVERIFY(QDBusConnection::sessionBus().interface()); // the bus itself is there
         expectUnsupported();
+    }
+
+    void onlyARequestedCallPrompts()
+    {
+        const CountingService prompter(QStringLiteral("org.gnome.keyring.SystemPrompter"));
+        KeychainSecretStore store;
+        const SecretId id{QUuid::createUuid(), SecretKind::Password};
+        QProcess daemon;
+        QVERIFY(restartKeyring(daemon, false)); // without a keyring
+        QVERIFY(endsLocked(store.write(id, QStringLiteral("geheim"))));
+
+        QVERIFY(restartKeyring(daemon, true));
+        auto writing = store.write(id, QStringLiteral("geheim"));
+        writing.cancel();
+        const auto found = wait(store.read(id));
+        QVERIFY(found && found->ok() && **found);
+        QProcess::execute(QStringLiteral("dbus-send"),
+                          {QStringLiteral("--print-reply"), QStringLiteral("--dest=org.freedesktop.secrets"),
+                           QStringLiteral("/org/freedesktop/secrets"),
+                           QStringLiteral("org.freedesktop.Secret.Service.Lock"),
+                           QStringLiteral("array:objpath:/org/freedesktop/secrets/collection/login")});
+        QVERIFY(endsLocked(store.read(id)) && endsLocked(store.write(id, QString())) &&
+                endsLocked(store.remove(id)));
+        QCOMPARE(prompter.refused.load(), 0);
+
+        // A prompt that unlocks nothing is neither "no such secret" nor "removed".
+        QVERIFY(endsLocked(store.with(Prompting::Allowed).read(id)));
+        QVERIFY(endsLocked(store.with(Prompting::Allowed).remove(id)));
+        QVERIFY(prompter.refused > 0);
+        daemon.kill();
+        daemon.waitForFinished(Patience);
+    }
+
+    void aClosedWalletIsLocked()
+    {
+        qputenv("KDE_SESSION_VERSION", "5");
+        CountingService wallet(QStringLiteral("org.kde.kwalletd5"));
+        KeychainProbe probe;
+        QVERIFY(endsLocked(probe.check({})));
+        wallet.isWalletOpen = true;
+        QVERIFY(wait(probe.check({}))->ok());
+        QCOMPARE(wallet.refused.load(), 0);
     }
 
     void secretsAreKept()
@@ -118,6 +218,8 @@ private slots:
     void deadBusIsNoKeychain();
     void busWithoutServiceIsNoKeychain();
     void secretsAreKept();
+    void onlyARequestedCallPrompts();
+    void aClosedWalletIsLocked() { runOnABus("aClosedWalletIsLocked"); }
 
 private:
     void runOnABus(const char *function);
@@ -131,7 +233,8 @@ void TestKeychainSecretStore::init()
     for (const char *name : {"HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
         qputenv(name, QFile::encodeName(m_home->path()));
     // Nothing may ask: neither a window of a prompter, nor somebody else's bus.
-    for (const char *name : {"DBUS_SESSION_BUS_ADDRESS", "DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP"})
+    for (const char *name : {"DBUS_SESSION_BUS_ADDRESS", "DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP",
+                             "KDE_SESSION_VERSION"})
         qunsetenv(name);
 }
 
@@ -199,6 +302,13 @@ void TestKeychainSecretStore::secretsAreKept()
         QVERIFY2(!file.readAll().contains("geheim"), qPrintable(file.fileName()));
     }
     QVERIFY(files > 1); // the keyring is there, and sealed
+}
+
+void TestKeychainSecretStore::onlyARequestedCallPrompts()
+{
+    if (QStandardPaths::findExecutable(QStringLiteral("gnome-keyring-daemon")).isEmpty())
+        QSKIP("gnome-keyring-daemon is not on PATH");
+    runOnABus("onlyARequestedCallPrompts");
 }
 
 static int runHereOrOnABus(int argc, char **argv)
