@@ -1467,6 +1467,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>--%1 needs --endpoint, --profile, --snapshot or --playground.</source>
         <translation>--%1 braucht --endpoint, --profile, --snapshot oder --playground.</translation>
     </message>
+    <message>
+        <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
+        <translation>Liest v2-Schlüssel über das Quorum. Jedes Lesen erzeugt einen Raft-Eintrag.</translation>
+    </message>
 </context>
 <context>
     <name>ConflictRows</name>
@@ -3135,6 +3139,22 @@ Hilfe: &apos;%1 --help&apos;
         <source>The cluster rejected the request: %1</source>
         <translation>Der Cluster hat die Anfrage abgelehnt: %1</translation>
     </message>
+    <message>
+        <source>v2 writes and quorum reads are blocked, because a member&apos;s version is unknown. They would crash etcd 3.6.</source>
+        <translation>v2-Schreibzugriffe und Quorum-Reads sind gesperrt, weil die Version eines Members unbekannt ist. Sie würden etcd 3.6 zum Absturz bringen.</translation>
+    </message>
+    <message>
+        <source>v2 writes and quorum reads are blocked, because a member runs etcd 3.6 or later. They would crash it.</source>
+        <translation>v2-Schreibzugriffe und Quorum-Reads sind gesperrt, weil ein Member mit etcd 3.6 oder neuer läuft. Sie würden ihn zum Absturz bringen.</translation>
+    </message>
+    <message>
+        <source>If no member is being upgraded, choose “Allow v2 Writes…” in the Cluster menu.</source>
+        <translation>Wenn gerade kein Member aktualisiert wird, wählen Sie „v2-Schreiben erlauben…“ im Menü Cluster.</translation>
+    </message>
+    <message>
+        <source>Use the v3 API, or read v2 keys without quorum reads.</source>
+        <translation>Verwenden Sie die v3-API, oder lesen Sie v2-Schlüssel ohne Quorum-Reads.</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -3931,6 +3951,18 @@ Hilfe: &apos;%1 --help&apos;
         <source>%1 refuses writes because the CORRUPT alarm is active.</source>
         <translation>%1 lehnt Schreibvorgänge ab, weil der CORRUPT-Alarm aktiv ist.</translation>
     </message>
+    <message>
+        <source>v2 entries</source>
+        <translation>v2-Einträge</translation>
+    </message>
+    <message>
+        <source>%1 does not start with etcd 3.6, because its WAL has v2 entries.</source>
+        <translation>%1 startet nicht mit etcd 3.6, weil sein WAL v2-Einträge enthält.</translation>
+    </message>
+    <message>
+        <source>etcd 3.5 still starts on these files. 3.6 replays the WAL since the last snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is %1.</source>
+        <translation>etcd 3.5 startet mit diesen Dateien weiterhin. 3.6 spielt das WAL seit dem letzten Snapshot ab und stürzt mit „detected disallowed v2 WAL“ ab. Der letzte v2-Eintrag ist %1.</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -4478,10 +4510,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Vor %1 brauchen alle Member mindestens %2.</translation>
     </message>
     <message>
-        <source>%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check v2store”, and migrate it first.</source>
-        <translation>%1 hat keine v2-API. Ist --enable-v2 gesetzt, suchen Sie mit „etcdutl check v2store“ nach v2-Daten, und migrieren Sie diese zuerst.</translation>
-    </message>
-    <message>
         <source>The next upgrade is to etcd %1.</source>
         <translation>Das nächste Upgrade führt zu etcd %1.</translation>
     </message>
@@ -4903,6 +4931,18 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>If that frees too little, current keys or leases take the space. Remove some, or raise --quota-backend-bytes.</source>
         <translation>Wird dadurch zu wenig frei, belegen aktuelle Schlüssel oder Leases den Platz. Entfernen Sie einige, oder erhöhen Sie --quota-backend-bytes.</translation>
     </message>
+    <message>
+        <source>%1 serves stale v2 keys.</source>
+        <translation>%1 liefert veraltete v2-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Its index stays behind that of the other members. Check for a stuck disk or a broken link to the leader.</source>
+        <translation>Sein Index bleibt hinter dem der anderen Member zurück. Prüfen Sie, ob die Platte hängt oder die Verbindung zum Leader gestört ist.</translation>
+    </message>
+    <message>
+        <source>%1 has no v2 API, and panics on v2 entries in the WAL. Each v2 write and quorum read is one, and so is /health with --enable-v2 or on etcd 3.4. “etcdutl check v2store” can miss them. To be safe, do this first:</source>
+        <translation>%1 hat keine v2-API und stürzt bei v2-Einträgen im WAL ab. Jeder v2-Schreibzugriff und Quorum-Read ist ein solcher, ebenso /health mit --enable-v2 oder unter etcd 3.4. „etcdutl check v2store“ kann sie übersehen. Tun Sie zur Sicherheit zuerst Folgendes:</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -5240,10 +5280,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Alle Member müssen demselben Leader folgen.</translation>
     </message>
     <message>
-        <source>Every voting member must complete a linearizable read.</source>
-        <translation>Jeder Voter muss einen linearisierbaren Lesezugriff abschließen.</translation>
-    </message>
-    <message>
         <source>Every member must apply what the cluster has committed.</source>
         <translation>Jeder Member muss anwenden, was der Cluster committet hat.</translation>
     </message>
@@ -5370,6 +5406,14 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Every member&apos;s DB size must stay below its quota.</source>
         <translation>Die DB-Größe jedes Members muss unter seiner Quota bleiben.</translation>
+    </message>
+    <message>
+        <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
+        <translation>Jeder stimmberechtigte Member muss einen linearisierbaren Read abschließen. Mit der v2-API muss er den Index der anderen erreichen.</translation>
+    </message>
+    <message>
+        <source>Before etcd 3.4, listing alarms adds a raft entry. Reload the Cluster page to list them.</source>
+        <translation>Vor etcd 3.4 erzeugt das Auflisten der Alarme einen Raft-Eintrag. Laden Sie die Seite Cluster neu, um sie aufzulisten.</translation>
     </message>
 </context>
 <context>
@@ -7120,6 +7164,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>the WAL may have more</source>
         <translation>das WAL kann mehr enthalten</translation>
+    </message>
+    <message>
+        <source>This member has been used with the v2 API. Its v2 keys are not included: only a running member can show or export them.</source>
+        <translation>Dieser Member wurde mit der v2-API verwendet. Seine v2-Schlüssel sind nicht enthalten: Nur ein laufender Member kann sie anzeigen oder exportieren.</translation>
     </message>
 </context>
 <context>
@@ -11788,6 +11836,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <comment>an endpoint, a member</comment>
         <translation>%1 (Follower, Leader ist %2)</translation>
     </message>
+    <message>
+        <source>v2 quorum reads</source>
+        <translation>v2-Quorum-Reads</translation>
+    </message>
+    <message>
+        <source>v2 reads from one member</source>
+        <translation>v2 liest von einem Member</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -11932,6 +11988,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
         <translation>Liest diesen Snapshot oder dieses Datenverzeichnis, auch aus einem Archiv oder einer Pipe. - ist stdin.</translation>
+    </message>
+    <message>
+        <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
+        <translation>Liest v2-Schlüssel über das Quorum. Jedes Lesen erzeugt einen Raft-Eintrag.</translation>
     </message>
 </context>
 <context>
@@ -14394,6 +14454,25 @@ Exit status: 0, or 2 after an error.</source>
         <translation>Die Zahlen eines Clusters sind ohne --exact geschätzt. Die eines Snapshots sind genau.
 Ohne Quelle gelten die ETCDCTL_-Variablen, danach 127.0.0.1:2379.
 Exit-Status: 0, oder 2 nach einem Fehler.</translation>
+    </message>
+</context>
+<context>
+    <name>V2UpgradeText</name>
+    <message>
+        <source>Export the v2 keys that you need, then delete all v2 keys and directories, also hidden keys with a TTL, and all v2 users and roles.</source>
+        <translation>Exportieren Sie die benötigten v2-Schlüssel. Löschen Sie dann alle v2-Schlüssel und -Verzeichnisse, auch versteckte Schlüssel mit TTL, sowie alle v2-Benutzer und -Rollen.</translation>
+    </message>
+    <message>
+        <source>Restart each member on etcd 3.5, without --enable-v2 and with --snapshot-count=1.</source>
+        <translation>Starten Sie jeden Member mit etcd 3.5 neu, ohne --enable-v2 und mit --snapshot-count=1.</translation>
+    </message>
+    <message>
+        <source>After the last restart, write two v3 keys, and check that every member then logs “saved snapshot”.</source>
+        <translation>Schreiben Sie nach dem letzten Neustart zwei v3-Schlüssel, und prüfen Sie, dass danach jeder Member „saved snapshot“ protokolliert.</translation>
+    </message>
+    <message>
+        <source>Upgrade the members, and remove --snapshot-count=1.</source>
+        <translation>Aktualisieren Sie die Member, und entfernen Sie --snapshot-count=1.</translation>
     </message>
 </context>
 <context>
@@ -17518,6 +17597,89 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Both made the same change to the lines marked “=”.</source>
         <translation>Zeilen mit „=“ haben beide gleich geändert.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConflictsDialog</name>
+    <message>
+        <source>not staged</source>
+        <translation>nicht vorgemerkt</translation>
+    </message>
+    <message>
+        <source>renamed from %1</source>
+        <translation>umbenannt von %1</translation>
+    </message>
+    <message>
+        <source>renamed to %1</source>
+        <translation>umbenannt in %1</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>angelegt</translation>
+    </message>
+    <message>
+        <source>another lease or TTL</source>
+        <translation>andere Lease oder TTL</translation>
+    </message>
+    <message>
+        <source>edited</source>
+        <translation>geändert</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
+    </message>
+    <message>
+        <source>Keep All &amp;Stored</source>
+        <translation>Alle &amp;gesicherten behalten</translation>
+    </message>
+    <message>
+        <source>Keep All &amp;New</source>
+        <translation>Alle &amp;neuen behalten</translation>
+    </message>
+    <message>
+        <source>Choose what to keep. Nothing is written to the cluster.</source>
+        <translation>Wählen Sie, was bleibt. In den Cluster wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Lines with − are stored, and lines with + are new.</source>
+        <translation>Zeilen mit − sind gesichert, Zeilen mit + sind neu.</translation>
+    </message>
+    <message>
+        <source>Keep Stored</source>
+        <translation>Gesicherte behalten</translation>
+    </message>
+    <message>
+        <source>Keep New</source>
+        <translation>Neue behalten</translation>
+    </message>
+    <message>
+        <source>Unsaved edit</source>
+        <translation>Ungespeicherte Änderung</translation>
+    </message>
+    <message>
+        <source>The new edit was saved, staged or discarded</source>
+        <translation>Die neue Änderung wurde gespeichert, vorgemerkt oder verworfen</translation>
+    </message>
+    <message>
+        <source>Merge Both</source>
+        <translation>Beide mergen</translation>
+    </message>
+    <message>
+        <source>New Key form. New name: %1</source>
+        <translation>Formular „Neuer Schlüssel“. Neuer Name: %1</translation>
+    </message>
+    <message>
+        <source>Staged change. Stored: %1. New: %2.</source>
+        <translation>Vorgemerkte Änderung. Gesichert: %1. Neu: %2.</translation>
+    </message>
+    <message>
+        <source>Both edits of %1 change the same lines. Keep one of them.</source>
+        <translation>Beide Änderungen an %1 betreffen dieselben Zeilen. Behalten Sie eine davon.</translation>
     </message>
 </context>
 <context>
@@ -22783,6 +22945,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeychainNotice</name>
+    <message>
+        <source>Earlier local data for this cluster cannot be opened.</source>
+        <translation>Frühere lokale Daten dieses Clusters lassen sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Stored edits cannot be opened, and new edits, staged changes and undo are not kept on disk.</source>
+        <translation>Gesicherte Änderungen lassen sich nicht öffnen. Neue und vorgemerkte Änderungen und der Rückgängig-Verlauf werden nicht auf der Festplatte gesichert.</translation>
+    </message>
+    <message>
+        <source>Edits are kept on disk unencrypted, including secret values.</source>
+        <translation>Änderungen werden unverschlüsselt auf der Festplatte gesichert, auch geheime Werte.</translation>
+    </message>
+    <message>
+        <source>Edits are kept on disk unencrypted, and those with a secret value are not kept.</source>
+        <translation>Änderungen werden unverschlüsselt auf der Festplatte gesichert, solche mit geheimen Werten gar nicht.</translation>
+    </message>
+    <message>
+        <source>The keychain is locked or not set up.</source>
+        <translation>Der Schlüsselbund ist gesperrt oder nicht eingerichtet.</translation>
+    </message>
+    <message>
+        <source>Unlock Keychain…</source>
+        <translation>Schlüsselbund entsperren…</translation>
+    </message>
+    <message>
+        <source>The keychain was not unlocked.</source>
+        <translation>Der Schlüsselbund wurde nicht entsperrt.</translation>
     </message>
 </context>
 <context>
@@ -29189,8 +29382,12 @@ Nicht verfügbar: %2</translation>
         <translation>Öffnen</translation>
     </message>
     <message>
-        <source>It is not connected yet.</source>
-        <translation>Die Verbindung besteht noch nicht.</translation>
+        <source>%1 is not connected yet</source>
+        <translation>%1 ist noch nicht verbunden</translation>
+    </message>
+    <message>
+        <source>It needs a password or a token, or the keychain is locked.</source>
+        <translation>Ein Passwort oder Token wird benötigt, oder der Schlüsselbund ist gesperrt.</translation>
     </message>
 </context>
 <context>
@@ -30928,6 +31125,25 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>The transfer failed after %1 of %2. %3</source>
         <translation>Die Übertragung brach nach %1 von %2 ab. %3</translation>
+    </message>
+    <message>
+        <source>A snapshot includes no v2 keys. This cluster lists none.</source>
+        <translation>Ein Snapshot enthält keine v2-Schlüssel. Dieser Cluster listet keine auf.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The snapshot does not include the %Ln v2 key(s) of this cluster.</source>
+        <translation>
+            <numerusform>Der Snapshot enthält den %Ln v2-Schlüssel dieses Clusters nicht.</numerusform>
+            <numerusform>Der Snapshot enthält die %Ln v2-Schlüssel dieses Clusters nicht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The snapshot does not include the v2 keys of this cluster.</source>
+        <translation>Der Snapshot enthält die v2-Schlüssel dieses Clusters nicht.</translation>
+    </message>
+    <message>
+        <source>Export v2 Keys…</source>
+        <translation>v2-Schlüssel exportieren…</translation>
     </message>
 </context>
 <context>
@@ -34155,6 +34371,65 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::V2Actions</name>
+    <message>
+        <source>Use v2 &amp;Quorum Reads</source>
+        <translation>v2-&amp;Quorum-Reads verwenden</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>Sitzung</translation>
+    </message>
+    <message>
+        <source>Allow &amp;v2 Writes…</source>
+        <translation>&amp;v2-Schreiben erlauben…</translation>
+    </message>
+    <message>
+        <source>v2 Quorum Reads</source>
+        <translation>v2-Quorum-Reads</translation>
+    </message>
+    <message>
+        <source>Read v2 keys through the quorum in this tab?</source>
+        <translation>v2-Schlüssel in diesem Tab über das Quorum lesen?</translation>
+    </message>
+    <message>
+        <source>Such reads are never stale, but each one adds an entry to the raft log of every member. etcd 3.6 panics on these entries, so they can stop a later upgrade.</source>
+        <translation>Solche Reads sind nie veraltet, aber jeder erzeugt einen Eintrag im Raft-Log aller Member. etcd 3.6 stürzt bei diesen Einträgen ab, sodass sie ein späteres Upgrade verhindern können.</translation>
+    </message>
+    <message>
+        <source>Use Quorum Reads</source>
+        <translation>Quorum-Reads verwenden</translation>
+    </message>
+    <message>
+        <source>The members cannot be listed.</source>
+        <translation>Die Member können nicht aufgelistet werden.</translation>
+    </message>
+    <message>
+        <source>The version of these members is unknown: %1.</source>
+        <translation>Die Version dieser Member ist unbekannt: %1.</translation>
+    </message>
+    <message>
+        <source>Allow v2 Writes</source>
+        <translation>v2-Schreiben erlauben</translation>
+    </message>
+    <message>
+        <source>Do all members run etcd 3.5?</source>
+        <translation>Laufen alle Member mit etcd 3.5?</translation>
+    </message>
+    <message>
+        <source>A v2 write or quorum read crashes every member that runs etcd 3.6, or is upgraded to it next, and can cost the quorum.</source>
+        <translation>Ein v2-Schreibzugriff oder Quorum-Read bringt jeden Member zum Absturz, der mit etcd 3.6 läuft oder als Nächstes darauf aktualisiert wird, und kann das Quorum kosten.</translation>
+    </message>
+    <message>
+        <source>This session does not use the v2 API.</source>
+        <translation>Diese Sitzung verwendet die v2-API nicht.</translation>
+    </message>
+    <message>
+        <source>No member&apos;s version blocks v2 writes.</source>
+        <translation>Keine Member-Version sperrt v2-Schreibzugriffe.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ValueBar</name>
     <message>
         <source>More actions for the value</source>
@@ -35022,21 +35297,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
 <context>
     <name>etcdscope::WorkShelf</name>
     <message>
-        <source>Unsaved Edits</source>
-        <translation>Ungespeicherte Änderungen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session with %1 found.</source>
-        <translation>
-            <numerusform>%n ungespeicherte Änderung aus einer früheren Sitzung mit %1 gefunden.</numerusform>
-            <numerusform>%n ungespeicherte Änderungen aus einer früheren Sitzung mit %1 gefunden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Decide Later</source>
-        <translation>Später entscheiden</translation>
-    </message>
-    <message>
         <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
         <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Ungespeicherte Änderungen dieses Tabs werden nicht auf der Festplatte gesichert.</translation>
     </message>
@@ -35047,14 +35307,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>Ihre Wahl ließ sich nicht auf der Festplatte speichern. Sie gilt, bis dieser Tab geschlossen wird.</translation>
-    </message>
-    <message>
-        <source>%1
-
-This session does not keep edits on disk. Continue editing to save them to the cluster, or discard them.</source>
-        <translation>%1
-
-Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie weiter, um sie im Cluster zu speichern, oder verwerfen Sie sie.</translation>
     </message>
     <message>
         <source>Continue Editing</source>
@@ -35094,10 +35346,6 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
     <message>
         <source>Local data opens once its key is unlocked.</source>
         <translation>Die lokalen Daten öffnen sich, sobald ihr Schlüssel entsperrt ist.</translation>
-    </message>
-    <message>
-        <source>Local data has other edits of keys that you have edited here. It opens once you save or discard yours.</source>
-        <translation>Die lokalen Daten enthalten andere Änderungen an Schlüsseln, die Sie hier bearbeitet haben. Sie öffnen sich, sobald Sie Ihre Änderungen speichern oder verwerfen.</translation>
     </message>
     <message>
         <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
@@ -35141,6 +35389,24 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
             <numerusform>%Ln vorgemerkte Änderung mit Secrets ließ sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
             <numerusform>%Ln vorgemerkte Änderungen mit Secrets ließen sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>%n ungespeicherte Änderung aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
+            <numerusform>%n ungespeicherte Änderungen aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
+        <translation>
+            <numerusform>%n gesicherte Änderung steht im Konflikt mit einer neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
+            <numerusform>%n gesicherte Änderungen stehen im Konflikt mit neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts…</source>
+        <translation>Konflikte lösen…</translation>
     </message>
 </context>
 <context>

@@ -2033,6 +2033,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::SnapshotPage</name>
+    <message numerus="yes">
+        <source>The snapshot does not include the %Ln v2 key(s) of this cluster.</source>
+        <translation>
+            <numerusform>The snapshot does not include the %Ln v2 key of this cluster.</numerusform>
+            <numerusform>The snapshot does not include the %Ln v2 keys of this cluster.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::StagePanel</name>
     <message numerus="yes">
         <source>%Ln staged change(s)</source>
@@ -2253,13 +2263,6 @@
 <context>
     <name>etcdscope::WorkShelf</name>
     <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session with %1 found.</source>
-        <translation>
-            <numerusform>%n unsaved edit from an earlier session with %1 found.</numerusform>
-            <numerusform>%n unsaved edits from an earlier session with %1 found.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n unsaved edit(s) from last time: %1</source>
         <translation>
             <numerusform>%n unsaved edit from last time: %1</numerusform>
@@ -2271,6 +2274,20 @@
         <translation>
             <numerusform>%Ln staged change with a secret could not be restored. Review the rest before you apply it.</numerusform>
             <numerusform>%Ln staged changes with secrets could not be restored. Review the rest before you apply it.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>%n unsaved edit from an earlier session: %1. This session does not keep edits on disk.</numerusform>
+            <numerusform>%n unsaved edits from an earlier session: %1. This session does not keep edits on disk.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
+        <translation>
+            <numerusform>%n stored edit conflicts with a new one: %1. Until you resolve this, only the stored version is kept on disk.</numerusform>
+            <numerusform>%n stored edits conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</numerusform>
         </translation>
     </message>
 </context>

@@ -1459,6 +1459,10 @@ Try &apos;%1 --help&apos;.
         <source>--%1 needs --endpoint, --profile, --snapshot or --playground.</source>
         <translation>--%1 需要 --endpoint、--profile、--snapshot 或 --playground。</translation>
     </message>
+    <message>
+        <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
+        <translation>通过法定人数读取 v2 键。每次读取都会增加一个 Raft 条目。</translation>
+    </message>
 </context>
 <context>
     <name>ConflictRows</name>
@@ -3122,6 +3126,22 @@ Try &apos;%1 --help&apos;.
         <source>The cluster rejected the request: %1</source>
         <translation>集群拒绝了请求：%1</translation>
     </message>
+    <message>
+        <source>v2 writes and quorum reads are blocked, because a member&apos;s version is unknown. They would crash etcd 3.6.</source>
+        <translation>某个成员的版本未知，因此已阻止 v2 写入和法定人数读取。它们会导致 etcd 3.6 崩溃。</translation>
+    </message>
+    <message>
+        <source>v2 writes and quorum reads are blocked, because a member runs etcd 3.6 or later. They would crash it.</source>
+        <translation>某个成员运行 etcd 3.6 或更高版本，因此已阻止 v2 写入和法定人数读取。它们会导致该成员崩溃。</translation>
+    </message>
+    <message>
+        <source>If no member is being upgraded, choose “Allow v2 Writes…” in the Cluster menu.</source>
+        <translation>如果没有成员正在升级，请在“集群”菜单中选择“允许 v2 写入…”。</translation>
+    </message>
+    <message>
+        <source>Use the v3 API, or read v2 keys without quorum reads.</source>
+        <translation>请使用 v3 API，或在读取 v2 键时不使用法定人数读取。</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -3913,6 +3933,18 @@ Try &apos;%1 --help&apos;.
         <source>%1 refuses writes because the CORRUPT alarm is active.</source>
         <translation>%1 拒绝写入，因为已触发 CORRUPT 告警。</translation>
     </message>
+    <message>
+        <source>v2 entries</source>
+        <translation>v2 条目</translation>
+    </message>
+    <message>
+        <source>%1 does not start with etcd 3.6, because its WAL has v2 entries.</source>
+        <translation>%1 的 WAL 含有 v2 条目，因此无法用 etcd 3.6 启动。</translation>
+    </message>
+    <message>
+        <source>etcd 3.5 still starts on these files. 3.6 replays the WAL since the last snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is %1.</source>
+        <translation>etcd 3.5 仍可用这些文件启动。3.6 会重放上次快照之后的 WAL，并因“detected disallowed v2 WAL”而崩溃。最后一个 v2 条目是 %1。</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -4455,10 +4487,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>升级到 %1 之前，所有成员至少需要 %2。</translation>
     </message>
     <message>
-        <source>%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check v2store”, and migrate it first.</source>
-        <translation>%1 没有 v2 API。如果设置了 --enable-v2，请用“etcdutl check v2store”查找 v2 数据并先行迁移。</translation>
-    </message>
-    <message>
         <source>The next upgrade is to etcd %1.</source>
         <translation>下一步应升级到 etcd %1。</translation>
     </message>
@@ -4880,6 +4908,18 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>If that frees too little, current keys or leases take the space. Remove some, or raise --quota-backend-bytes.</source>
         <translation>如果释放的空间太少，说明空间被现有的键或租约占用。请删除一些，或调高 --quota-backend-bytes。</translation>
     </message>
+    <message>
+        <source>%1 serves stale v2 keys.</source>
+        <translation>%1 返回已过时的 v2 键。</translation>
+    </message>
+    <message>
+        <source>Its index stays behind that of the other members. Check for a stuck disk or a broken link to the leader.</source>
+        <translation>它的索引一直落后于其他成员。请检查磁盘是否卡住，或与 Leader 的连接是否中断。</translation>
+    </message>
+    <message>
+        <source>%1 has no v2 API, and panics on v2 entries in the WAL. Each v2 write and quorum read is one, and so is /health with --enable-v2 or on etcd 3.4. “etcdutl check v2store” can miss them. To be safe, do this first:</source>
+        <translation>%1 没有 v2 API，遇到 WAL 中的 v2 条目会崩溃。每次 v2 写入和法定人数读取都是这样的条目，启用 --enable-v2 时或 etcd 3.4 上的 /health 也是。“etcdutl check v2store”可能发现不了它们。为稳妥起见，请先执行以下步骤：</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -5216,10 +5256,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>所有成员必须跟随同一个 Leader。</translation>
     </message>
     <message>
-        <source>Every voting member must complete a linearizable read.</source>
-        <translation>每个投票成员都必须能完成线性一致读。</translation>
-    </message>
-    <message>
         <source>Every member must apply what the cluster has committed.</source>
         <translation>每个成员都必须应用集群已提交的内容。</translation>
     </message>
@@ -5346,6 +5382,14 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Every member&apos;s DB size must stay below its quota.</source>
         <translation>每个成员的数据库大小必须低于其配额。</translation>
+    </message>
+    <message>
+        <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
+        <translation>每个投票成员都必须完成一次线性一致读。使用 v2 API 时，它必须达到其他成员的索引。</translation>
+    </message>
+    <message>
+        <source>Before etcd 3.4, listing alarms adds a raft entry. Reload the Cluster page to list them.</source>
+        <translation>在 etcd 3.4 之前，列出告警会增加一个 Raft 条目。重新加载“集群”页即可列出。</translation>
     </message>
 </context>
 <context>
@@ -7070,6 +7114,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>the WAL may have more</source>
         <translation>WAL 中可能还有更多</translation>
+    </message>
+    <message>
+        <source>This member has been used with the v2 API. Its v2 keys are not included: only a running member can show or export them.</source>
+        <translation>此成员曾使用 v2 API。这里不包含它的 v2 键：只有运行中的成员才能显示或导出它们。</translation>
     </message>
 </context>
 <context>
@@ -11701,6 +11749,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <comment>an endpoint, a member</comment>
         <translation>%1（Follower，Leader 是 %2）</translation>
     </message>
+    <message>
+        <source>v2 quorum reads</source>
+        <translation>v2 法定人数读取</translation>
+    </message>
+    <message>
+        <source>v2 reads from one member</source>
+        <translation>v2 从单个成员读取</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -11845,6 +11901,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
         <translation>读取此快照或数据目录，也可以来自归档或管道。- 表示 stdin。</translation>
+    </message>
+    <message>
+        <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
+        <translation>通过法定人数读取 v2 键。每次读取都会增加一个 Raft 条目。</translation>
     </message>
 </context>
 <context>
@@ -14263,6 +14323,25 @@ Exit status: 0, or 2 after an error.</source>
         <translation>未指定 --exact 时，集群的数据是估算值。快照的数据是精确的。
 未指定来源时，使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
 退出状态：0，出错时为 2。</translation>
+    </message>
+</context>
+<context>
+    <name>V2UpgradeText</name>
+    <message>
+        <source>Export the v2 keys that you need, then delete all v2 keys and directories, also hidden keys with a TTL, and all v2 users and roles.</source>
+        <translation>导出需要的 v2 键，然后删除所有 v2 键和目录（包括带 TTL 的隐藏键）以及所有 v2 用户和角色。</translation>
+    </message>
+    <message>
+        <source>Restart each member on etcd 3.5, without --enable-v2 and with --snapshot-count=1.</source>
+        <translation>用 etcd 3.5 重启每个成员，去掉 --enable-v2，并加上 --snapshot-count=1。</translation>
+    </message>
+    <message>
+        <source>After the last restart, write two v3 keys, and check that every member then logs “saved snapshot”.</source>
+        <translation>最后一次重启后写入两个 v3 键，并确认每个成员随后都在日志中记录了“saved snapshot”。</translation>
+    </message>
+    <message>
+        <source>Upgrade the members, and remove --snapshot-count=1.</source>
+        <translation>升级各成员，并去掉 --snapshot-count=1。</translation>
     </message>
 </context>
 <context>
@@ -17357,6 +17436,89 @@ Not available: %2</source>
     <message>
         <source>Both made the same change to the lines marked “=”.</source>
         <translation>标有“=”的行，双方做了相同的修改。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConflictsDialog</name>
+    <message>
+        <source>not staged</source>
+        <translation>未暂存</translation>
+    </message>
+    <message>
+        <source>renamed from %1</source>
+        <translation>由 %1 重命名</translation>
+    </message>
+    <message>
+        <source>renamed to %1</source>
+        <translation>重命名为 %1</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>another lease or TTL</source>
+        <translation>其他租约或 TTL</translation>
+    </message>
+    <message>
+        <source>edited</source>
+        <translation>已编辑</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>Keep All &amp;Stored</source>
+        <translation>全部保留已存储的(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Keep All &amp;New</source>
+        <translation>全部保留新的(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose what to keep. Nothing is written to the cluster.</source>
+        <translation>请选择要保留的内容。不会向集群写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Lines with − are stored, and lines with + are new.</source>
+        <translation>带 − 的行是已存储的，带 + 的行是新的。</translation>
+    </message>
+    <message>
+        <source>Keep Stored</source>
+        <translation>保留已存储的</translation>
+    </message>
+    <message>
+        <source>Keep New</source>
+        <translation>保留新的</translation>
+    </message>
+    <message>
+        <source>Unsaved edit</source>
+        <translation>未保存的编辑</translation>
+    </message>
+    <message>
+        <source>The new edit was saved, staged or discarded</source>
+        <translation>新的编辑已保存、暂存或放弃</translation>
+    </message>
+    <message>
+        <source>Merge Both</source>
+        <translation>合并两者</translation>
+    </message>
+    <message>
+        <source>New Key form. New name: %1</source>
+        <translation>“新建键”表单。新名称：%1</translation>
+    </message>
+    <message>
+        <source>Staged change. Stored: %1. New: %2.</source>
+        <translation>暂存的变更。已存储：%1。新的：%2。</translation>
+    </message>
+    <message>
+        <source>Both edits of %1 change the same lines. Keep one of them.</source>
+        <translation>对 %1 的两处编辑修改了相同的行。请保留其中之一。</translation>
     </message>
 </context>
 <context>
@@ -22584,6 +22746,37 @@ Not available: %2</source>
     <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeychainNotice</name>
+    <message>
+        <source>Earlier local data for this cluster cannot be opened.</source>
+        <translation>无法打开此集群之前的本地数据。</translation>
+    </message>
+    <message>
+        <source>Stored edits cannot be opened, and new edits, staged changes and undo are not kept on disk.</source>
+        <translation>无法打开已存储的编辑；新的编辑、暂存的变更和撤销记录不会保留到磁盘。</translation>
+    </message>
+    <message>
+        <source>Edits are kept on disk unencrypted, including secret values.</source>
+        <translation>编辑会以未加密形式保留到磁盘，包括机密值。</translation>
+    </message>
+    <message>
+        <source>Edits are kept on disk unencrypted, and those with a secret value are not kept.</source>
+        <translation>编辑会以未加密形式保留到磁盘，含机密值的编辑不会保留。</translation>
+    </message>
+    <message>
+        <source>The keychain is locked or not set up.</source>
+        <translation>密钥环已锁定或尚未设置。</translation>
+    </message>
+    <message>
+        <source>Unlock Keychain…</source>
+        <translation>解锁密钥环…</translation>
+    </message>
+    <message>
+        <source>The keychain was not unlocked.</source>
+        <translation>密钥环未解锁。</translation>
     </message>
 </context>
 <context>
@@ -28939,8 +29132,12 @@ Not available: %2</source>
         <translation>打开</translation>
     </message>
     <message>
-        <source>It is not connected yet.</source>
-        <translation>尚未连接。</translation>
+        <source>%1 is not connected yet</source>
+        <translation>%1 尚未连接</translation>
+    </message>
+    <message>
+        <source>It needs a password or a token, or the keychain is locked.</source>
+        <translation>需要密码或令牌，或者密钥环已锁定。</translation>
     </message>
 </context>
 <context>
@@ -30676,6 +30873,24 @@ These steps restore it:</source>
     <message>
         <source>The transfer failed after %1 of %2. %3</source>
         <translation>传输到 %1 时中断，共 %2。%3</translation>
+    </message>
+    <message>
+        <source>A snapshot includes no v2 keys. This cluster lists none.</source>
+        <translation>快照不包含 v2 键。此集群未列出任何 v2 键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The snapshot does not include the %Ln v2 key(s) of this cluster.</source>
+        <translation>
+            <numerusform>快照不包含此集群的 %Ln 个 v2 键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The snapshot does not include the v2 keys of this cluster.</source>
+        <translation>快照不包含此集群的 v2 键。</translation>
+    </message>
+    <message>
+        <source>Export v2 Keys…</source>
+        <translation>导出 v2 键…</translation>
     </message>
 </context>
 <context>
@@ -33881,6 +34096,65 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::V2Actions</name>
+    <message>
+        <source>Use v2 &amp;Quorum Reads</source>
+        <translation>使用 v2 法定人数读取(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Allow &amp;v2 Writes…</source>
+        <translation>允许 v2 写入(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>v2 Quorum Reads</source>
+        <translation>v2 法定人数读取</translation>
+    </message>
+    <message>
+        <source>Read v2 keys through the quorum in this tab?</source>
+        <translation>在此标签页中通过法定人数读取 v2 键？</translation>
+    </message>
+    <message>
+        <source>Such reads are never stale, but each one adds an entry to the raft log of every member. etcd 3.6 panics on these entries, so they can stop a later upgrade.</source>
+        <translation>这种读取不会过时，但每次都会在所有成员的 Raft 日志中增加一个条目。etcd 3.6 遇到这些条目会崩溃，因此它们可能阻碍以后的升级。</translation>
+    </message>
+    <message>
+        <source>Use Quorum Reads</source>
+        <translation>使用法定人数读取</translation>
+    </message>
+    <message>
+        <source>The members cannot be listed.</source>
+        <translation>无法列出成员。</translation>
+    </message>
+    <message>
+        <source>The version of these members is unknown: %1.</source>
+        <translation>以下成员的版本未知：%1。</translation>
+    </message>
+    <message>
+        <source>Allow v2 Writes</source>
+        <translation>允许 v2 写入</translation>
+    </message>
+    <message>
+        <source>Do all members run etcd 3.5?</source>
+        <translation>所有成员都运行 etcd 3.5 吗？</translation>
+    </message>
+    <message>
+        <source>A v2 write or quorum read crashes every member that runs etcd 3.6, or is upgraded to it next, and can cost the quorum.</source>
+        <translation>v2 写入或法定人数读取会使所有运行 etcd 3.6 或即将升级到该版本的成员崩溃，并可能导致失去法定人数。</translation>
+    </message>
+    <message>
+        <source>This session does not use the v2 API.</source>
+        <translation>本会话未使用 v2 API。</translation>
+    </message>
+    <message>
+        <source>No member&apos;s version blocks v2 writes.</source>
+        <translation>没有成员的版本阻止 v2 写入。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ValueBar</name>
     <message>
         <source>More actions for the value</source>
@@ -34744,20 +35018,6 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>etcdscope::WorkShelf</name>
     <message>
-        <source>Unsaved Edits</source>
-        <translation>未保存的编辑</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session with %1 found.</source>
-        <translation>
-            <numerusform>发现之前与 %1 的会话留有 %n 处未保存的编辑。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Decide Later</source>
-        <translation>稍后决定</translation>
-    </message>
-    <message>
         <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
         <translation>此连接已在其他标签页或窗口中打开。本标签页未保存的编辑不会保留到磁盘。</translation>
     </message>
@@ -34768,14 +35028,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>你的选择无法保存到磁盘，仅在此标签页关闭前有效。</translation>
-    </message>
-    <message>
-        <source>%1
-
-This session does not keep edits on disk. Continue editing to save them to the cluster, or discard them.</source>
-        <translation>%1
-
-此会话不在磁盘上保留编辑。请继续编辑并保存到集群，或将其放弃。</translation>
     </message>
     <message>
         <source>Continue Editing</source>
@@ -34814,10 +35066,6 @@ This session does not keep edits on disk. Continue editing to save them to the c
     <message>
         <source>Local data opens once its key is unlocked.</source>
         <translation>密钥解锁后将打开本地数据。</translation>
-    </message>
-    <message>
-        <source>Local data has other edits of keys that you have edited here. It opens once you save or discard yours.</source>
-        <translation>对于您在此编辑过的键，本地数据中有其他编辑。保存或丢弃您的编辑后，本地数据即会打开。</translation>
     </message>
     <message>
         <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
@@ -34860,6 +35108,22 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <translation>
             <numerusform>%Ln 项含机密的暂存变更无法恢复。应用前请检查其余变更。</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>之前的会话留有 %n 处未保存的编辑：%1。本会话不会将编辑保留到磁盘。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
+        <translation>
+            <numerusform>%n 处已存储的编辑与新的编辑冲突：%1。解决之前，磁盘上只保留已存储的版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts…</source>
+        <translation>解决冲突…</translation>
     </message>
 </context>
 <context>
