@@ -274,7 +274,7 @@ Call<void> proveAuthenticationOff(Channel &channel, const KeyRanges &readable)
         request.set_count_only(true);
         return withoutValue(askAuth<etcdserverpb::RangeResponse>(channel, methods::range, request));
     };
-    return inSequence(&channel, {listUsers, readDenied});
+    return inSequence(&channel, {readDenied, listUsers}); // even a refused listing is a raft entry
 }
 
 } // namespace

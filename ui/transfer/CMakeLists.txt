@@ -52,6 +52,7 @@ etcdscope_room(
   transferworkspace.h
   USES
   base
+  net
   validation
   text
   kubernetes

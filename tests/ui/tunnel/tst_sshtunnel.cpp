@@ -162,6 +162,7 @@ void TestSshTunnel::largeValuesArriveWhole()
     const auto post = [&](const char *call, const QByteArray &body) {
         QNetworkRequest request(m_etcd.url().resolved(QUrl(QLatin1String(call))));
         request.setHeader(QNetworkRequest::ContentTypeHeader, QByteArray("application/json"));
+        CallInfo{.method = {}, .key = {}, .origin = CallOrigin::User}.attachTo(request);
         QNetworkReply *const reply = session.network().post(request, body);
         return QTest::qWaitFor([reply] { return reply->isFinished(); }, 20'000) ? reply->readAll()
                                                                                 : QByteArray();

@@ -165,8 +165,9 @@ void TestUnixSockets::everyKindOfCallArrives()
     QVERIFY(curlStart("GET", access).contains(u"--unix-socket "));
     QCOMPARE(apiUrl(session, *session.firstLink()), u"http://localhost/v3"_s);
 
-    QNetworkReply *const metrics =
-        session.network().get(QNetworkRequest(session.endpointInUse().resolved(QUrl(u"/metrics"_s))));
+    QNetworkRequest request(session.endpointInUse().resolved(QUrl(u"/metrics"_s)));
+    CallInfo{.method = "GET /metrics", .mutates = false, .key = {}}.attachTo(request);
+    QNetworkReply *const metrics = session.network().get(request);
     QTRY_VERIFY(metrics->isFinished());
     QVERIFY(metrics->readAll().contains("etcd_server_has_leader"));
 }

@@ -149,7 +149,11 @@ void TestRelock::renewalsAreNobody()
     QTimer write;
     connect(&write, &QTimer::timeout, &session, [&session, isAutomatic] {
         QNetworkRequest request(QUrl(QStringLiteral("http://127.0.0.1:1/")));
-        CallInfo{.method = "v2 PUT /v2/keys", .mutates = true, .key = {}, .isAutomatic = isAutomatic}
+        CallInfo{.method = "v2 PUT /v2/keys",
+                 .mutates = true,
+                 .key = {},
+                 .isAutomatic = isAutomatic,
+                 .origin = CallOrigin::User}
             .attachTo(request);
         QNetworkReply *reply = session.network().put(request, QByteArray());
         connect(reply, &QNetworkReply::finished, reply, &QObject::deleteLater);
@@ -185,7 +189,8 @@ void TestRelock::workHoldsTheLockOff()
     } else {
         QSignalSpy started(&session.network(), &NetworkAccess::operationStarted);
         QNetworkRequest request(QUrl(QStringLiteral("http://127.0.0.1:%1/").arg(silent.serverPort())));
-        CallInfo{.method = "v2 POST /v2/members", .mutates = true, .key = {}}.attachTo(request);
+        CallInfo{.method = "v2 POST /v2/members", .mutates = true, .key = {}, .origin = CallOrigin::User}
+            .attachTo(request);
         running.reset(session.network().post(request, QByteArray()));
         QTRY_COMPARE(started.size(), 1);
     }

@@ -42,8 +42,7 @@ SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const Rest
 void SnapshotPage::tellOfV2(KeySpace &keys)
 {
     auto *const note = new NoteLine(Glyph::Warning, QStringLiteral("snapshotV2"), this);
-    note->setContentsMargins(16, 0, 16, 8);
-    body().insertWidget(0, note);
+    addNote(note);
     const auto show = [note, &feed = keys.feed()] {
         const bool isCounted = feed.isComplete() && feed.ranges() == KeyRanges::prefixes({});
         if (isCounted && feed.loadedKeys() == 0)

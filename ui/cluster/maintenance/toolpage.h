@@ -29,6 +29,8 @@ protected:
     /// Both are plain text.
     void say(const QString &title, const QString &state);
     [[nodiscard]] QVBoxLayout &body() const { return *m_body; }
+    /// Above the sentences.
+    void addNote(QWidget *note) { m_top->insertWidget(0, note); }
     /// A bar from 0 to 1,000, below the sentences.
     JobBar *addProgress();
     QPushButton *addButton(const QString &text, const char *name, const std::function<void()> &act);
