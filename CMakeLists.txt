@@ -69,6 +69,9 @@ target_link_libraries(PkgConfig::Formats INTERFACE "${SNAPPY_LIBRARY}")
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # we have none, and scanning turns off unity builds
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
+# Neither moc nor an archive needs the libraries below it. So all modules compile side by side, and only links wait.
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
+set(CMAKE_OPTIMIZE_DEPENDENCIES ON)
 if(CMAKE_HOST_UNIX)
   find_program(QT_MOC moc HINTS "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_LIBEXECS}"
                                 "${QT_HOST_PATH}/${QT6_HOST_INFO_LIBEXECDIR}" NO_DEFAULT_PATH REQUIRED)
