@@ -23,6 +23,7 @@ class Target:
 class Batch:
     target: Target
     files: tuple[str, ...]
+    parts: tuple["Batch", ...] = ()  # the batches that were joined into this one
 
 
 def read_database() -> dict[str, Target]:

@@ -12,6 +12,7 @@ from pathlib import Path
 from database import Batch
 from files import BUILD, ROOT, LintError
 
+FORMATTER = "clang-format-14"  # other versions break some lines differently
 DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(warning|error|fatal error): ", re.M)
 
 
@@ -40,6 +41,10 @@ def mypy(names: list[str]) -> list[str]:
     options = ["--strict", "--follow-imports=silent", "--no-error-summary", f"--cache-dir={BUILD / 'mypy'}"]
     results = [run("mypy", *options, name, MYPYPATH=f"{(ROOT / name).parent}:{ROOT / 'packaging'}") for name in names]
     return [finding for result in results for finding in failure_of(result)]
+
+
+def clang_format(names: list[str]) -> list[str]:
+    return failure_of(run(FORMATTER, "--dry-run", "--Werror", *names))
 
 
 def shellcheck(names: list[str]) -> list[str]:
@@ -81,19 +86,26 @@ class ClangTidy:
         return bool(record == self.state_of(list(record)))
 
     def lint(self, batch: Batch) -> list[str]:
+        """A joined batch is remembered by its parts, which are linted one by one if they do not compile together."""
         record = self.record_of(batch)
         record.parent.mkdir(parents=True, exist_ok=True)
         unit = record.with_suffix(".cpp")
         files = [str(ROOT / name) for name in batch.files]
-        unit.write_text("".join(f'#include "{file}"\n' for file in files))
+        line = '#define main main{0}\n#include "{1}"\n#undef main\n' if batch.parts else '#include "{1}"\n'
+        unit.write_text("".join(line.format(number, file) for number, file in enumerate(files)))
         # -H lists every included file on standard error, after one dot for each level. CI configures with -Werror,
         # under which the compiler's warnings in old headers would count.
         result = run("clang-tidy", *self.OPTIONS, str(unit), "--", *batch.target.flags, "-Wno-error", "-H")
         included = re.findall(r"(?m)^\.+ (.*)", result.stderr)
         result.stderr = re.sub(r"(?m)^\.+ .*\n", "", result.stderr)
         findings = self.findings_in(result.stdout) or failure_of(result)
+        if batch.parts and result.returncode:
+            print(f"lint: {batch.target.name} do not compile as one file, so each is linted alone", flush=True)
+            return [finding for part in batch.parts for finding in self.lint(part)]
         if not findings:
-            record.write_text(json.dumps(self.state_of(files + [os.path.realpath(path) for path in included])))
+            state = json.dumps(self.state_of(files + [os.path.realpath(path) for path in included]))
+            for part in batch.parts or [batch]:
+                self.record_of(part).write_text(state)
         return findings
 
     def findings_in(self, output: str) -> list[str]:
