@@ -12,6 +12,8 @@ etcdscope_room(
   chained.h
   crc32c.cpp
   crc32c.h
+  diagnosticlog.cpp
+  diagnosticlog.h
   error.cpp
   error.h
   fileaccess.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/wholefile.h"
 
+#include "core/base/diagnosticlog.h"
 #include "core/base/fileaccess.h"
 #include "core/base/owneronly.h"
 
@@ -75,7 +76,11 @@ Result<void> WholeFile::write(const QByteArray &bytes, bool durable) const
     Result<void> written = writer.append(bytes);
     if (written && durable)
         written = writer.synchronize();
-    return written ? writer.commit() : written;
+    if (written)
+        written = writer.commit();
+    if (!written)
+        logState(LogCategory::Storage, this, {"could not write a file of", bytes.size(), "bytes"});
+    return written;
 }
 
 Result<QString> WholeFile::setAside(const QString &ending) const
@@ -88,6 +93,7 @@ Result<QString> WholeFile::setAside(const QString &ending) const
             continue;
         if (const Result<void> renamed = renameFile(m_path, name); !renamed)
             return renamed.error();
+        logState(LogCategory::Storage, this, {"set an unreadable file aside"});
         if (m_rights == Rights::Owner && !QFileInfo(name).isDir())
             restrictToOwner(name);
         return name;

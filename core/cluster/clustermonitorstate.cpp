@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // How a ClusterMonitor turns the answers into a ClusterState.
+#include "core/base/diagnosticlog.h"
 #include "core/base/steadytime.h"
 #include "core/cluster/checkup.h"
 #include "core/cluster/clustermonitor.h"
@@ -33,6 +34,11 @@ void ClusterMonitor::addUnlisted(quint64 id, bool isLearner)
 void ClusterMonitor::conclude()
 {
     const qint64 now = steadyNow();
+    const auto overview = [this] {
+        return std::tuple(m_state.members.size(), m_state.quorum().running, m_state.leaderId,
+                          m_state.alarms.size());
+    };
+    const auto before = overview();
     m_state.hasLogin = m_sources.hasLogin();
     m_state.isEndpointRefusing = false;
     findSilent();
@@ -93,6 +99,10 @@ void ClusterMonitor::conclude()
             scrape(address);
     }
     askAuthentication();
+    if (overview() != before)
+        logState(LogCategory::Monitor, this,
+                 {m_state.quorum().running, "voters of", m_state.members.size(), "members up, term",
+                  leader && leader->status ? leader->status->term : 0, "alarms", m_state.alarms.size()});
     emit changed();
 }
 

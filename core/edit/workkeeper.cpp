@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/base/chained.h"
+#include "core/base/diagnosticlog.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
 #include "core/base/onworker.h"
@@ -152,6 +153,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
         if (m_isWaitingForKey)
             return endKeyWait();
         suspendLog();
+        logState(LogCategory::Storage, this, {"waits for the keychain"});
         emit waitingForKey();
     });
     connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
@@ -456,6 +458,10 @@ void WorkKeeper::take(const Reading &reading)
         changed();
     m_journal.setLog(m_started ? m_log.get() : nullptr);
     m_started ? m_log->start(reading.work.lastIntent) : m_log->giveUp();
+    logState(LogCategory::Storage, this,
+             {"read", reading.work.drafts.size(), "drafts and", reading.work.staged.size(),
+              "staged changes, encrypted", reading.work.key.has_value(), "problem",
+              !reading.complaint.isEmpty()});
     emit restored(keys);
 }
 

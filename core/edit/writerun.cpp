@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/writerun.h"
 
+#include "core/base/diagnosticlog.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/uploadwindow.h"
 #include "core/edit/writebatch.h"
@@ -476,6 +477,7 @@ void WriteRun::waitAndRetry(const Error &error)
         return;
     }
     m_retry.start(m_backoff.next());
+    logState(LogCategory::Writes, this, {"run", m_tag.id, "waits after", m_error});
     setState(State::Waiting);
 }
 
@@ -526,6 +528,9 @@ void WriteRun::rest(State state)
         journalUnknown();
     else if (count(Outcome::Unknown) == 0 && !isSettingOutcomes())
         m_journal.endWrites(m_tag.id);
+    logState(LogCategory::Writes, this,
+             {"run", m_tag.id, state, "with", count(Outcome::Done), "done and", count(Outcome::Unknown),
+              "unknown,", m_error});
     setState(state);
 }
 

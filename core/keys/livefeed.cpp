@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/livefeed.h"
 
+#include "core/base/diagnosticlog.h"
 #include "core/keys/feedlag.h"
 #include "core/keys/indexcache.h"
 #include "core/keys/keyindex.h"
@@ -239,6 +240,8 @@ void LiveFeed::setState(State state)
         m_lag->stop();
     }
     m_state = state;
+    logState(LogCategory::Feed, this,
+             {state, "at", position().value, "with", loadedKeys(), "keys,", m_lastError});
     emit stateChanged();
 }
 

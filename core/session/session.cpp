@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
 
+#include "core/base/diagnosticlog.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/keys/indexcache.h"
 #include "core/net/clusteridentity.h"
@@ -134,6 +135,7 @@ void Session::enterOpen()
     const bool isFirstTime = !std::exchange(m_wasOpened, true);
     // Set the state first: slots of the feed's signals look at it, and may change it.
     m_state = State::Open;
+    logState(LogCategory::Session, this, {m_state, "with", m_links.size(), "API(s)"});
     forEachOpenLink([this](Link &link) { startLink(link); });
     if (isFirstTime)
         emit opened();
@@ -162,6 +164,7 @@ void Session::setReadOnly(bool readOnly)
     if (readOnly == isReadOnly() || snapshot() || (isUnwritable && !readOnly))
         return;
     m_policy.setReadOnly(readOnly);
+    logState(LogCategory::Session, this, {"read-only", readOnly});
     if (readOnly)
         m_network.endWritingStreams(m_policy);
     emit readOnlyChanged();
@@ -267,6 +270,7 @@ void Session::setProxyPassword(const QString &password)
 void Session::renewConnections()
 {
     m_renewal.stop();
+    logState(LogCategory::Session, this, {"renews its connections"});
     if (m_state == State::Retrying) {
         m_backoff.reset();
         connectNow();
@@ -369,6 +373,7 @@ const std::optional<Error> &Session::lastError() const
 void Session::setState(State state)
 {
     m_state = state;
+    logState(LogCategory::Session, this, {state, "after", m_lastError});
     emit stateChanged();
 }
 
@@ -384,6 +389,7 @@ void Session::addLink(std::unique_ptr<Link> link)
     connect(added, &Link::loginRefused, this, &Session::loginRefused);
     connect(added, &Link::refusingEndpointLeft, this, &Session::refusingEndpointLeft);
     connect(added, &Link::endpointChanged, this, [this, added] {
+        logState(LogCategory::Session, this, {"fails over after", added->pulse().error()});
         if (m_state == State::Open)
             added->followEndpoint();
         emit endpointChanged();

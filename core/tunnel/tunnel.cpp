@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tunnel/tunnel.h"
 
+#include "core/base/diagnosticlog.h"
+
 #include <QFile>
 #include <QRegularExpression>
 #include <QTcpServer>
@@ -72,6 +74,7 @@ void Tunnel::launch(bool mayAskUser)
     using Cause = TunnelFailure::Cause;
     m_restart.stop();
     m_state = State::Starting;
+    logState(LogCategory::Tunnel, this, {m_state});
     const bool isSsh = m_settings.kind == TunnelSettings::Kind::Ssh;
     const bool isWrong =
         m_settings.wrongField() != TunnelSettings::Field::None || m_filePaths.join(u' ').contains(QChar(0));
@@ -356,6 +359,7 @@ void Tunnel::goUp()
     m_upFor.start();
     m_failure.reset();
     m_state = State::Up;
+    logState(LogCategory::Tunnel, this, {m_state});
     emit stateChanged();
 }
 
@@ -366,6 +370,8 @@ void Tunnel::goDown(const TunnelFailure &failure)
     endProgram();
     m_failure = failure;
     m_state = State::Down;
+    logState(LogCategory::Tunnel, this,
+             {m_state, "with cause", int(failure.cause), "may pass", failure.mayPass()});
     if (failure.mayPass())
         m_restart.start(m_backoff.next());
     emit stateChanged();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/help/problemreport.h"
 
+#include "core/base/diagnosticlog.h"
 #include "core/models/operationlogmodel.h"
 #include "core/session/session.h"
 
@@ -111,6 +112,7 @@ QString problemReport(const QList<ReportedSession> &sessions)
         describeSession(out << "\nSession " << i + 1 << ": ", *sessions[i].session);
         describeErrors(out, *sessions[i].log);
     }
+    out << "\nDiagnostic log:\n" << diagnosticLog().join('\n') << '\n';
     return text;
 }
 

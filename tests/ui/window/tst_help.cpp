@@ -154,6 +154,9 @@ private slots:
         run.window->addSession(sessionOn(deafAddress()));
         QTRY_VERIFY_WITH_TIMEOUT(session.firstLink() && session.firstLink()->pulse().status(), 30'000);
         const auto refused = session.firstLink()->keys().store().get("/private-key", {});
+        KeySpace &keys = session.firstLink()->keys();
+        keys.writer().start(Draft{.key = "/private-key", .base = {}, .value = "private-secret"}.write());
+        QTRY_COMPARE_WITH_TIMEOUT(keys.writer().writesUnderWay(), 0, 30'000);
         const auto report = [&run] {
             part<QAction>(run, "help.report")->trigger();
             part<QPushButton>(run, "report.copy")->click();
@@ -169,6 +172,9 @@ private slots:
         qInfo().noquote() << text;
         QVERIFY(text.contains(QLatin1String(qVersion())) && text.contains(QSysInfo::prettyProductName()));
         QVERIFY(text.contains(u"etcd 3."));
+        for (const char *line : {R"(session #\w+ Open)", R"(session #\w+ Retrying after network)",
+                                 R"(feed #\w+ Failed .* permission denied)", R"(writes #\w+ run \d+ )"})
+            QVERIFY2(text.contains(QRegularExpression(QLatin1String(line))), line);
         for (const QString &unwanted :
              {QStringLiteral("private"), QStringLiteral("127.0.0.1"), QString::number(server.port())})
             QVERIFY2(!text.contains(unwanted), qPrintable(unwanted));

@@ -1,2 +1,2 @@
 etcdscope_tests(base USES base)
-etcdscope_test_classes(base CLASSES backoff call error fileaccess fileclaim filepaths firstanswer heartbeat onworker owneronly printable result slicer varint wholefile LABELS unit)
+etcdscope_test_classes(base CLASSES backoff call diagnosticlog error fileaccess fileclaim filepaths firstanswer heartbeat onworker owneronly printable result slicer varint wholefile LABELS unit)
