@@ -209,6 +209,9 @@ target_link_libraries(
           etcdscope_ui_query
           etcdscope_ui_values
           etcdscope_ui_review
+          etcdscope_ui_keytree
+          etcdscope_ui_keylist
+          etcdscope_ui_keyeditor
           etcdscope_ui_keys
           etcdscope_ui_leases
           etcdscope_ui_locks

@@ -4,7 +4,7 @@
 #include "app/measure/keyspart.h"
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/window/sessionview.h"
 
 #include <QScrollBar>

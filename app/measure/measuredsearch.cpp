@@ -3,8 +3,8 @@
 
 #include "app/measure/keyspart.h"
 #include "core/models/searchresults.h"
-#include "ui/keys/search/resultlist.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keylist/search/resultlist.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/filterfield.h"
 
 #include <memory>

@@ -11,7 +11,7 @@
 #include "app/window/application.h"
 #include "core/coordination/leaseboard.h"
 #include "core/session/session.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 

@@ -71,7 +71,7 @@ etcdscope_bench(
   etcdscope_keys
   etcdscope_models
   etcdscope_widgets
-  etcdscope_ui_keys)
+  etcdscope_ui_keytree)
 
 # Opening a session; starts an etcd of its own.
 etcdscope_bench(

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querysearch.h"
 #include "tests/bench/workspacebench.h"
+#include "ui/keybulk/replace/replacelist.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/replace/replacelist.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/patternfield.h"

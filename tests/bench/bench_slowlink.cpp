@@ -13,7 +13,7 @@
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 
 #include <QApplication>
 #include <QJsonObject>

@@ -5,8 +5,8 @@
 #include "core/keys/keyindex.h"
 #include "core/models/keytreemodel.h"
 #include "tests/bench/benchsupport.h"
-#include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/palette.h"
 
 #include <QApplication>

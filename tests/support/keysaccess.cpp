@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/keysaccess.h"
 
+#include "ui/keylist/search/resultlist.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/search/resultlist.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/window/sessionview.h"
 

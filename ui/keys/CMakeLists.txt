@@ -1,256 +1,76 @@
 etcdscope_room(
   ui_keys
   SOURCES
-  bulk/bulkrunview.cpp
-  bulk/bulkrunview.h
-  bulk/bulktext.cpp
-  bulk/bulktext.h
-  bulk/deletesheet.cpp
-  bulk/deletesheet.h
-  bulk/renamesheet.cpp
-  bulk/renamesheet.h
-  bulk/samplerows.h
-  external/editorcommand.cpp
-  external/editorcommand.h
-  external/externaledit.cpp
-  external/externaledit.h
-  external/externaleditor.cpp
-  external/externaleditor.h
-  external/externalfile.cpp
-  external/externalfile.h
-  clipboard/keyclipboard.cpp
-  clipboard/keyclipboard.h
-  clipboard/keydrag.cpp
-  clipboard/keydrag.h
-  clipboard/keymimedata.cpp
-  clipboard/keymimedata.h
-  clipboard/keypaste.cpp
-  clipboard/keypaste.h
-  history/keyhistorypage.cpp
-  history/keyhistorypage.h
-  history/loghistory.cpp
-  history/loghistory.h
-  history/pasttree.cpp
-  history/pasttree.h
-  history/restoremodel.cpp
-  history/restoremodel.h
-  history/restorepanel.cpp
-  history/restorepanel.h
-  history/revisionslider.cpp
-  history/revisionslider.h
-  history/timeslider.cpp
-  history/timeslider.h
-  history/timetravelpage.cpp
-  history/timetravelpage.h
-  history/versionslider.cpp
-  history/versionslider.h
-  key/appcompleter.cpp
-  key/appcompleter.h
-  key/applinks.cpp
-  key/applinks.h
-  key/changenote.cpp
-  key/changenote.h
-  key/conflictresolver.cpp
-  key/conflictresolver.h
-  key/conflictsheet.cpp
-  key/conflictsheet.h
-  key/copiedmanifests.cpp
-  key/copiedmanifests.h
-  key/deletekeysheet.cpp
-  key/deletekeysheet.h
-  key/directorypage.cpp
-  key/directorypage.h
-  key/editorstack.cpp
-  key/editorstack.h
-  key/expirypanel.cpp
-  key/expirypanel.h
-  key/filebases.cpp
-  key/filebases.h
-  key/folderpage.cpp
-  key/folderpage.h
-  key/keycopier.cpp
-  key/keycopier.h
-  key/keyfooter.cpp
-  key/keyfooter.h
-  key/keyformat.cpp
-  key/keyformat.h
-  key/keyheader.cpp
-  key/keyheader.h
-  key/keymessages.cpp
-  key/keymessages.h
-  key/keypage.cpp
-  key/keypage.h
-  key/keypageconflict.cpp
-  key/keypageeditor.cpp
-  key/leasenote.cpp
-  key/leasenote.h
-  key/leasepanel.cpp
-  key/leasepanel.h
-  key/locknote.cpp
-  key/locknote.h
-  key/newkeypage.cpp
-  key/newkeypage.h
-  key/objectpanel.cpp
-  key/objectpanel.h
-  key/popover.cpp
-  key/popover.h
-  key/savesheet.cpp
-  key/savesheet.h
-  key/targetname.h
-  key/timetolivepanel.cpp
-  key/timetolivepanel.h
-  key/typingguard.cpp
-  key/typingguard.h
-  keyactions.cpp
-  keyactions.h
-  keybrowser.cpp
-  keybrowser.h
-  keybrowserresults.cpp
-  keybrowsersearch.cpp
+  clipboard/copiedmanifests.cpp
+  clipboard/copiedmanifests.h
+  clipboard/keycopier.cpp
+  clipboard/keycopier.h
+  conflictresolver.cpp
+  conflictresolver.h
+  externaleditor.cpp
+  externaleditor.h
+  keyclipboard.cpp
+  keyclipboard.h
+  keydrag.cpp
+  keydrag.h
   keyfinder.cpp
   keyfinder.h
-  keypanel.cpp
-  keypanel.h
-  keyplaces.cpp
-  keyplaces.h
+  keymimedata.cpp
+  keymimedata.h
+  keypaste.cpp
+  keypaste.h
   keyspaceview.cpp
   keyspaceview.h
   keyspaceviewactions.cpp
   keyspaceviewresults.cpp
   keysworkspace.cpp
   keysworkspace.h
-  listbuttons.cpp
-  listbuttons.h
-  nokeysnotice.cpp
-  nokeysnotice.h
-  replace/replaceactions.cpp
-  replace/replaceactions.h
-  replace/replacediff.cpp
-  replace/replacediff.h
-  replace/replacelist.cpp
-  replace/replacelist.h
-  replace/replacemodel.cpp
-  replace/replacemodel.h
-  replace/replacepage.cpp
-  replace/replacepage.h
-  replace/replacepagelayout.cpp
-  results/backtoresults.cpp
-  results/backtoresults.h
-  results/columncheck.cpp
-  results/columncheck.h
-  results/columnfitter.cpp
-  results/columnfitter.h
-  results/conditionsearch.cpp
-  results/conditionsearch.h
-  results/layoutbuttons.cpp
-  results/layoutbuttons.h
-  results/namecopier.cpp
-  results/namecopier.h
-  results/querypage.cpp
-  results/querypage.h
-  results/querystatus.cpp
-  results/querystatus.h
-  results/resultbar.cpp
-  results/resultbar.h
-  results/resultcolumns.cpp
-  results/resultcolumns.h
-  results/resultdelegate.cpp
-  results/resultdelegate.h
-  results/resultmodel.cpp
-  results/resultmodel.h
-  results/resultpreview.cpp
-  results/resultpreview.h
-  results/resultscope.cpp
-  results/resultscope.h
-  results/resulttable.cpp
-  results/resulttable.h
-  results/shownrows.cpp
-  results/shownrows.h
+  keytabs.cpp
+  keytabs.h
+  parts/directorypage.cpp
+  parts/directorypage.h
+  parts/folderpage.cpp
+  parts/folderpage.h
+  parts/keypanel.cpp
+  parts/keypanel.h
+  parts/keyplaces.cpp
+  parts/keyplaces.h
+  replaceactions.cpp
+  replaceactions.h
+  restoredtree.cpp
+  restoredtree.h
   rowcopying.cpp
   rowcopying.h
-  search/exactrow.cpp
-  search/exactrow.h
-  search/foundkeys.cpp
-  search/foundkeys.h
-  search/matchdelegate.cpp
-  search/matchdelegate.h
-  search/resultlist.cpp
-  search/resultlist.h
-  search/searchbar.cpp
-  search/searchbar.h
-  search/searchnote.cpp
-  search/searchnote.h
-  search/switchbutton.cpp
-  search/switchbutton.h
-  search/valuehit.cpp
-  search/valuehit.h
-  tabs/keytabbar.cpp
-  tabs/keytabbar.h
-  tabs/keytabs.cpp
-  tabs/keytabs.h
-  tree/directoryopener.cpp
-  tree/directoryopener.h
-  tree/hiddenkeys.cpp
-  tree/hiddenkeys.h
-  tree/keycellaccessible.cpp
-  tree/keycellaccessible.h
-  tree/keycolumns.cpp
-  tree/keycolumns.h
-  tree/keyselection.cpp
-  tree/keyselection.h
-  tree/keytarget.h
-  tree/keytreeaccessible.cpp
-  tree/keytreeaccessible.h
-  tree/keytreechains.cpp
-  tree/keytreedelegate.cpp
-  tree/keytreedelegate.h
-  tree/keytreehead.cpp
-  tree/keytreehead.h
-  tree/keytreelayout.cpp
-  tree/keytreenavigation.cpp
-  tree/keytreepainting.cpp
-  tree/keytreeview.cpp
-  tree/keytreeview.h
-  tree/loadline.cpp
-  tree/loadline.h
-  tree/restoredtree.cpp
-  tree/restoredtree.h
-  tree/selectedkeys.cpp
-  tree/selectedkeys.h
-  tree/slotnames.cpp
-  tree/slotnames.h
-  tree/treeplace.cpp
-  tree/treeplace.h
+  treeplace.cpp
+  treeplace.h
+  valuehit.cpp
+  valuehit.h
   USES
   base
   apps
-  validation
   store
   values
   keys
   query
-  ui_query
   edit
-  history
-  datadir
   preferences
   tables
-  replace
-  transfer
-  coordination
-  profiles
   session
   models
   commands
   kubernetes
   objects
   widgets
+  ui_text
   ui_workspace
-  ui_leases
   ui_values
   ui_tables
   ui_review
-  ui_text
+  ui_keytree
+  ui_keylist
+  ui_keybulk
+  ui_keyeditor
+  ui_keyhistory
   LIBRARIES
   Qt6::Gui
   Qt6::Network

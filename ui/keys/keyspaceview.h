@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/store/keystore.h"
-#include "ui/keys/results/resultscope.h"
-#include "ui/keys/tree/keytarget.h"
-#include "ui/keys/tree/selectedkeys.h"
+#include "ui/keylist/results/resultscope.h"
+#include "ui/keytree/keytarget.h"
+#include "ui/keytree/selectedkeys.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QTimer>

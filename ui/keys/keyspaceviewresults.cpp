@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // KeySpaceView: what is done with the results of a search.
-#include "ui/keys/key/keypage.h"
-#include "ui/keys/keyactions.h"
-#include "ui/keys/keybrowser.h"
-#include "ui/keys/keypanel.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
+#include "ui/keylist/search/searchbar.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/results/resultbar.h"
-#include "ui/keys/search/searchbar.h"
+#include "ui/keys/parts/keypanel.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/workspace.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/rowcopying.h"
 
-#include "ui/keys/key/keycopier.h"
-#include "ui/keys/keyactions.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/clipboard/keycopier.h"
 #include "ui/text/format.h"
 
 #include <QAction>

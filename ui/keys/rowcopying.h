@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/keys/tree/keytarget.h"
+#include "ui/keytree/keytarget.h"
 
 #include <QByteArrayList>
 #include <QObject>

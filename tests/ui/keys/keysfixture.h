@@ -4,7 +4,7 @@
 #include "core/session/session.h"
 #include "tests/ui/keys/memorykeystore.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>

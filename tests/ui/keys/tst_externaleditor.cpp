@@ -6,8 +6,8 @@
 #include "core/values/valuedecoder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keys/external/editorcommand.h"
-#include "ui/keys/external/externalfile.h"
+#include "ui/keyeditor/external/editorcommand.h"
+#include "ui/keyeditor/external/externalfile.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/messagebar.h"
 

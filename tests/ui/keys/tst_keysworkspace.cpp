@@ -3,7 +3,7 @@
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keytree/keytreedelegate.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/hexview.h"

@@ -2,7 +2,7 @@
 #include "core/edit/openkey.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keys/tabs/keytabbar.h"
+#include "ui/keyeditor/keytabbar.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/codeeditor.h"
 

@@ -5,10 +5,10 @@
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"
-#include "ui/keys/tree/keycolumns.h"
-#include "ui/keys/tree/keyselection.h"
-#include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keycolumns.h"
+#include "ui/keytree/keyselection.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
 
 #include <QAbstractItemModelTester>
 #include <QAccessible>

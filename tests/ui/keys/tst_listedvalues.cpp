@@ -7,8 +7,8 @@
 #include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QApplication>

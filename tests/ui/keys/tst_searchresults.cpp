@@ -4,7 +4,7 @@
 #include "core/models/searchresults.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keys/search/matchdelegate.h"
+#include "ui/keylist/search/matchdelegate.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

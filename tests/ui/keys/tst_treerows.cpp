@@ -6,9 +6,9 @@
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keylist/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keytree/keytreedelegate.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QAbstractItemModelTester>

@@ -4,8 +4,8 @@
 #include "core/models/valuematches.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keys/results/conditionsearch.h"
-#include "ui/keys/results/resultmodel.h"
+#include "ui/keylist/results/resultmodel.h"
+#include "ui/keylist/search/conditionsearch.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

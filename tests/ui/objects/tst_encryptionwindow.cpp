@@ -8,7 +8,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/values/encryptionchooser.h"
 
 #include <QApplication>

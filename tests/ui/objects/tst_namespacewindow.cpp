@@ -12,7 +12,7 @@
 #include "tests/ui/window/textfit.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keylist/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 

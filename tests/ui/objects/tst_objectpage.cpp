@@ -5,7 +5,7 @@
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
-#include "ui/keys/key/copiedmanifests.h"
+#include "ui/keys/clipboard/copiedmanifests.h"
 
 #include <QApplication>
 #include <QClipboard>

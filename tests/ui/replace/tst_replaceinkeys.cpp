@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/preferences/preferences.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keybulk/replace/replacelist.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/replace/replacelist.h"
-#include "ui/keys/results/resultbar.h"
 #include "ui/widgets/patternfield.h"
 
 #include <QAbstractItemModelTester>

@@ -5,7 +5,7 @@
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/workspace/problemlist.h"
 
 #include <QApplication>

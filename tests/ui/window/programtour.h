@@ -8,7 +8,7 @@
 #include "tests/support/plantedobjects.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/external/editorcommand.h"
+#include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/values/valueeditor.h"
 #include "ui/window/sessionview.h"

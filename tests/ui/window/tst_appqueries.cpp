@@ -8,7 +8,7 @@
 #include "core/values/valueline.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keys/results/conditionsearch.h"
+#include "ui/keylist/search/conditionsearch.h"
 #include "ui/text/problemtext.h"
 
 #include <QDir>

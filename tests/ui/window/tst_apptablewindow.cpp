@@ -3,10 +3,10 @@
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/history/pasttree.h"
-#include "ui/keys/keybrowser.h"
-#include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keyhistory/pasttree.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/tables/rowmodel.h"
 
 #include <QApplication>

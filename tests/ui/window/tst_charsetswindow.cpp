@@ -3,8 +3,8 @@
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QApplication>

@@ -11,7 +11,7 @@
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -8,8 +8,8 @@
 #include "core/transfer/keysource.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/drivenwindow.h"
+#include "ui/keylist/results/resulttable.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/results/resulttable.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

@@ -5,8 +5,8 @@
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/history/pasttree.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keyhistory/pasttree.h"
+#include "ui/keylist/keybrowser.h"
 
 #include <QAction>
 #include <QApplication>

@@ -5,7 +5,7 @@
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/mainwindow.h"

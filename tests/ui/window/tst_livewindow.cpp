@@ -7,7 +7,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/statusdot.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"

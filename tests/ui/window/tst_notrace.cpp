@@ -11,7 +11,7 @@
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/external/editorcommand.h"
+#include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"

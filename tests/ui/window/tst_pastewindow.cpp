@@ -2,10 +2,10 @@
 #include "core/datadir/snapshotopening.h"
 #include "core/models/keytreemodel.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keys/clipboard/keymimedata.h"
-#include "ui/keys/keybrowser.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/keymimedata.h"
 #include "ui/keys/keyspaceview.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/window/sessiontabs.h"
 
 #include <QClipboard>

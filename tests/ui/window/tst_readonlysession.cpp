@@ -4,7 +4,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/mainwindow.h"

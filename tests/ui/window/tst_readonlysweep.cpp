@@ -12,7 +12,7 @@
 #include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionspage.h"
-#include "ui/keys/external/editorcommand.h"
+#include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"

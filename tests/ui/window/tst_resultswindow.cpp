@@ -2,7 +2,7 @@
 #include "core/datadir/snapshotopening.h"
 #include "core/models/searchresults.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keys/results/resulttable.h"
+#include "ui/keylist/results/resulttable.h"
 #include "ui/query/catalogsample.h"
 #include "ui/query/queryline.h"
 #include "ui/watch/watchworkspace.h"

@@ -3,7 +3,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/testproxy.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keys/external/editorcommand.h"
+#include "ui/keyeditor/external/editorcommand.h"
 #include "ui/settings/programsettings.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 #include "ui/widgets/palette.h"

@@ -17,7 +17,7 @@
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/settings/programsettings.h"
 #include "ui/window/sessionview.h"
 

@@ -7,7 +7,7 @@
 #include "tests/ui/window/windowsupport.h"
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/testdialog.h"
-#include "ui/keys/tree/keytreeview.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/sessionview.h"

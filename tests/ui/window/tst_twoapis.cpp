@@ -6,7 +6,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/key/newkeypage.h"
+#include "ui/keyeditor/newkeypage.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/statusdot.h"

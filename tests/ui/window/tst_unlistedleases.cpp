@@ -7,7 +7,7 @@
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/leaselessrelay.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/history/pasttree.h"
+#include "ui/keyhistory/pasttree.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/transactions/templatemenu.h"

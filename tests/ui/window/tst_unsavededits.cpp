@@ -5,7 +5,7 @@
 #include "core/edit/savedwork.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keys/tabs/keytabbar.h"
+#include "ui/keyeditor/keytabbar.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QApplication>

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keybulk/bulktext.h"
+
+#include "core/base/printable.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/rightstext.h"
+
+#include <QCoreApplication>
+#include <QLabel>
+
+namespace etcdscope {
+
+namespace {
+
+struct BulkText
+{
+    Q_DECLARE_TR_FUNCTIONS(BulkText)
+};
+
+using Outcome = BulkRun::Outcome;
+using State = BulkRun::State;
+
+QString leftAlone(const BulkRun &run)
+{
+    QStringList parts;
+    const auto add = [&](Outcome outcome, const QString &text) {
+        if (const qint64 keys = run.count(outcome); keys > 0)
+            parts += text.arg(keysText(keys));
+    };
+    add(Outcome::Changed, BulkText::tr("%1 skipped (changed since the preview)"));
+    add(Outcome::Gone, BulkText::tr("%1 already deleted by another client"));
+    add(Outcome::Occupied, BulkText::tr("%1 skipped (new name already exists)"));
+    add(Outcome::Refused, BulkText::tr("%1 rejected by the cluster"));
+    add(Outcome::Unknown, BulkText::tr("%1 unknown (no response)"));
+    add(Outcome::Pending, BulkText::tr("%1 not done yet"));
+    if (run.createdMeanwhile() > 0)
+        parts += BulkText::tr("%1 skipped (created since the preview)").arg(keysText(run.createdMeanwhile()));
+    return parts.isEmpty() ? QString()
+                           : BulkText::tr("%1.", "ends a sentence").arg(parts.join(BulkText::tr("; ")));
+}
+
+} // namespace
+
+QString doneText(const BulkRun &run)
+{
+    const qint64 done = run.count(Outcome::Done);
+    const QString keys = run.plan().directories() == 0 ? keysText(done)
+                         : done == run.total()
+                             ? planText(run.plan())
+                             : BulkText::tr("%1 keys and directories").arg(formatNumber(done));
+    QString text;
+    switch (run.kind()) {
+    case BulkKind::Delete:
+        text = BulkText::tr("%1 deleted.").arg(keys);
+        break;
+    case BulkKind::Duplicate:
+        text = BulkText::tr("%1 duplicated.").arg(keys);
+        break;
+    case BulkKind::Rename:
+        text = BulkText::tr("%1 renamed.").arg(keys);
+        break;
+    }
+    if (run.settledByReading() > 0)
+        text += QLatin1Char(' ') + BulkText::tr("The response for %1 was lost, but the writes were verified.")
+                                       .arg(keysText(run.settledByReading()));
+    return text;
+}
+
+QString otherRunText(const BulkRunner &runner)
+{
+    const BulkRun *run = runner.current();
+    if (runner.isBusy())
+        return BulkText::tr("Wait for the running bulk operation to finish.");
+    if (run && run->state() != State::Finished)
+        return BulkText::tr(
+                   "An earlier bulk operation did not finish (%1). Starting this one cancels the rest of it.")
+            .arg(runTitle(*run));
+    return {};
+}
+
+QString planText(const BulkPlan &plan)
+{
+    const qint64 directories = plan.directories();
+    if (directories == 0)
+        return keysText(plan.size());
+    const QString text = directories == 1 ? BulkText::tr("1 directory")
+                                          : BulkText::tr("%1 directories").arg(formatNumber(directories));
+    const qint64 keys = plan.size() - directories;
+    return keys == 0 ? text : BulkText::tr("%1 and %2", "keys and directories").arg(keysText(keys), text);
+}
+
+QString nameOf(const SelectedKeys &selection)
+{
+    if (selection.isOne())
+        return shortName(selection.only.bytes);
+    return BulkText::tr("%1 row(s)", nullptr, int(selection.rows)).arg(formatNumber(selection.rows));
+}
+
+QString limitText(const SelectedKeys &selection)
+{
+    if (selection.limit.isEmpty())
+        return {};
+    return BulkText::tr("This session is limited to %1. Other keys are skipped.")
+        .arg(scopeNames(selection.limit));
+}
+
+QString boundaryText(const SelectedKeys &selection)
+{
+    if (!selection.limit.isEmpty())
+        return limitText(selection);
+    if (!selection.only.isDirectory() || selection.only.bytes.size() < 2)
+        return {};
+    const QByteArray name = selection.only.bytes.chopped(1);
+    return BulkText::tr("Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.")
+        .arg(shortName(selection.only.bytes), shortName(name), shortName(name + "-2"));
+}
+
+QString unreadText()
+{
+    return BulkText::tr("This user may not read the key, so its value cannot be checked first. Deleting it "
+                        "cannot be undone.");
+}
+
+QString runTitle(const BulkRun &run)
+{
+    const QString keys = planText(run.plan());
+    const bool under = run.isActive();
+    switch (run.kind()) {
+    case BulkKind::Delete:
+        return under ? BulkText::tr("Deleting %1").arg(keys) : BulkText::tr("Delete %1").arg(keys);
+    case BulkKind::Duplicate:
+        return under ? BulkText::tr("Duplicating %1").arg(keys) : BulkText::tr("Duplicate %1").arg(keys);
+    case BulkKind::Rename:
+        break;
+    }
+    return under ? BulkText::tr("Renaming %1").arg(keys) : BulkText::tr("Rename %1").arg(keys);
+}
+
+QString runText(const BulkRun &run)
+{
+    const QString progress =
+        BulkText::tr("%1 of %2").arg(formatNumber(run.progress()), formatNumber(run.total()));
+    const QString rest = leftAlone(run);
+    const QString sum = rest.isEmpty() ? doneText(run) : doneText(run) + QLatin1Char(' ') + rest;
+    const QString why = run.error() ? errorText(*run.error()) : QString();
+    if (run.isOfAnotherHistory() && !run.isActive())
+        return BulkText::tr("Stopped because the cluster's data was replaced, for example by a backup. "
+                            "Select the remaining keys again. Until then: %1")
+            .arg(sum);
+    switch (run.state()) {
+    case State::Ready:
+    case State::Running:
+        return progress;
+    case State::Waiting:
+        return BulkText::tr("%1. Waiting for the cluster: %2").arg(progress, why);
+    case State::Stopping:
+        return BulkText::tr("%1. Stopping…").arg(progress);
+    case State::Stopped:
+        if (run.count(Outcome::Done) == 0 && run.count(Outcome::Unknown) == 0 && !run.exceptions().empty())
+            return BulkText::tr("Nothing was written yet: %1 Continue to write the other keys.").arg(rest);
+        return BulkText::tr("Stopped. Finished steps are not undone. %1").arg(sum);
+    case State::Failed:
+        if (run.error() && isDeclined(*run.error()))
+            return run.count(Outcome::Done) == 0
+                       ? why
+                       : BulkText::tr("The remaining writes were canceled. %1").arg(sum);
+        return BulkText::tr("Not finished. %1 %2").arg(why, sum);
+    case State::Finished:
+        return sum;
+    }
+    return progress;
+}
+
+QString reasonText(BulkRun::Outcome outcome)
+{
+    switch (outcome) {
+    case Outcome::Changed:
+        return BulkText::tr("Skipped, changed since the preview:");
+    case Outcome::Gone:
+        return BulkText::tr("Already deleted by another client:");
+    case Outcome::Occupied:
+        return BulkText::tr("Skipped, new name already exists:");
+    case Outcome::Refused:
+        return BulkText::tr("Rejected by the cluster:");
+    case Outcome::Pending:
+    case Outcome::Unknown:
+    case Outcome::Done:
+        break;
+    }
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/bulk/bulkrunner.h"
+#include "ui/keytree/selectedkeys.h"
+#include "ui/widgets/rowtextview.h"
+
+#include <QString>
+
+namespace etcdscope {
+
+/// "1,204 keys", "5 keys and 2 directories".
+[[nodiscard]] QString planText(const BulkPlan &plan);
+/// "/app/", or "3 rows".
+[[nodiscard]] QString nameOf(const SelectedKeys &selection);
+/// Which keys below the selected rows are left alone because the session does not show them; else empty.
+[[nodiscard]] QString limitText(const SelectedKeys &selection);
+/// What the selection does not include, as far as that could be mistaken.
+[[nodiscard]] QString boundaryText(const SelectedKeys &selection);
+/// What a user has to know who deletes a key that he may not read.
+[[nodiscard]] QString unreadText();
+/// What is being done, or was, to how many keys.
+[[nodiscard]] QString runTitle(const BulkRun &run);
+/// How far it is, or how it ended: one sentence or several.
+[[nodiscard]] QString runText(const BulkRun &run);
+/// Its first sentence alone: what was done.
+[[nodiscard]] QString doneText(const BulkRun &run);
+/// What another operation means for one that is to start; empty when there is none to care about.
+[[nodiscard]] QString otherRunText(const BulkRunner &runner);
+/// Above the keys that were not done for one reason.
+[[nodiscard]] QString reasonText(BulkRun::Outcome outcome);
+
+constexpr int sampleSize = 20; ///< keys shown before anything is done
+
+} // namespace etcdscope

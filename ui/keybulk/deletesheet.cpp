@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keybulk/deletesheet.h"
+
+#include "core/base/printable.h"
+#include "core/edit/bulk/bulkdelete.h"
+#include "core/edit/guard/writevalidation.h"
+#include "core/preferences/preferences.h"
+#include "core/query/batchmatcher.h"
+#include "core/transfer/copiedkeys.h"
+#include "ui/keybulk/bulktext.h"
+#include "ui/keybulk/samplerows.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/text/storetext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtextview.h"
+#include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/undonote.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QCheckBox>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
+    : Sheet(target, QStringLiteral("bulkDelete"), Kind::Question, parent)
+    , m_keys(keys)
+    , m_runner(keys.bulk())
+    , m_message(new MessageBar(this))
+    , m_boundary(makeSentences(QStringLiteral("bulkDeleteBoundary"), this))
+    , m_progress(new QProgressBar(this))
+    , m_sample(new RowTextView(this))
+    , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("bulkDelete"), this))
+    , m_whole(new QCheckBox(tr("Delete each &directory recursively, in one request"), this))
+    , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
+    , m_stage(addStageButton(QStringLiteral("bulkDelete")))
+{
+    setObjectName(QStringLiteral("deleteSheet"));
+    setButtonRole(confirmButton(), ButtonRole::Danger);
+    m_message->setObjectName(QStringLiteral("bulkDeleteMessage"));
+    m_message->setClosable(false);
+    m_progress->setObjectName(QStringLiteral("bulkDeleteReading"));
+    m_progress->setAccessibleName(tr("Keys loaded"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(8);
+    m_sample->setObjectName(QStringLiteral("bulkDeleteSample"));
+    m_sample->setAccessibleName(tr("Keys to delete"));
+    m_whole->setObjectName(QStringLiteral("bulkDeleteWhole"));
+    m_whole->hide();
+    addProblemList(QStringLiteral("bulkDelete"));
+    add(m_message);
+    add(m_boundary);
+    add(m_progress);
+    add(betweenLines(m_sample));
+    add(m_whole);
+    add(m_facts);
+    add(m_undoNote);
+    add(m_confirmation);
+    connect(m_stage, &QPushButton::clicked, this,
+            [this] { emit staged([plan = m_preview->plan()] { return deletionOf(*plan); }); });
+
+    connect(m_whole, &QCheckBox::toggled, this, [this] {
+        if (m_preview && m_preview->state() == BulkPreview::State::Ready)
+            m_facts->setText(factsText());
+    });
+    connect(&target, &WriteTarget::textChanged, this, &DeleteSheet::showTitle);
+    connect(&m_runner, &BulkRunner::historyForgotten, this, [this] {
+        if (m_preview)
+            read();
+    });
+}
+
+void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
+{
+    m_selection = selection;
+    m_query = Query(query);
+    QString boundary = boundaryText(selection);
+    if (const QString meaning = queryMeaning(m_query); !meaning.isEmpty())
+        boundary.prepend(tr("Understood as: %1.").arg(meaning) + u' ');
+    if (!query.isEmpty())
+        boundary = (tr("Only keys that match “%1”.").arg(query.pattern.text) + u' ' + boundary).trimmed();
+    if (selection.copied)
+        boundary = tr("The copy is finished. Delete the originals to complete the move. Keys that were not "
+                      "copied, or have changed since, are kept.");
+    m_boundary->setText(boundary);
+    m_boundary->setVisible(!boundary.isEmpty());
+    read();
+}
+
+void DeleteSheet::read()
+{
+    m_preview = m_runner.preview(BulkScope(m_selection.parts), BulkKind::Delete);
+    m_tally = {};
+    if (!m_query.text().isEmpty())
+        filterByQuery();
+    else if (m_selection.copied)
+        m_preview->setFilter([copied = m_selection.copied](const std::shared_ptr<const EntryBatch> &batch) {
+            return answered<std::vector<bool>>(copied->unchangedIn(*batch));
+        });
+    connect(m_preview.get(), &BulkPreview::progressed, this, &DeleteSheet::showProgress);
+    connect(m_preview.get(), &BulkPreview::finished, this, &DeleteSheet::showPlan);
+    m_message->dismiss();
+    showKeySample(*m_sample, {});
+    m_facts->clear();
+    m_undoNote->expect(0);
+    m_whole->hide();
+    m_whole->setChecked(false);
+    m_confirmation->clear();
+    if (const BulkRun *other = m_runner.current())
+        connect(other, &Job::finished, m_preview.get(), [this] {
+            if (m_preview->state() == BulkPreview::State::Ready)
+                showPlan();
+        });
+    m_preview->start();
+    showProgress();
+    checkRemoval();
+}
+
+/// A query with a mistake matches nothing, also where a field ignores its unfinished end.
+void DeleteSheet::filterByQuery()
+{
+    const auto matcher =
+        std::make_shared<BatchMatcher>(m_query, m_keys.preferences().rules(), m_keys.leases());
+    connect(m_preview.get(), &BulkPreview::started, this, [this] { m_tally = {}; });
+    m_preview->setFilter([this, matcher](const std::shared_ptr<const EntryBatch> &batch) {
+        return matcher->match(batch).transform(
+            [this, batch](const Result<MatchedBatch> &matched) -> Result<std::vector<bool>> {
+                if (!matched)
+                    return matched.error();
+                m_tally.merge(matched->tally);
+                std::vector<bool> taken;
+                for (qsizetype i = 0; i < batch->size(); ++i)
+                    taken.push_back(matched->verdicts[size_t(i)] == QueryVerdict::Yes && !m_query.mistake() &&
+                                    batch->at(i).kind != Entry::Kind::Directory);
+                return taken;
+            });
+    });
+}
+
+QString DeleteSheet::subject() const
+{
+    if (m_selection.copied)
+        return tr("the originals", "to be deleted");
+    return m_query.text().isEmpty() ? nameOf(m_selection) : tr("the results", "to be deleted");
+}
+
+void DeleteSheet::abandon()
+{
+    m_preview.reset();
+}
+
+void DeleteSheet::focusFirst()
+{
+    backButton().setFocus(Qt::OtherFocusReason);
+}
+
+void DeleteSheet::showTitle()
+{
+    if (!m_preview)
+        return;
+    if (isUnread())
+        title().setText(tr("Delete %1 from %2?").arg(nameOf(m_selection), target().text()));
+    else if (m_preview->state() == BulkPreview::State::Failed)
+        title().setText(tr("Delete %1 from %2").arg(subject(), target().text()));
+    else if (m_preview->state() == BulkPreview::State::Ready)
+        title().setText(tr("Delete %1 from %2?").arg(planText(*m_preview->plan()), target().text()));
+    else
+        title().setText(
+            tr("Loading %1 in %2… %3").arg(subject(), target().text(), keysText(m_preview->keysRead())));
+}
+
+void DeleteSheet::showProgress()
+{
+    showTitle();
+    m_progress->show();
+    const qint64 expected = m_preview->keysExpected();
+    m_progress->setRange(0, expected > 0 ? 1'000 : 0);
+    if (expected > 0)
+        m_progress->setValue(int(m_preview->keysRead() * 1'000 / expected));
+}
+
+void DeleteSheet::showPlan()
+{
+    m_progress->hide();
+    showTitle();
+    if (isUnread()) {
+        m_message->showMessage(Severity::Warning, unreadText());
+        m_confirmation->ask(1, {});
+        checkRemoval();
+        return;
+    }
+    if (m_preview->state() == BulkPreview::State::Failed) {
+        m_message->showMessage(
+            Severity::Critical,
+            tr("The keys could not be loaded. %1").arg(errorText(m_preview->error().value_or(Error()))));
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("bulkDeleteRetry")), &QPushButton::clicked,
+                this, &DeleteSheet::read);
+        nameButton();
+        return;
+    }
+    const auto plan = m_preview->plan();
+    QList<TextRow> rows;
+    for (quint32 i = 0; i < std::min<quint32>(plan->size(), sampleSize); ++i)
+        rows.append(
+            {.text = printable(plan->key(i)), .gutter = QStringLiteral("−"), .kind = RowKind::Removed});
+    if (plan->size() > sampleSize)
+        rows.append({.text = tr("… and %1 more").arg(keysText(plan->size() - sampleSize)),
+                     .gutter = {},
+                     .kind = RowKind::Heading});
+    showKeySample(*m_sample, rows);
+    m_facts->setText(factsText());
+    m_undoNote->expect(m_preview->bytesInJournal());
+    m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0 && !plan->isFiltered());
+    m_confirmation->ask(plan->size(),
+                        m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
+    if (const QString other = otherRunText(m_runner); !other.isEmpty())
+        m_message->showMessage(Severity::Warning, other);
+    else
+        m_message->dismiss();
+    checkRemoval();
+}
+
+void DeleteSheet::checkRemoval()
+{
+    const auto plan = m_preview->plan();
+    std::vector<KeyRange> ranges;
+    if (m_preview->state() == BulkPreview::State::Ready || isUnread())
+        std::ranges::transform(m_selection.parts, std::back_inserter(ranges), &BulkPart::range);
+    AppCheck removal = AppCheck::ofRemoval(KeyRanges(std::move(ranges)));
+    if (plan->isFiltered()) {
+        removal.changes = [plan] { return AppCheck::of(deletionOf(*plan)).changes(); };
+        removal.count = plan->size();
+    }
+    checkApps(m_keys, removal, [this] { nameButton(); });
+}
+
+QString DeleteSheet::factsText() const
+{
+    const auto plan = m_preview->plan();
+    const StoreFeatures features = m_runner.features();
+    const QString at = positionText(features, plan->position().value);
+    if (m_query.mistake())
+        return queryMistakeSentence(m_query);
+    QStringList facts;
+    if (const QString skipped = querySkippedSentence(m_tally); !skipped.isEmpty())
+        facts += skipped;
+    if (plan->size() == 0)
+        return (facts
+                << (plan->isFiltered() ? tr("No key matches at %1.") : tr("No keys are left at %1.")).arg(at))
+            .join(QLatin1Char('\n'));
+    if (m_whole->isChecked())
+        facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
+                    "hidden keys (names starting with “_”), which cannot be restored.")
+                     .arg(at);
+    else if (!m_query.text().isEmpty())
+        facts +=
+            tr("Preview at %1. Keys changed since then are skipped, and later matches are kept.").arg(at);
+    else if (features.transactions && !plan->isFiltered())
+        facts += tr("Preview at %1. Keys changed or created since then are skipped and listed.").arg(at);
+    else
+        facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
+    if (plan->hasUnknownLeases())
+        facts += tr("The number of keys with a lease is not known. The leases are kept.");
+    else if (plan->leasedKeys() > 0)
+        facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
+    facts += !m_preview->fitsJournal()
+                 ? tr("This cannot be undone or staged: the values are too large to keep.")
+             : m_runner.journal().log() ? tr("You can undo this in Changes.")
+                                        : tr("You can undo this in Changes until this tab is closed.");
+    if (m_whole->isChecked()) {
+        facts += tr("Each directory is deleted atomically.");
+    } else if (!features.transactions) {
+        facts += tr("Keys are deleted one by one. Other clients may see a partial result.");
+        if (plan->directories() > 0)
+            facts += tr("Directories are deleted last. A directory with hidden keys (names starting with "
+                        "“_”) or new keys is kept.");
+    } else if (plan->isFiltered())
+        facts += tr("Keys are deleted in batches. Other clients may see a partial result.");
+    else if (plan->size() > BulkDelete::mostInRange)
+        facts += tr("This takes several steps. Other clients may see a partial result.");
+    else
+        facts += tr("Deleted in one transaction, unless keys change in the meantime.");
+    return facts.join(QLatin1Char('\n'));
+}
+
+/// The preview was refused because this user may not read the key. To delete it is another right.
+bool DeleteSheet::isUnread() const
+{
+    return m_preview && m_preview->state() == BulkPreview::State::Failed && m_selection.only.isKey() &&
+           m_query.text().isEmpty() && m_preview->error() &&
+           m_preview->error()->kind == ErrorKind::PermissionDenied;
+}
+
+void DeleteSheet::nameButton()
+{
+    const bool isReady = m_preview && m_preview->state() == BulkPreview::State::Ready;
+    m_stage->setEnabled(isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
+    confirmButton().setText(hasProblems() ? tr("Delete Anyway")
+                            : isReady     ? tr("Delete %1").arg(planText(*m_preview->plan()))
+                                          : tr("Delete"));
+    check();
+}
+
+QString DeleteSheet::objection() const
+{
+    if (isUnread())
+        return {};
+    if (!m_preview || m_preview->state() != BulkPreview::State::Ready)
+        return tr("The keys are still being checked.");
+    if (m_preview->plan()->size() == 0)
+        return tr("There are no keys.");
+    return m_keys.jobs().isRunning(Job::Type::Bulk, &m_keys) ? tr("Another bulk operation is running.")
+                                                             : QString();
+}
+
+void DeleteSheet::confirm()
+{
+    if (m_selection.copied && m_selection.copied->isEmpty()) {
+        confirmButton().setEnabled(false);
+        m_stage->setEnabled(false);
+        return m_message->showMessage(Severity::Warning,
+                                      tr("The copy was undone, so the originals are kept."));
+    }
+    if (isUnread()) {
+        m_preview.reset();
+        emit unreadChosen(m_selection.only.bytes);
+        return;
+    }
+    const auto plan = m_preview->plan();
+    m_preview.reset();
+    m_runner.remove(plan, m_whole->isChecked());
+    emit started();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/changenote.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "ui/text/keytext.h"
+#include "ui/workspace/workspace.h"
+
+namespace etcdscope {
+
+ChangeNote::ChangeNote(OpenKey &key, QWidget *parent)
+    : NoteLine(Glyph::Changes, QStringLiteral("keyChange"), parent)
+    , m_key(key)
+{
+    setContentsMargins(16, 4, 12, 4);
+    connect(&key, &OpenKey::opened, this, &ChangeNote::follow);
+    connect(&key.keys().stage(), &Stage::changed, this, &ChangeNote::follow);
+    connect(this, &NoteLine::linkClicked, this, [this] {
+        Workspace::lead(this, {"changes", m_key.key(), m_key.keys().store().api(), m_deletion});
+    });
+}
+
+void ChangeNote::follow()
+{
+    m_deletion = 0;
+    const Stage &stage = m_key.keys().stage();
+    if (const SharedChange change = stage.find(m_key.key())) {
+        const Write &write = change->write;
+        const QString text =
+            write.wanted == Write::Wanted::Value  ? tr("Showing your staged value, which is not applied yet.")
+            : write.wanted != Write::Wanted::Gone ? tr("A TTL change is staged.")
+            : write.partner.isEmpty()
+                ? tr("This key is staged for deletion.")
+                : tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
+        return setText(stage.isInConflict(*change) ? tr("%1 The change has a conflict.").arg(text) : text,
+                       tr("Review"));
+    }
+    if (m_key.state() == OpenKey::State::Absent) {
+        for (const auto &[id, run] : m_key.keys().journal().runs()) {
+            if (run.size() == 1 && run.at(0).key == m_key.key())
+                m_deletion = run.at(0).after || run.takenBack > 0 ? 0 : id;
+        }
+    }
+    setText(m_deletion != 0 ? tr("You deleted this key.") : QString(), tr("Undo"));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/filebases.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "ui/values/valuefiles.h"
+
+#include <QFileInfo>
+
+namespace etcdscope {
+
+FileBases::FileBases(OpenKey &key, ValueFiles &files)
+    : QObject(&files)
+    , m_key(key)
+{
+    connect(&files, &ValueFiles::savingFile, this, [this](const QString &path) {
+        m_files[m_key.key()][QFileInfo(path).absoluteFilePath()] = {m_key.base(), m_key.value()};
+    });
+    connect(&files, &ValueFiles::fileLoaded, this, &FileBases::rebaseDraft);
+    connect(&key, &OpenKey::factsChanged, this, &FileBases::followKey);
+    connect(&key, &OpenKey::opened, this, &FileBases::followKey);
+}
+
+/// Once the cluster has a file's value, later changes of that file start from there.
+void FileBases::followKey()
+{
+    const auto files = m_files.find(m_key.key());
+    if (files == m_files.end() || !m_key.current())
+        return;
+    for (auto &[path, file] : files->second) {
+        if (file.value == m_key.current()->value)
+            file.base = *m_key.current();
+    }
+}
+
+void FileBases::rebaseDraft(const QString &path)
+{
+    // A file that was only loaded has no known origin, so it simply replaces the value.
+    std::map<QString, File> &files = m_files[m_key.key()];
+    const auto found = files.find(QFileInfo(path).absoluteFilePath());
+    if (found == files.end() || !m_key.draft())
+        return;
+    File &file = found->second;
+    Draft draft = *m_key.draft();
+    file.value = draft.value;
+    if (!draft.isNew && file.base.modRevision < draft.base.modRevision) {
+        draft.base = file.base;
+        draft.isNew = file.base.modRevision == 0;
+        m_key.keys().drafts().replace(draft);
+    }
+}
+
+} // namespace etcdscope

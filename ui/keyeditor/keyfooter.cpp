@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keyfooter.h"
+
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/kubernetes/valuemarks.h"
+#include "core/values/changedlines.h"
+#include "core/values/encryption.h"
+#include "core/values/valuetext.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/text/storetext.h"
+#include "ui/values/valueeditor.h"
+#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QPushButton>
+#include <QStyle>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int passingTime = 4'000; // milliseconds
+constexpr int draftDotSize = 8;
+constexpr qsizetype maxCountedAtOnce = 8 * 1024; // bytes
+
+/// Counts in the text that the user sees. Returns 0 if that is not possible.
+qsizetype changedLinesOf(const QByteArray &base, const QByteArray &value, const Encoding &encoding,
+                         bool isFormatted)
+{
+    const Encoding shown{isFormatted ? encoding.format : "text", encoding.wrappers};
+    if (shown.isBare("text"))
+        return countChangedLines(base, value).value_or(0);
+    const std::optional<QByteArray> before = comparedText(base, shown);
+    const std::optional<QByteArray> after = comparedText(value, shown);
+    return before && after ? countChangedLines(*before, *after).value_or(0) : 0;
+}
+
+} // namespace
+
+KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent)
+    : FrameRow(Kind::Actions, parent)
+    , m_key(key)
+    , m_editor(&editor)
+    , m_note(new CutLabel(this))
+    , m_status(new CutLabel(this))
+    , m_secondStatus(new CutLabel(this))
+{
+    setObjectName(QStringLiteral("keyFooter"));
+    m_note->setObjectName(QStringLiteral("keyNote"));
+    m_status->setObjectName(QStringLiteral("keyTextStatus"));
+    m_secondStatus->setObjectName(QStringLiteral("keyTextStatus2"));
+    auto *const status = new QVBoxLayout;
+    status->setSpacing(0);
+    status->setAlignment(Qt::AlignVCenter);
+    for (CutLabel *const line : {m_status, m_secondStatus}) {
+        line->setForegroundRole(QPalette::PlaceholderText);
+        status->addWidget(line);
+    }
+    m_status->setCursor(Qt::PointingHandCursor);
+    auto *const revert = new QPushButton(tr("Discard"), this);
+    revert->setObjectName(QStringLiteral("revertButton"));
+    auto *const save = new QPushButton(tr("Save…"), this);
+    save->setObjectName(QStringLiteral("saveButton"));
+    setButtonRole(*save, ButtonRole::Main);
+    auto *const stage = new QPushButton(tr("Stage"), this);
+    stage->setObjectName(QStringLiteral("stageButton"));
+    parts().addWidget(m_note, 100); // up to the width of its text; the status gets the rest
+    parts().addLayout(status, 1);
+    parts().addWidget(revert);
+    parts().addWidget(stage);
+    parts().addWidget(save);
+    follow(*revert, *actions.revert);
+    setTabOrder(revert, stage);
+    follow(*stage, *actions.stage);
+    follow(*save, *actions.save);
+
+    m_passingTime.setSingleShot(true);
+    m_passingTime.setInterval(passingTime);
+    connect(&m_passingTime, &QTimer::timeout, this, [this] {
+        m_passing.clear();
+        updateNote();
+    });
+    m_statusUpdate.setSingleShot(true); // the cursor also moves in the middle of an edit
+    connect(&m_statusUpdate, &QTimer::timeout, this, &KeyFooter::updateStatus);
+    connect(&m_key.keys().drafts(), &DraftStore::keptChanged, &m_statusUpdate, qOverload<>(&QTimer::start));
+    setEditor(editor);
+}
+
+void KeyFooter::setEditor(ValueEditor &editor)
+{
+    m_editor->disconnect(&m_statusUpdate);
+    m_editor = &editor;
+    connect(m_editor, &ValueEditor::statusChanged, &m_statusUpdate, qOverload<>(&QTimer::start));
+    m_statusUpdate.start();
+}
+
+void KeyFooter::updateStatus()
+{
+    const CodeEditor *const text = m_editor->textEditor();
+    if (!text) {
+        m_status->clear();
+        m_secondStatus->hide();
+        return;
+    }
+    const TextPosition cursor = text->positionAt(text->textCursor().position());
+    const Indentation indentation = text->indentation();
+    QStringList facts{tr("Ln %1, Col %2").arg(cursor.line).arg(cursor.column),
+                      indentation.usesTabs ? tr("Indent: tabs") : tr("Spaces: %1").arg(indentation.width)};
+    // The line endings of a formatted text say nothing about the stored value.
+    if (!m_editor->showsFormatted() && text->canEditValue()) {
+        facts += charsetName(charsetOf(m_editor->encoding()));
+        facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
+    }
+    // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
+    const qsizetype inFirstLine = width() < 52 * fontMetrics().height() ? 2 : facts.size();
+    const QString gap(4, u' ');
+    m_status->setText(facts.first(inFirstLine).join(gap));
+    m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));
+    m_secondStatus->setVisible(inFirstLine < facts.size());
+}
+
+void KeyFooter::resizeEvent(QResizeEvent *event)
+{
+    FrameRow::resizeEvent(event);
+    m_statusUpdate.start();
+}
+
+/// The button triggers the action, is available with it, and says the same reason when it is not.
+void KeyFooter::follow(QPushButton &button, QAction &action)
+{
+    const auto update = [&button, &action] {
+        button.setEnabled(action.isEnabled());
+        button.setToolTip(action.toolTip());
+    };
+    button.setAutoDefault(false);
+    connect(&button, &QPushButton::clicked, &action, &QAction::trigger);
+    connect(&action, &QAction::changed, &button, update);
+    update();
+}
+
+void KeyFooter::sayPassing(const QString &text)
+{
+    m_passing = text;
+    m_passingTime.start();
+    updateNote();
+}
+
+void KeyFooter::updateNote()
+{
+    m_note->setText(noteText());
+    m_note->setToolTip(plainToolTip(m_note->text()));
+    m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
+    m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
+    update();
+}
+
+/// An unsaved edit has the same dot here as in the tree.
+void KeyFooter::paintEvent(QPaintEvent *event)
+{
+    FrameRow::paintEvent(event);
+    if (!m_key.draft() && !m_editor->isBlocked())
+        return;
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette().color(QPalette::Active, QPalette::Highlight));
+    const QRect note = m_note->geometry();
+    painter.drawEllipse(QStyle::visualRect(
+        layoutDirection(), note,
+        QRect(note.left(), note.center().y() - draftDotSize / 2 + 1, draftDotSize, draftDotSize)));
+}
+
+QString KeyFooter::noteText()
+{
+    if (m_key.isWriting())
+        return tr("Saving…");
+    const Draft *draft = m_key.draft();
+    if (m_editor->isBlocked())
+        return tr("Not saved");
+    if (!draft && m_passing.isEmpty() && !m_key.mayWrite())
+        return tr("No write permission");
+    if (!draft)
+        return m_passing;
+    if (!m_key.mayWrite())
+        return tr("Not saved: no write permission");
+    const WorkKeeper *const keeper = m_key.keys().workKeeper();
+    if (keeper && keeper->secrets().withholds(*draft))
+        return tr("Not saved, kept only in this tab");
+    return draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
+}
+
+QString KeyFooter::changedText(const Draft &draft)
+{
+    // One typed character changes all of a cipher text, and lengths far before it in a binary format.
+    const Encoding &encoding = m_editor->encoding();
+    const bool hasLines = QByteArrayList{"text", "json", "yaml"}.contains(encoding.format);
+    if (!hasLines || isEncrypted(draft.base.value) || isEncrypted(draft.value))
+        return tr("Not saved");
+    countLines(draft);
+    return m_changed > 0 ? tr("%Ln line(s) changed", nullptr, int(m_changed)) : tr("Not saved");
+}
+
+/// Until a worker has counted a large value, the previous number stays.
+void KeyFooter::countLines(const Draft &draft)
+{
+    const bool isFormatted = m_editor->showsFormatted();
+    if (!m_measuredBase.isSharedWith(draft.base.value))
+        m_changed = 0;
+    else if (m_measured.isSharedWith(draft.value) && m_measuredFormatted == isFormatted)
+        return;
+    m_measuredBase = draft.base.value;
+    m_measured = draft.value;
+    m_measuredFormatted = isFormatted;
+    m_counting.cancel();
+    const auto count = [base = m_measuredBase, value = m_measured, encoding = m_editor->encoding(),
+                        isFormatted] { return changedLinesOf(base, value, encoding, isFormatted); };
+    if (m_measuredBase.size() + m_measured.size() <= maxCountedAtOnce &&
+        m_editor->encoding().wrappers.isEmpty()) {
+        m_changed = count();
+        return;
+    }
+    m_counting = onWorker(this, count, [this](qsizetype changed) {
+        m_changed = changed;
+        updateNote();
+    });
+}
+
+/// A click on the cursor position asks for a line, as in other editors.
+void KeyFooter::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::LeftButton && m_editor->textEditor() &&
+        m_status->geometry().contains(event->pos()))
+        m_editor->run(EditorCommand::GoToLine);
+}
+
+} // namespace etcdscope

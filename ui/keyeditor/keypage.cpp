@@ -1,0 +1,599 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keypage.h"
+
+#include "core/edit/guard/writeguard.h"
+#include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "core/values/safefilename.h"
+#include "core/values/valuetext.h"
+#include "ui/keyeditor/appcompleter.h"
+#include "ui/keyeditor/applinks.h"
+#include "ui/keyeditor/changenote.h"
+#include "ui/keyeditor/conflictsheet.h"
+#include "ui/keyeditor/editorstack.h"
+#include "ui/keyeditor/filebases.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keyfooter.h"
+#include "ui/keyeditor/keyformat.h"
+#include "ui/keyeditor/keyheader.h"
+#include "ui/keyeditor/keymessages.h"
+#include "ui/keyeditor/leasenote.h"
+#include "ui/keyeditor/leasepanel.h"
+#include "ui/keyeditor/locknote.h"
+#include "ui/keyeditor/objectpanel.h"
+#include "ui/keyeditor/savesheet.h"
+#include "ui/keyeditor/timetolivepanel.h"
+#include "ui/keyeditor/typingguard.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
+#include "ui/values/objecttext.h"
+#include "ui/values/secretcover.h"
+#include "ui/values/valuefiles.h"
+#include "ui/values/valueproblems.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPointer>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &link, QWidget *parent)
+    : QWidget(parent)
+    , m_key(key)
+    , m_target(target)
+    , m_actions(actions)
+    , m_header(new KeyHeader(key.keys().index().separator(), this))
+    , m_message(new MessageBar(this))
+    , m_messages(new KeyMessages(key, *m_message, this))
+    , m_body(new PageStack(this))
+    , m_editors(new EditorStack(this))
+    , m_editor(&m_editors->current())
+    , m_cover(new SecretCover(QStringLiteral("key"), m_editors, this))
+    , m_fileMessage(new MessageBar(this))
+    , m_refusal(new MessageBar(this))
+    , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
+    , m_save(new SaveSheet(target, key.keys(), this))
+    , m_notice(new EmptyView(this))
+    , m_footer(new KeyFooter(key, *m_editor, actions, this))
+{
+    setObjectName(QStringLiteral("keyPage"));
+    m_hasLog = link.snapshot() && link.snapshot()->facts().isDataDirectory;
+    m_message->setObjectName(QStringLiteral("keyMessage"));
+    m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
+    m_refusal->setObjectName(QStringLiteral("keyRefusal"));
+    m_notice->setObjectName(QStringLiteral("keyNotice"));
+    for (QWidget *page : std::initializer_list<QWidget *>{m_cover, m_save, m_notice})
+        m_body->addWidget(page);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_header);
+    m_header->addHeadButton(actions.history);
+    m_header->addHeadButton(actions.favourite)->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_header->setFeatures(key.features());
+    m_header->useClockOf(key.keys().feed());
+    connect(m_header, &KeyHeader::menuRequested, this, [this](const QPoint &place) {
+        m_actions
+            .makeMenu(this,
+                      {m_actions.setTimeToLive, m_actions.openExternally, m_actions.loadFile, m_actions.find})
+            ->popup(place);
+    });
+    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
+    if (key.features().timeToLive) {
+        m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
+        m_timeToLive->addTo(*m_header);
+        layout->addWidget(m_timeToLive);
+        connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
+    }
+    if (link.leases() && !link.leases()->countsDown()) {
+        m_leaseNote = new LeaseNote(*link.leases(), this);
+        layout->addWidget(m_leaseNote);
+    } else if (link.leaseBoard()) {
+        m_lease = new LeasePanel(link, target, this);
+        m_lease->addTo(*m_header);
+        layout->addWidget(m_lease);
+        connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
+    }
+    m_lock = new LockNote(link.lockObserver(), this);
+    layout->addWidget(m_lock);
+    m_format = new KeyFormat(key, *m_editor, *actions.table, this);
+    connect(actions.schema, &QAction::triggered, m_format, &KeyFormat::editRule);
+    layout->addWidget(m_format);
+    auto *const object = new ObjectPanel(key, this);
+    m_cover->addTool(object->linkOfSecret());
+    layout->addWidget(object);
+    m_links = new AppLinks(key.keys(), this);
+    connect(m_links, &AppLinks::appChanged, this, [this] { m_editor->problems().recheckApps(); });
+    layout->addWidget(m_links);
+    new AppCompleter(key.keys(), *m_editors, [&key] { return key.key(); });
+    layout->addWidget(new ChangeNote(key, this));
+    auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
+    stale->setContentsMargins(16, 4, 12, 4);
+    layout->addWidget(stale);
+    connect(&link.pulse(), &StorePulse::changed, stale,
+            [stale, &link] { stale->setText(localReadText(link)); });
+    layout->addWidget(m_message);
+    layout->addWidget(m_fileMessage);
+    layout->addWidget(m_refusal);
+    m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
+    layout->addWidget(m_body, 1);
+    layout->addWidget(m_footer);
+
+    orderTabsByLayout(*this);
+    connectEditor();
+    connect(m_editors, &EditorStack::added, this, [this] { orderTabsByLayout(*this); });
+    connect(m_editors, &EditorStack::currentChanged, this, [this] {
+        m_editor->disconnect(this);
+        m_editor = &m_editors->current();
+        connectEditor();
+        m_files->setEditor(*m_editor);
+        m_format->setEditor(*m_editor);
+        m_footer->setEditor(*m_editor);
+        emit editorChanged();
+    });
+    m_showFault = new QAction(this);
+    connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });
+    connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
+    connect(m_messages, &KeyMessages::resolveRequested, this, &KeyPage::resolveRequested);
+    connect(m_messages, &KeyMessages::createAgainRequested, this, &KeyPage::overwrite);
+    connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
+    connect(m_messages, &KeyMessages::bringBackRequested, this, &KeyPage::bringBack);
+    connect(m_messages, &KeyMessages::saveAgainRequested, actions.save, &QAction::trigger);
+    connect(m_messages, &KeyMessages::unlockRequested, &target, &WriteTarget::requestUnlock);
+    connect(&target, &WriteTarget::changed, this, &KeyPage::showNotice);
+    connect(m_notice, &EmptyView::activated, this, [this] {
+        if (m_key.state() == OpenKey::State::Absent && m_hasLog)
+            Workspace::lead(this, {.workspace = "keys", .item = m_key.key(), .wantsHistory = true});
+        else if (m_key.state() == OpenKey::State::Absent || mayWriteUnread())
+            emit createRequested(m_key.key());
+        else
+            m_key.reload();
+    });
+    connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
+    connect(new TypingGuard(*m_save), &TypingGuard::typed, this, &KeyPage::resumeTyping);
+    connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
+    connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
+    connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
+    connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
+    connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
+    connect(&key, &OpenKey::draftReplaced, this, [this] {
+        if (m_body->currentIndex() == NoticePage)
+            return;
+        showDraft();
+        // If only the base is new, the editor's steps lead to texts of the old base.
+        const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), m_key.value());
+        if (former && former->base.value != m_key.base().value && !m_editor->isBlocked()) {
+            m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+            m_editor->addUndoStep(m_key.value());
+        }
+        backToEditor(); // a sheet would still show the former draft
+    });
+    connect(&key.keys().drafts(), &DraftStore::collecting, this, &KeyPage::flush);
+    connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
+    connect(&key, &OpenKey::followed, this, &KeyPage::followed);
+    connect(&key, &OpenKey::written, this, &KeyPage::written);
+    connectFiles(key.keys().index().separator());
+    showKey();
+}
+
+void KeyPage::connectFiles(char separator)
+{
+    new FileBases(m_key, *m_files);
+    connect(m_actions.loadFile, &QAction::triggered, m_files, &ValueFiles::askLoad);
+    const auto save = [this, separator] {
+        const QString name = safeFileName(m_key.key(), separator);
+        const bool isUncertain = m_key.features().completeness == Completeness::Uncertain;
+        m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
+    };
+    connect(m_actions.saveFile, &QAction::triggered, this, save);
+    connect(m_actions.find, &QAction::triggered, m_cover, &SecretCover::uncover);
+    connect(m_actions.find, &QAction::triggered, this, [this] { m_editor->find(); });
+    connect(m_actions.findNext, &QAction::triggered, this, [this] { m_editor->findNext(true); });
+    connect(m_actions.findPrevious, &QAction::triggered, this, [this] { m_editor->findNext(false); });
+}
+
+void KeyPage::showKey()
+{
+    if (m_header->key() != m_key.key()) {
+        m_files->leave();
+        m_cover->reset();
+        m_refusal->dismiss();
+        m_messages->reset();
+        m_footer->forgetPassing();
+        announce(*m_footer, {}); // it was about the other key
+        m_focusWhenRead = false;
+        if (isAncestorOf(window()->focusWidget())) // or Qt would pass the focus on to some button
+            setFocus(Qt::OtherFocusReason);
+        m_body->setCurrentIndex(NoticePage);
+    } else {
+        flush(); // what was typed last is part of the draft that is shown
+    }
+    m_header->setKey(m_key.key());
+    m_links->setKey(m_key.key());
+    const OpenKey::State state = m_key.state();
+    coverSecret();
+    if (m_key.hasValue()) {
+        if (m_body->currentIndex() == NoticePage) {
+            openEditor();
+        } else {
+            showDraft();
+        }
+    } else {
+        m_focusWhenRead &= state == OpenKey::State::Reading; // somebody may create the key much later
+        m_body->setCurrentIndex(NoticePage);
+        showNotice();
+        announce(*m_notice, m_key.wasDeleted() ? m_notice->title() : QString());
+    }
+    showFacts();
+}
+
+bool KeyPage::mayWriteUnread() const
+{
+    return m_key.state() == OpenKey::State::Failed && m_key.error() &&
+           m_key.error()->kind == ErrorKind::PermissionDenied && m_key.mayWrite() &&
+           m_target.refusal().isEmpty();
+}
+
+void KeyPage::showNotice()
+{
+    switch (m_key.state()) {
+    case OpenKey::State::Nothing:
+    case OpenKey::State::Present:
+        m_notice->setContent({}, {});
+        break;
+    case OpenKey::State::Reading:
+        m_notice->setContent(tr("Loading value…"), {});
+        break;
+    case OpenKey::State::Absent: {
+        const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
+        const QString search = m_hasLog ? tr("Search WAL") : QString();
+        if (m_key.hasExpired())
+            m_notice->setContent(
+                tr("This key expired"),
+                tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
+                writable ? tr("Recreate…") : QString());
+        else if (m_key.wasDeleted())
+            m_notice->setContent(
+                tr("This key was deleted"),
+                tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
+                writable ? tr("Recreate…") : QString());
+        else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
+            m_notice->setContent(tr("This key was not found"), absence, search);
+        else
+            m_notice->setContent(
+                tr("This key does not exist"),
+                tr("Not found in %1 at %2.")
+                    .arg(m_target.text(), positionText(m_key.features(), m_key.readAt().value)),
+                writable ? tr("Create Key…") : search);
+        break;
+    }
+    case OpenKey::State::Failed:
+        if (mayWriteUnread())
+            m_notice->setContent(tr("No read permission for this key"),
+                                 tr("With write permission, you can still set a new value."),
+                                 tr("Write Value…"));
+        else
+            m_notice->setContent(m_key.error() && m_key.error()->kind == ErrorKind::PermissionDenied
+                                     ? tr("No read permission for this key")
+                                     : tr("The value could not be loaded"),
+                                 errorText(m_key.error().value_or(Error())), tr("Retry"));
+        break;
+    }
+}
+
+void KeyPage::showValue()
+{
+    flush(); // what was typed since is an edit of the new value
+    if (!m_key.hasValue()) {
+        m_body->setCurrentIndex(NoticePage);
+        showNotice();
+    } else if (m_body->currentIndex() == NoticePage) {
+        showKey();
+    } else {
+        coverSecret();
+        m_editor->setValue(m_key.value());
+    }
+}
+
+MessageBar *KeyPage::addMessageBar(const QString &name)
+{
+    auto *const bar = new MessageBar(this);
+    bar->setObjectName(name);
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_refusal), bar);
+    orderTabsByLayout(*this);
+    return bar;
+}
+
+void KeyPage::coverSecret()
+{
+    if (m_key.hasValue())
+        m_cover->present(m_key.value(), m_format->encoding());
+}
+
+void KeyPage::showFacts()
+{
+    const OpenKey::State state = m_key.state();
+    QString words;
+    if (state == OpenKey::State::Reading)
+        words = tr("loading…");
+    else if (state == OpenKey::State::Absent)
+        words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
+                : m_key.wasDeleted() || (m_key.draft() && !m_key.draft()->isNew && !m_key.staged())
+                    ? tr("deleted")
+                : m_key.hasValue()                                        ? tr("new key")
+                : m_key.features().completeness != Completeness::Complete ? tr("not found")
+                                                                          : tr("does not exist");
+    else if (state == OpenKey::State::Failed)
+        words = tr("not loaded");
+    m_header->setFacts(m_key.current(), words);
+    if (state == OpenKey::State::Failed)
+        showNotice(); // the rights of the user may be known by now
+    if (m_timeToLive)
+        m_timeToLive->setEntry(m_key.key(), m_key.current(), m_key.readTime());
+    if (m_lease)
+        m_lease->setEntry(m_key.key(), m_key.current());
+    m_lock->setEntry(m_key.current());
+    if (m_leaseNote)
+        m_leaseNote->setLease(m_key.current() ? m_key.current()->lease.idIfKnown() : 0);
+    if (m_key.current())
+        m_editor->setSaved(m_key.current()->value);
+    else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
+        m_editor->setSaved(draft->base.value);
+    m_editor->problems().setLease(m_key.current() ? m_key.current()->lease.stored() : 0);
+    m_editor->setEditable(m_key.features().changes); // typing may go on during a save
+    const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
+    if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)
+        compare(); // nothing is decided on what is not there any more
+    showMessage();
+    updateFooter();
+}
+
+void KeyPage::showMessage()
+{
+    m_messages->update(m_body->currentIndex() == ConflictPage);
+}
+
+void KeyPage::followed(qint64 fromRevision)
+{
+    Q_UNUSED(fromRevision)
+    const auto &runs = m_key.keys().journal().runs();
+    const bool isOwn = m_key.keys().writer().isWriting(m_key.key()) ||
+                       (m_key.current() && !runs.empty() &&
+                        runs.rbegin()->second.summary().position.value == m_key.current()->modRevision);
+    if (!m_key.current() || isOwn)
+        return;
+    const QString text = tr("Updated to %1 by another client")
+                             .arg(positionText(m_key.features(), m_key.current()->modRevision));
+    m_footer->sayPassing(text);
+    announce(*m_footer, text);
+}
+
+void KeyPage::written(const WriteOutcome &outcome)
+{
+    if (outcome.key != m_key.key())
+        return;
+    switch (outcome.kind) {
+    case WriteOutcome::Kind::Done:
+        backToEditor(); // the status line says it, and offers Undo
+        break;
+    case WriteOutcome::Kind::Conflict:
+        m_key.forgetTrouble(); // what is left of it is that the edit was overtaken
+        if (m_key.draft()) {
+            compare();
+            break;
+        }
+        m_messages->sayNotDeleted();
+        break;
+    case WriteOutcome::Kind::Failed:
+    case WriteOutcome::Kind::Unknown:
+        m_messages->repeat();
+        backToEditor();
+        break;
+    }
+}
+
+/// Says why if the draft would make a Kubernetes object unreadable. Every view edits the same draft, so this
+/// holds for all of them. The draft replaces what it began with, what is staged, and what is stored by now.
+bool KeyPage::refusesEdit()
+{
+    const Draft *draft = m_key.draft();
+    if (!draft)
+        return false;
+    QByteArrayList replaced{draft->base.value};
+    if (m_key.staged())
+        replaced += m_key.staged()->value;
+    if (m_key.current() && m_key.isOvertaken())
+        replaced += m_key.current()->value;
+    for (const QByteArray &former : std::as_const(replaced)) {
+        if (const auto damage = objectDamageOf(former, draft->value, m_format->encoding())) {
+            m_refusal->showMessage(Severity::Critical, ObjectText::refusal(*damage));
+            backToEditor();
+            return true;
+        }
+    }
+    return false;
+}
+
+void KeyPage::startSave()
+{
+    m_key.keys().drafts().collect(m_key.key());
+    const Draft *draft = m_key.draft();
+    if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage ||
+        refusesEdit())
+        return;
+    if (m_key.isOvertaken()) {
+        compare(); // the cluster would refuse it, and this is what would be shown then
+        return;
+    }
+    m_body->setCurrentIndex(SavePage);
+    m_save->present(draft->base, draft->value, m_key.features(), m_format->encoding(),
+                    m_editor->problems().siblings());
+    updateFooter();
+}
+
+void KeyPage::stage()
+{
+    m_key.keys().drafts().collect(m_key.key());
+    if (refusesEdit())
+        return;
+    if (!valueProblem(m_key.features(), m_key.value()).isEmpty() || m_editor->isBlocked())
+        return startSave(); // which says it
+    m_body->setCurrentIndex(EditorPage);
+    focusValue();
+    m_key.stage();
+}
+
+void KeyPage::editTimeToLive()
+{
+    if (m_lease)
+        m_lease->open();
+    else if (m_timeToLive)
+        m_timeToLive->open();
+}
+
+void KeyPage::confirmSave(bool isWarned)
+{
+    m_body->setCurrentIndex(EditorPage);
+    const quint64 run = refusesEdit() ? 0 : m_key.save();
+    if (WriteGuard *const guard = WriteGuard::of(m_key.keys().store()); guard && isWarned && run != 0)
+        guard->noteWarned(run);
+    focusValue();
+}
+
+void KeyPage::revert()
+{
+    putAside();
+}
+
+void KeyPage::putAside()
+{
+    flush();
+    if (!m_key.draft())
+        return;
+    const Draft discarded = *m_key.draft();
+    const bool isPlain = !m_key.isOvertaken() && !discarded.isNew && !discarded.unencodedText;
+    m_key.discard();
+    m_editor->unblock();
+    m_refusal->dismiss();
+    backToEditor();
+    showKey();
+    if (isPlain) // the editor's undo knows only values, so it would hide a conflict
+        m_editor->addUndoStep(discarded.value);
+    focusValue(false);
+}
+
+void KeyPage::bringBack()
+{
+    flush();
+    m_messages->reset();
+    m_key.bringBack();
+    focusValue();
+}
+
+void KeyPage::backToEditor()
+{
+    if (m_body->currentIndex() == SavePage || m_body->currentIndex() == ConflictPage) {
+        m_body->setCurrentIndex(EditorPage);
+        focusValue();
+    }
+    showMessage();
+    updateFooter();
+}
+
+void KeyPage::flush()
+{
+    m_editor->flush();
+}
+
+void KeyPage::releaseEditor(const QByteArray &key)
+{
+    flush();
+    m_editors->release(key);
+}
+
+void KeyPage::focusValue(bool unmasks)
+{
+    m_unmasksWhenRead = unmasks;
+    if (m_body->currentIndex() == EditorPage) {
+        if (!unmasks && m_cover->focusMasked())
+            return;
+        m_cover->uncover();
+        return m_editor->focusViewer();
+    }
+    if (m_key.state() == OpenKey::State::Reading)
+        m_focusWhenRead = true; // what is typed meanwhile must not end up elsewhere
+    else if (m_body->currentIndex() != NoticePage)
+        m_body->currentWidget()->setFocus(Qt::OtherFocusReason);
+    else
+        m_notice->focusButton();
+}
+
+void KeyPage::updateFooter()
+{
+    const bool editing = m_body->currentIndex() == EditorPage;
+    updateActions();
+    m_footer->setVisible(editing);
+    // The diff names the revision and the sizes itself, and needs the room.
+    m_header->findChild<FactsLabel *>()->parentWidget()->setVisible(m_body->currentIndex() != SavePage);
+    m_footer->updateNote();
+    QString reason;
+    if (!m_key.features().changes)
+        reason = unchangeableText();
+    else if (m_key.isWriting())
+        reason = tr("The key is being saved.");
+    else if (!m_key.draft() && !m_editor->isHolding() && !m_editor->isBlocked())
+        reason =
+            m_key.staged() ? tr("This value is staged. Apply it in Changes.") : tr("Nothing was changed.");
+    else if (!editing)
+        reason = tr("Confirm or go back to the editor first.");
+    const bool isFaulty = m_editor->isBlocked() && !m_editor->isHolding();
+    for (QAction *const action : {m_actions.save, m_actions.stage}) {
+        action->setProperty("etcdscopeFault",
+                            isFaulty ? QVariant::fromValue(QPointer(m_showFault)) : QVariant());
+        ActionRegistry::setUnavailable(action, isFaulty ? m_editor->problem() : reason);
+    }
+    ActionRegistry::setUnavailable(m_actions.revert, reason);
+}
+
+void KeyPage::updateActions()
+{
+    const QString noValue = m_body->currentIndex() == EditorPage ? QString() : tr("No value is open.");
+    const QString writing = m_key.isWriting() ? tr("The key is being saved.") : QString();
+    ActionRegistry::setUnavailable(m_actions.loadFile, noValue.isEmpty() ? writing : noValue);
+    ActionRegistry::setUnavailableIf(
+        m_actions.setTimeToLive,
+        {{!m_lease && !m_timeToLive, unchangeableText()}, {!m_key.current(), tr("No value is open.")}});
+    if (!m_key.features().changes)
+        ActionRegistry::setUnavailable(m_actions.loadFile, unchangeableText());
+    for (QAction *action :
+         {m_actions.schema, m_actions.saveFile, m_actions.find, m_actions.findNext, m_actions.findPrevious})
+        ActionRegistry::setUnavailable(action, noValue);
+}
+
+void KeyPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && event->modifiers() == Qt::NoModifier)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

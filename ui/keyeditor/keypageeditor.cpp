@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keypage.h"
+
+#include "core/edit/guard/writevalidation.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "ui/keyeditor/editorstack.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keyfooter.h"
+#include "ui/keyeditor/keyformat.h"
+#include "ui/keyeditor/keyheader.h"
+#include "ui/keyeditor/keymessages.h"
+#include "ui/values/valueproblems.h"
+#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/messagebar.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <QStackedWidget>
+
+#include <utility>
+
+namespace etcdscope {
+
+void KeyPage::connectEditor()
+{
+    connect(m_editor, &ValueEditor::edited, this, [this](const QByteArray &value) {
+        m_messages->dismissPassing();
+        m_refusal->dismiss();
+        m_footer->forgetPassing();
+        m_key.edit(value, m_editor->blockedText());
+    });
+    connect(m_editor, &ValueEditor::holding, this, [this] {
+        m_key.startEdit();
+        updateFooter(); // it can be saved at once
+    });
+    connect(m_editor, &ValueEditor::undoingAll, this, [this] { m_key.keys().drafts().discard(m_key.key()); });
+    // The editor's steps are only values. With today's base, an older one would hide its conflict.
+    connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
+        DraftStore &drafts = m_key.keys().drafts();
+        const Draft *const former = drafts.findDiscarded(m_key.key(), value);
+        if (former && former->base.value != m_key.base().value)
+            drafts.put(*former);
+    });
+    connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
+    connect(m_editor, &ValueEditor::viewerChosen, this,
+            [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
+    connect(m_editor, &ValueEditor::saveToFileRequested, this, [this] { m_actions.saveFile->trigger(); });
+}
+
+void KeyPage::openEditor()
+{
+    const bool isKnown = m_editors->showEditor(m_key.key());
+    m_editor->setAccessibleName(m_header->findChild<KeyLabel *>()->accessibleName());
+    const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible();
+    if (takesFocus) {
+        // Orca is silent about a text whose cursor has moved before it got the focus.
+        m_body->setCurrentIndex(EditorPage);
+        focusValue(m_unmasksWhenRead);
+    }
+    if (isKnown)
+        m_editor->setEncoding(m_format->encoding());
+    else
+        m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+    if (isKnown && AppCheck{KeyRange::single(m_key.key())}.concerns(m_key.keys()))
+        m_editor->problems().recheckApps();
+    m_body->setCurrentIndex(EditorPage);
+    showDraft();
+    if (takesFocus)
+        focusValue(m_unmasksWhenRead);
+}
+
+void KeyPage::resumeTyping(const QString &text)
+{
+    backToEditor();
+    CodeEditor *const editor = m_editor->textEditor();
+    if (!editor)
+        return;
+    for (const char32_t character : text.toUcs4()) {
+        const int key = character == U'\t'   ? Qt::Key_Tab
+                        : character == U'\b' ? Qt::Key_Backspace
+                                             : Qt::Key_unknown;
+        QKeyEvent typed(QEvent::KeyPress, key, Qt::NoModifier, QString::fromUcs4(&character, 1));
+        QCoreApplication::sendEvent(editor, &typed);
+    }
+}
+
+/// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.
+void KeyPage::showDraft()
+{
+    flush();
+    const Draft *const draft = m_key.draft();
+    const std::optional<QByteArray> text = draft ? draft->unencodedText : std::nullopt;
+    if (!text)
+        m_editor->unblock();
+    if (draft && !text && draft->value != m_editor->value())
+        m_editor->replaceValue(m_key.value());
+    else
+        m_editor->setValue(m_key.value());
+    if (text && text != m_editor->blockedText())
+        m_editor->resumeText(*text);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keytabbar.h"
+
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QMouseEvent>
+#include <QPainter>
+#include <QScopedValueRollback>
+#include <QStyleOptionTab>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int tabPadding = 12;
+constexpr int tabCloseSide = 20;
+constexpr int maxTabLetters = 32;
+
+} // namespace
+
+KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
+    : QTabBar(parent)
+    , m_keys(keys)
+{
+    setObjectName(QStringLiteral("keyTabs"));
+    setAccessibleName(tr("Open keys"));
+    setFont(monospaceFont());
+    setDocumentMode(true);
+    setExpanding(false);
+    setDrawBase(false);
+    setElideMode(Qt::ElideNone);
+    setUsesScrollButtons(true);
+    setMouseTracking(true);
+    connect(this, &QTabBar::currentChanged, this, [this](int index) {
+        if (!m_isChanging) // by an arrow key, the wheel or a screen reader
+            emit chosen(keyAt(index), !hasFocus());
+    });
+    connect(&keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
+        if (key == m_preview && m_keys.drafts().contains(key))
+            m_preview.clear();
+        if (const int index = indexOf(key); index >= 0)
+            describe(index);
+    });
+}
+
+QByteArrayList KeyTabBar::keys() const
+{
+    QByteArrayList all;
+    for (int index = 0; index < count(); ++index)
+        all += keyAt(index);
+    return all;
+}
+
+QByteArrayList KeyTabBar::pinnedKeys() const
+{
+    QByteArrayList pinned = keys();
+    pinned.removeOne(m_preview);
+    return pinned;
+}
+
+void KeyTabBar::select(const QByteArray &key)
+{
+    if (m_keys.drafts().contains(key)) {
+        pin(key);
+    } else if (indexOf(key) < 0) {
+        const QByteArray former = std::exchange(m_preview, key);
+        if (former.isEmpty()) {
+            append(key);
+        } else {
+            setTabData(indexOf(former), key);
+            updateTitles();
+            emit released(former);
+        }
+    }
+    const QScopedValueRollback changing(m_isChanging, true);
+    setCurrentIndex(indexOf(key));
+}
+
+void KeyTabBar::pin(const QByteArray &key)
+{
+    if (key == m_preview)
+        m_preview.clear();
+    if (const int index = indexOf(key); index >= 0)
+        describe(index);
+    else if (!key.isEmpty())
+        append(key);
+}
+
+void KeyTabBar::append(const QByteArray &key)
+{
+    const QScopedValueRollback changing(m_isChanging, true);
+    setTabData(addTab(QString()), key);
+    updateTitles();
+    emit countChanged();
+}
+
+void KeyTabBar::remove(const QByteArray &key)
+{
+    const QScopedValueRollback changing(m_isChanging, true);
+    removeTab(indexOf(key));
+    if (key == m_preview)
+        m_preview.clear();
+    updateTitles();
+    emit released(key);
+    emit countChanged();
+}
+
+void KeyTabBar::rename(const QByteArray &from, const QByteArray &to)
+{
+    const QScopedValueRollback changing(m_isChanging, true);
+    pin(to);
+    moveTab(indexOf(to), indexOf(from));
+    remove(from);
+}
+
+void KeyTabBar::setActive(bool isActive)
+{
+    m_isActive = isActive;
+    update();
+}
+
+/// The last part of the name, with as many folders as tell it from the other tabs: "svc07/db".
+QString KeyTabBar::titleOf(const QByteArray &key, const QByteArrayList &all) const
+{
+    const char separator = m_keys.index().separator();
+    for (qsizetype start = key.size() - 2; start >= 0; --start) {
+        const QByteArrayView tail = QByteArrayView(key).sliced(start);
+        const auto endsAlike = [&](const QByteArray &other) { return other.endsWith(tail) && other != key; };
+        if (key[start] == separator && std::ranges::none_of(all, endsAlike))
+            return printable(tail.sliced(1));
+    }
+    return printable(key);
+}
+
+void KeyTabBar::updateTitles()
+{
+    const QByteArrayList all = keys();
+    for (int index = 0; index < count(); ++index) {
+        QString title = titleOf(all[index], all);
+        if (title.size() > maxTabLetters)
+            title = title.first(maxTabLetters / 2) + u'…' + title.last(maxTabLetters / 2 - 1);
+        title.replace(u'&', QLatin1String("&&"));
+        if (title != tabText(index))
+            setTabText(index, title);
+        describe(index);
+    }
+}
+
+void KeyTabBar::describe(int index)
+{
+    const QByteArray key = keyAt(index);
+    QString name = printable(key);
+    if (m_keys.drafts().contains(key))
+        name = tr("%1, unsaved").arg(name);
+    else if (key == m_preview)
+        name = tr("%1, preview").arg(name);
+    if (name == accessibleTabName(index))
+        return;
+    setAccessibleTabName(index, name);
+    setTabToolTip(index, plainToolTip(name));
+    update();
+}
+
+QSize KeyTabBar::tabSizeHint(int index) const
+{
+    const int text = fontMetrics().size(Qt::TextShowMnemonic, tabText(index)).width();
+    return {text + tabPadding + tabCloseSide + 10, std::max(30, fontMetrics().height() + 12)};
+}
+
+QSize KeyTabBar::minimumSizeHint() const
+{
+    return {0, sizeHint().height()};
+}
+
+QRect KeyTabBar::closeRect(int index) const
+{
+    return QStyle::alignedRect(layoutDirection(), Qt::AlignRight | Qt::AlignVCenter,
+                               {tabCloseSide, tabCloseSide}, tabRect(index).adjusted(6, 0, -6, 0));
+}
+
+/// QTabBar has one font for all tabs, and always shows one of them as selected.
+void KeyTabBar::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), tabRowColour(palette()));
+    painter.fillRect(QRect(0, height() - 1, width(), 1), palette().color(QPalette::Midlight));
+    for (int index = 0; index < count(); ++index) {
+        if (tabRect(index).intersects(rect()))
+            paintTab(painter, index);
+    }
+}
+
+void KeyTabBar::paintTab(QPainter &painter, int index) const
+{
+    QStyleOptionTab tab;
+    initStyleOption(&tab, index);
+    tab.state.setFlag(QStyle::State_Selected, m_isActive && index == currentIndex());
+    painter.save();
+    style()->drawControl(QStyle::CE_TabBarTabShape, &tab, &painter, this);
+    const QColor colour = palette().color(QPalette::WindowText);
+    QFont titleFont = font();
+    titleFont.setItalic(keyAt(index) == m_preview);
+    painter.setFont(titleFont);
+    painter.setPen(colour);
+    painter.drawText(tab.rect.adjusted(tabPadding, 0, -tabPadding, 0),
+                     int(Qt::AlignVCenter) | Qt::TextHideMnemonic, tabText(index));
+    const QColor accent = palette().color(QPalette::Active, QPalette::Highlight);
+    if (tab.state & QStyle::State_Selected)
+        painter.fillRect(QRect(tab.rect.topLeft(), QSize(tab.rect.width() - 1, 2)), accent);
+    if (tab.state & QStyle::State_HasFocus) {
+        painter.setPen(accent);
+        painter.drawRect(tab.rect.adjusted(0, 0, -2, -1));
+    }
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRect close = closeRect(index);
+    if (m_keys.drafts().contains(keyAt(index)) && index != m_hoveredClose) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(accent);
+        painter.drawEllipse(close.adjusted(6, 6, -6, -6));
+    } else {
+        paintGlyph(painter, close.adjusted(3, 3, -3, -3), Glyph::Close, colour);
+    }
+    painter.restore();
+}
+
+void KeyTabBar::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return QTabBar::keyPressEvent(event);
+    pin(keyAt(currentIndex()));
+    emit chosen(keyAt(currentIndex()), true);
+}
+
+void KeyTabBar::mousePressEvent(QMouseEvent *event)
+{
+    const int index = tabAt(event->pos());
+    const bool isLeft = event->button() == Qt::LeftButton;
+    m_isDragging = false;
+    if (index < 0)
+        return;
+    if (event->button() == Qt::MiddleButton || (isLeft && closeRect(index).contains(event->pos()))) {
+        emit closeRequested(keyAt(index));
+    } else {
+        m_isDragging = isLeft;
+        emit chosen(keyAt(index), true);
+    }
+}
+
+void KeyTabBar::mouseMoveEvent(QMouseEvent *event)
+{
+    const int index = tabAt(event->pos());
+    const int hovered = index >= 0 && closeRect(index).contains(event->pos()) ? index : -1;
+    if (std::exchange(m_hoveredClose, hovered) != hovered)
+        update();
+    if (!m_isDragging || !(event->buttons() & Qt::LeftButton) || index < 0 || index == currentIndex())
+        return;
+    // The tab must end up under the pointer, or it would jump back and forth beside a wider one.
+    const QRect dragged = tabRect(currentIndex());
+    const int farEdge =
+        tabRect(index).left() > dragged.left() ? tabRect(index).right() : tabRect(index).left();
+    if (std::abs(event->pos().x() - farEdge) < dragged.width())
+        moveTab(currentIndex(), index);
+}
+
+void KeyTabBar::mouseDoubleClickEvent(QMouseEvent *event)
+{
+    if (m_isDragging && tabAt(event->pos()) == currentIndex())
+        pin(keyAt(currentIndex()));
+    else
+        mousePressEvent(event);
+}
+
+void KeyTabBar::leaveEvent(QEvent *)
+{
+    m_hoveredClose = -1;
+    update();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,604 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/newkeypage.h"
+
+#include "core/base/printable.h"
+#include "core/edit/guard/writevalidation.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "ui/keyeditor/appcompleter.h"
+#include "ui/keyeditor/targetname.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
+#include "ui/values/valueeditor.h"
+#include "ui/values/valuefiles.h"
+#include "ui/values/valueproblems.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/formkeys.h"
+#include "ui/workspace/stagekey.h"
+#include "ui/workspace/targetheader.h"
+#include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/typedtext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent)
+    : QWidget(parent)
+    , m_preferences(keys.preferences())
+    , m_writer(keys.writer())
+    , m_stage(keys.stage())
+    , m_drafts(keys.drafts())
+    , m_target(target)
+    , m_features(features)
+    , m_separator(keys.index().separator())
+    , m_message(new MessageBar(this))
+    , m_key(new QLineEdit(this))
+    , m_keyProblem(new QLabel(this))
+    , m_timeToLive(new TimeToLiveField(true, this))
+    , m_lease(new QLineEdit(this))
+    , m_make(new QComboBox(this))
+    , m_title(new QLabel(this))
+    , m_keyLabel(new QLabel(this))
+    , m_fileMessage(new MessageBar(this))
+    , m_limit(new MessageBar(this))
+    , m_value(new ValueEditor(QStringLiteral("newKeyValue"), this))
+    , m_files(new ValueFiles(*m_value, *m_fileMessage, this))
+    , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_stageButton(new QPushButton(tr("Stage"), this))
+    , m_create(new QPushButton(this))
+{
+    setObjectName(QStringLiteral("newKeyPage"));
+    target.showText(this, [this](const QString &) { nameButton(); });
+    m_message->setObjectName(QStringLiteral("newKeyMessage"));
+    m_title->setObjectName(QStringLiteral("newKeyTitle"));
+    QFont large = m_title->font();
+    large.setPointSizeF(large.pointSizeF() * 10 / 9);
+    large.setBold(true);
+    m_title->setFont(large);
+    m_key->setObjectName(QStringLiteral("newKeyName"));
+    m_key->setAccessibleName(tr("Key"));
+    m_key->setFont(monospaceFont());
+    m_key->setPlaceholderText(features.binaryKeysAndValues ? tr("Any text. Other bytes: \\x00 to \\xff")
+                                                           : tr("A path starting with “/”"));
+    m_keyLabel->setBuddy(m_key);
+    m_timeToLive->setObjectName(QStringLiteral("newKeyTimeToLive"));
+    m_make->setObjectName(QStringLiteral("newKeyMake"));
+    m_make->setAccessibleName(tr("Type"));
+    m_make->addItem(tr("Key"), int(Make::Key));
+    if (features.inOrderKeys)
+        m_make->addItem(tr("In-order key (the server chooses the name)"), int(Make::KeyInOrder));
+    if (features.explicitDirectories)
+        m_make->addItem(tr("Directory"), int(Make::Directory));
+    m_keyProblem->setObjectName(QStringLiteral("newKeyProblem"));
+    m_keyProblem->setTextFormat(Qt::PlainText);
+    m_keyProblem->setWordWrap(true);
+    m_lease->setObjectName(QStringLiteral("newKeyLease"));
+    m_lease->setAccessibleName(tr("Lease"));
+    m_lease->setFont(monospaceFont());
+    m_lease->setPlaceholderText(tr("Lease ID"));
+    m_lease->setToolTip(
+        tr("Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires."));
+    m_files->setObjectName(QStringLiteral("newKeyFiles"));
+    m_fileMessage->setObjectName(QStringLiteral("newKeyFileMessage"));
+    m_limit->setObjectName(QStringLiteral("newKeyLimit"));
+    m_limit->setClosable(false);
+    auto *const load = new QAction(tr("&Load Value from File…"), this);
+    load->setObjectName(QStringLiteral("newKeyLoadFile"));
+    connect(load, &QAction::triggered, m_files, &ValueFiles::askLoad);
+    m_value->setMenuActions({load});
+    m_create->setObjectName(QStringLiteral("newKeyCreate"));
+    m_create->setAutoDefault(false);
+    m_cancel->setObjectName(QStringLiteral("newKeyCancel"));
+    m_cancel->setAutoDefault(false);
+
+    auto *const form = new FormLayout;
+    if (m_make->count() > 1)
+        form->addRow(tr("T&ype:"), m_make);
+    form->addRow(m_keyLabel, m_key);
+    form->addRow(QString(), m_keyProblem);
+    auto *const timeLabel = new QLabel(tr("&TTL:"), this);
+    timeLabel->setBuddy(m_timeToLive);
+    auto *const leaseLabel = new QLabel(tr("or &lease:"), this);
+    leaseLabel->setBuddy(m_lease);
+    leaseLabel->setVisible(features.leases);
+    auto *const expiry = new QHBoxLayout;
+    expiry->setSpacing(8);
+    expiry->addWidget(m_timeToLive, 3);
+    expiry->addWidget(leaseLabel);
+    expiry->addWidget(m_lease, 2);
+    form->addRow(timeLabel, expiry);
+    form->addRow(QString(), m_timeToLive->makeEndNote());
+    m_make->setVisible(m_make->count() > 1);
+    m_lease->setVisible(features.leases);
+    setButtonRole(*m_create, ButtonRole::Main);
+    auto *const head = new FrameRow(FrameRow::Kind::Section, this);
+    head->parts().addWidget(m_title, 1);
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+    buttons->parts().addStretch(1);
+    buttons->parts().addWidget(m_cancel);
+    buttons->parts().addWidget(m_stageButton);
+    buttons->parts().addWidget(m_create);
+    placeCancel(*m_cancel);
+    auto *const above = new QVBoxLayout;
+    above->setContentsMargins(16, 8, 16, 0);
+    above->setSpacing(8);
+    above->addWidget(new TargetHeader(target, this));
+    above->addLayout(form);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(m_message);
+    layout->addLayout(above);
+    layout->addWidget(m_fileMessage);
+    layout->addWidget(m_value, 1);
+    layout->addWidget(m_limit);
+    layout->addStretch(0);
+    layout->addWidget(buttons);
+
+    m_value->setKeySpace(keys);
+    new AppCompleter(
+        keys, *this, [this] { return readTypedKey(m_key->text()).bytes; }, m_key);
+    followRule();
+    connect(&m_preferences, &Preferences::changed, this, &NewKeyPage::followRule);
+    connect(&m_value->problems(), &ValueProblems::changed, this, &NewKeyPage::problemsChanged);
+    connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::followRule);
+    connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::check);
+    connect(m_lease, &QLineEdit::textChanged, this, &NewKeyPage::check);
+    connect(m_timeToLive, &QComboBox::editTextChanged, this, &NewKeyPage::check);
+    connect(m_make, &QComboBox::currentIndexChanged, this, &NewKeyPage::makeChanged);
+    connect(&target, &WriteTarget::changed, this, &NewKeyPage::check);
+    connect(m_value, &ValueEditor::edited, this, [this](const QByteArray &value) {
+        const QString limit = requestLimitText(m_key->text().toUtf8(), value, m_features.requestLimit);
+        if (limit.isEmpty())
+            m_limit->dismiss();
+        else
+            m_limit->showMessage(Severity::Warning, limit);
+        check();
+    });
+    connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
+    m_key->installEventFilter(this);
+    connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
+    m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
+    new StageKey(*this, *m_stageButton);
+    connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
+    connect(m_create, &QPushButton::clicked, this, [this] { create(true); });
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (isEmpty())
+            cancel();
+        else
+            askToDiscard(*m_message, [this] { cancel(); });
+    });
+    new FormKeys(*this, [this] { create(false); });
+    connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
+    connect(&m_drafts, &DraftStore::newKeyRestored, this, &NewKeyPage::showDraft);
+    showDraft();
+}
+
+void NewKeyPage::showDraft()
+{
+    const NewKeyDraft draft = m_drafts.newKey(); // a copy, because each field stores the form again
+    m_value->openValue(draft.value, textViewer);
+    m_key->setText(draft.name);
+    m_lease->setText(draft.lease);
+    if (!draft.timeToLive.isEmpty())
+        m_timeToLive->setEditText(draft.timeToLive);
+    m_make->setCurrentIndex(std::max(m_make->findData(draft.kind), 0));
+    makeChanged();
+}
+
+void NewKeyPage::storeDraft()
+{
+    // The word for "no TTL" depends on the language.
+    const bool hasTime = m_timeToLive->seconds() || !m_timeToLive->problem().isEmpty();
+    m_drafts.setNewKey(isEmpty()
+                           ? NewKeyDraft()
+                           : NewKeyDraft{.name = m_key->text(),
+                                         .value = m_value->value(),
+                                         .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
+                                         .lease = m_lease->text(),
+                                         .kind = qint32(make())});
+}
+
+/// A whole path that is typed or pasted behind the suggested folder replaces that folder.
+void NewKeyPage::followName(const QString &name)
+{
+    const QLatin1Char separator(m_separator);
+    if (std::exchange(m_isNameUntouched, false) && m_suggested.endsWith(separator) &&
+        name.startsWith(m_suggested + separator))
+        m_key->setText(name.mid(m_suggested.size()));
+}
+
+void NewKeyPage::flush()
+{
+    m_value->flush();
+}
+
+void NewKeyPage::resume()
+{
+    if (m_value->value().isEmpty() || m_value->isHidden())
+        return focusKey();
+    m_value->focusViewer();
+    if (auto *const text = qobject_cast<QPlainTextEdit *>(focusWidget());
+        text && text->textCursor().atStart())
+        text->moveCursor(QTextCursor::End);
+}
+
+QString NewKeyPage::keptText(const QString &name)
+{
+    return name.isEmpty() ? tr("The value for your new key is kept.")
+                          : tr("The new key “%1” has not been created yet.").arg(name);
+}
+
+NewKeyPage::Make NewKeyPage::make() const
+{
+    return Make(m_make->currentData().toInt());
+}
+
+void NewKeyPage::makeChanged()
+{
+    const Make kind = make();
+    m_title->setText(kind == Make::Directory ? tr("New directory") : tr("New key"));
+    m_keyLabel->setText(kind == Make::Key ? tr("&Key:") : tr("&Directory:"));
+    m_key->setAccessibleName(kind == Make::Key ? tr("Key") : tr("Directory"));
+    m_value->setVisible(kind != Make::Directory);
+    followRule();
+    check();
+}
+
+void NewKeyPage::suggest(const QByteArray &key, Make make)
+{
+    if (isEmpty())
+        m_make->setCurrentIndex(std::max(m_make->findData(int(make)), 0));
+    if (!m_key->text().isEmpty() && m_key->text() != m_suggested) {
+        const QString wanted = printable(key);
+        if (m_key->text().startsWith(wanted))
+            return;
+        m_message->showMessage(Severity::Note,
+                               tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted));
+        m_message->markAsQuestion();
+        connect(m_message->addButton(tr("Use This Name"), QStringLiteral("useNameButton")),
+                &QPushButton::clicked, this, [this, wanted] {
+                    m_message->dismiss();
+                    m_key->setText(wanted);
+                    focusKey();
+                });
+        return;
+    }
+    m_suggested = printable(key);
+    m_key->setText(m_suggested);
+    m_isNameUntouched = true;
+    offerDiscarded();
+}
+
+bool NewKeyPage::isEmpty()
+{
+    return (m_key->text().isEmpty() || m_key->text() == m_suggested) && m_value->value().isEmpty();
+}
+
+void NewKeyPage::focusKey()
+{
+    m_key->setFocus(Qt::OtherFocusReason);
+    m_key->end(false);
+}
+
+std::optional<LeaseChoice> NewKeyPage::lease() const
+{
+    const QString text = m_lease->text().trimmed();
+    if (text.isEmpty())
+        return LeaseChoice::detach();
+    const qint64 id = readLease(text).value_or(0);
+    return id != 0 ? std::optional(LeaseChoice::attach(id)) : std::nullopt;
+}
+
+TimeToLive NewKeyPage::timeToLive() const
+{
+    const auto seconds = m_timeToLive->seconds();
+    return seconds ? TimeToLive::of(*seconds) : TimeToLive::none();
+}
+
+/// A directory may be typed with the separator at its end or without.
+QString NewKeyPage::nameProblem(const QByteArray &name) const
+{
+    if (make() == Make::Key)
+        return keyProblem(m_features, name);
+    if (make() == Make::KeyInOrder && name == "/")
+        return {}; // the root
+    return keyProblem(m_features, name.endsWith('/') && name.size() > 1 ? name.chopped(1) : name);
+}
+
+QString NewKeyPage::problem() const
+{
+    const TypedKey typed = readTypedKey(m_key->text());
+    if (!typed.problem.isEmpty())
+        return typed.problem;
+    if (const QString wrong = nameProblem(typed.bytes); !wrong.isEmpty())
+        return wrong;
+    if (const QString wrong = m_timeToLive->problem(); !wrong.isEmpty())
+        return wrong;
+    if (make() != Make::Directory) {
+        if (m_value->flush(); m_value->isBlocked())
+            return m_value->problem();
+        if (const QString wrong = valueProblem(m_features, m_value->value()); !wrong.isEmpty())
+            return wrong;
+    }
+    if (m_timeToLive->seconds() && !m_lease->text().trimmed().isEmpty())
+        return tr("Enter a TTL or a lease, not both. A TTL grants a new lease.");
+    if (!lease())
+        return noLeaseText(m_lease->text());
+    return {};
+}
+
+void NewKeyPage::check()
+{
+    m_createsWhenChecked = false;
+    storeDraft();
+    m_value->problems().setLease(entryOf(typedWrite()).lease.stored());
+    const QString wrong = problem();
+    const QString shown = readTypedKey(m_key->text()).shown;
+    if (m_key->text().isEmpty() && m_lease->text().isEmpty())
+        m_keyProblem->clear(); // an empty form is no mistake yet
+    else if (wrong.isEmpty() && !shown.isEmpty())
+        m_keyProblem->setText(tr("Key to create: %1", "other bytes than what was typed").arg(shown));
+    else
+        m_keyProblem->setText(wrong);
+    m_keyProblem->setVisible(!m_keyProblem->text().isEmpty());
+    const QString refusal = m_target.refusal();
+    m_stageButton->setVisible(make() != Make::KeyInOrder);
+    m_stageButton->setEnabled(wrong.isEmpty() && !m_creating.isActive());
+    m_create->setEnabled(wrong.isEmpty() && refusal.isEmpty() && !m_creating.isActive());
+    m_create->setToolTip(plainToolTip(refusal.isEmpty() ? wrong : refusal));
+}
+
+Write NewKeyPage::typedWrite() const
+{
+    const QByteArray key = readTypedKey(m_key->text()).bytes;
+    if (make() == Make::Key)
+        return Write::create(key, m_value->value(), lease().value_or(LeaseChoice::detach()), timeToLive());
+    return Write::makeDirectory(key.endsWith('/') ? key : key + '/', timeToLive());
+}
+
+void NewKeyPage::followRule()
+{
+    const QByteArray name = readTypedKey(m_key->text()).bytes;
+    const bool needsSeparator = make() == Make::KeyInOrder && !name.endsWith('/');
+    m_value->setNewKey(m_preferences.rules().ruleOf(needsSeparator ? name + '/' : name).encoding);
+}
+
+bool NewKeyPage::hasProblems() const
+{
+    return make() != Make::Directory &&
+           (std::ranges::any_of(m_value->problems().result().problems, &Problem::interrupts) ||
+            m_value->problems().otherKeys().interrupts());
+}
+
+void NewKeyPage::nameButton()
+{
+    m_create->setText(hasProblems() ? tr("Create Anyway")
+                                    : tr("Create in %1").arg(nameOnButton(m_target, fontMetrics())));
+    setButtonRole(*m_create, hasProblems() ? ButtonRole::Danger : ButtonRole::Main);
+}
+
+void NewKeyPage::problemsChanged()
+{
+    nameButton();
+    if (m_value->problems().isCurrent() && std::exchange(m_createsWhenChecked, false))
+        hasProblems() ? m_value->goToProblem() : write();
+}
+
+/// Only a click on "Create Anyway" writes a value with problems.
+void NewKeyPage::create(bool isClicked)
+{
+    if (!m_create->isEnabled())
+        return;
+    m_value->flush();
+    if (make() == Make::Directory || (isClicked && hasProblems() && m_value->problems().isCurrent()))
+        return write();
+    m_createsWhenChecked = true;
+    m_value->problems().checkNow();
+}
+
+void NewKeyPage::write()
+{
+    if (!m_create->isEnabled())
+        return;
+    m_isUnread = false;
+    await(make() == Make::KeyInOrder
+              ? m_writer.createInOrder(typedWrite().key, m_value->value(), timeToLive())
+              : m_writer.start(typedWrite()));
+}
+
+void NewKeyPage::stage()
+{
+    Write typed = typedWrite();
+    typed.isTyped = true;
+    if (m_stage.add({sharedChange({typed})}) > 0)
+        return m_message->showMessage(Severity::Warning,
+                                      tr("This key already has a staged change. Your text is kept."));
+    clear();
+    typed.isDirectory() ? emit cancelled() : emit openRequested(typed.key);
+}
+
+void NewKeyPage::writeUnread()
+{
+    if (!m_create->isEnabled())
+        return;
+    m_isUnread = true;
+    await(m_writer.start(Write::writeUnread(readTypedKey(m_key->text()).bytes, m_value->value(),
+                                            lease().value_or(LeaseChoice::detach()), timeToLive())));
+}
+
+void NewKeyPage::await(quint64 run)
+{
+    m_message->dismiss();
+    m_creating = m_writer.outcomeOf(run);
+    m_creating.then(this, [this](Result<WriteOutcome> result) {
+        if (result)
+            finished(*result);
+    });
+    m_value->setEditable(false);
+    check();
+}
+
+void NewKeyPage::finished(const WriteOutcome &outcome)
+{
+    m_creating.cancel();
+    m_value->setEditable(true);
+    check();
+    switch (outcome.kind) {
+    case WriteOutcome::Kind::Done:
+        m_discarded = {};
+        clear();
+        emit created(outcome.key, outcome.position);
+        return;
+    case WriteOutcome::Kind::Conflict:
+        m_message->showMessage(
+            Severity::Warning,
+            outcome.theirs ? tr("Nothing was written: this key already exists, at %1. Your text is kept.")
+                                 .arg(positionText(m_features, outcome.theirs->modRevision))
+            : make() == Make::Directory
+                ? tr("A key with this name already exists.")
+                : tr("Nothing was written: another client created and deleted this key. Your text is kept."));
+        if (outcome.theirs)
+            connect(m_message->addButton(tr("Open Existing Key"), QStringLiteral("openExistingButton")),
+                    &QPushButton::clicked, this, [this, key = outcome.key] { emit openRequested(key); });
+        break;
+    case WriteOutcome::Kind::Failed:
+        failed(outcome.error.value_or(Error()));
+        break;
+    case WriteOutcome::Kind::Unknown:
+        unknown(outcome);
+        break;
+    }
+}
+
+void NewKeyPage::failed(const Error &error)
+{
+    if (error.kind == ErrorKind::NotFound && !m_lease->text().trimmed().isEmpty())
+        return m_message->showMessage(Severity::Critical,
+                                      tr("Nothing was written: lease %1 does not exist. Enter a TTL instead.")
+                                          .arg(m_lease->text().trimmed()));
+    const bool mayBeUnread = error.kind == ErrorKind::PermissionDenied && make() == Make::Key && !m_isUnread;
+    if (!mayBeUnread) {
+        m_message->showMessage(severityOf(error), notWrittenText(error));
+        return;
+    }
+    m_message->showMessage(Severity::Warning,
+                           tr("Nothing was written: this user may not read the key. Writing without checking "
+                              "overwrites any existing value."),
+                           error.toString());
+    connect(m_message->addButton(tr("Write Without Checking"), QStringLiteral("writeUnreadButton")),
+            &QPushButton::clicked, this, &NewKeyPage::writeUnread);
+}
+
+void NewKeyPage::unknown(const WriteOutcome &outcome)
+{
+    const QString details = outcome.error.value_or(Error()).toString();
+    if (m_isUnread) {
+        m_message->showMessage(Severity::Warning,
+                               tr("The cluster did not answer, so the value may or may not be saved. This "
+                                  "user may not read the key to check."),
+                               details);
+        return;
+    }
+    if (make() != Make::KeyInOrder) {
+        m_message->showMessage(Severity::Warning,
+                               tr("The cluster did not answer, so the key may exist now. Retrying is safe: "
+                                  "an existing key is never overwritten."),
+                               details);
+        return;
+    }
+    if (!outcome.theirs) {
+        m_message->showMessage(
+            Severity::Warning,
+            tr("The cluster did not answer. No key with this value exists yet, but a retry may create two."),
+            details);
+        return;
+    }
+    m_message->showMessage(Severity::Warning,
+                           tr("The cluster did not answer, but “%1” now has this value and is probably "
+                              "yours. A retry creates another key.")
+                               .arg(printable(outcome.theirs->key)),
+                           details);
+    connect(m_message->addButton(tr("Open Key"), QStringLiteral("openExistingButton")), &QPushButton::clicked,
+            this, [this, key = outcome.theirs->key] { emit openRequested(key); });
+}
+
+void NewKeyPage::clear()
+{
+    m_suggested.clear();
+    m_key->clear();
+    m_lease->clear();
+    m_timeToLive->setSeconds(std::nullopt);
+    m_value->openValue({}, textViewer);
+    m_message->dismiss();
+    m_files->leave();
+    m_limit->dismiss();
+    check();
+}
+
+/// Tab leads from the name to the value. What is between them is rarely needed; Shift+Tab leads there.
+bool NewKeyPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched != m_key || event->type() != QEvent::KeyPress || m_value->isHidden() ||
+        static_cast<QKeyEvent *>(event)->key() != Qt::Key_Tab ||
+        static_cast<QKeyEvent *>(event)->modifiers() != Qt::NoModifier)
+        return QWidget::eventFilter(watched, event);
+    m_value->focusViewer();
+    return true;
+}
+
+void NewKeyPage::cancel()
+{
+    if (!isEmpty())
+        m_discarded = m_drafts.newKey();
+    clear();
+    emit cancelled();
+}
+
+void NewKeyPage::offerDiscarded()
+{
+    if (m_discarded.isEmpty() || !isEmpty())
+        return;
+    m_message->showMessage(Severity::Note, tr("You discarded the new key “%1”.").arg(m_discarded.name));
+    connect(m_message->addButton(tr("Undo Discard"), QStringLiteral("newKeyUndoDiscard")),
+            &QPushButton::clicked, this, [this] {
+                m_message->dismiss();
+                flush();
+                m_drafts.setNewKey(std::exchange(m_discarded, m_drafts.newKey()));
+                showDraft();
+                resume();
+            });
+}
+
+void NewKeyPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier)
+        QWidget::keyPressEvent(event);
+    else if (isEmpty())
+        emit cancelled();
+    else
+        emit setAside(keptText(m_key->text()));
+}
+
+} // namespace etcdscope

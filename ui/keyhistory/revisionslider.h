@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/historyspan.h"
+#include "ui/keyhistory/timeslider.h"
+
+#include <QWidget>
+
+#include <vector>
+
+class QPaintEvent;
+
+namespace etcdscope {
+
+class RevisionClock;
+
+/// The revisions from the last compaction until now. Bars show the changes that the session has seen.
+class RevisionSlider final : public TimeSlider
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RevisionSlider)
+
+public:
+    explicit RevisionSlider(QWidget *parent);
+
+    /// `changes` are revisions. Emits nothing, and does nothing while the person drags the handle.
+    void present(HistorySpan span, qint64 revision, std::vector<qint64> changes);
+    /// Whether the session can see changes at all. By default it can, and a caption explains the bars.
+    void setSeesChanges(bool sees) { m_seesChanges = sees; }
+    /// While the handle is dragged, the caption has its time. `clock` is borrowed.
+    void setClock(const RevisionClock *clock) { m_clock = clock; }
+    /// Where the handle is.
+    [[nodiscard]] qint64 revision() const { return m_span.oldest + sliderPosition() * m_stride; }
+
+private:
+    void paintEvent(QPaintEvent *event) override;
+    [[nodiscard]] int valueAt(int x) const override;
+    [[nodiscard]] int xOf(qint64 revision) const;
+    [[nodiscard]] int left() const { return m_span.oldest > 1 ? width() / 10 : 24; }
+    [[nodiscard]] int length() const { return std::max(width() - 24 - left(), 1); }
+
+    HistorySpan m_span;
+    qint64 m_stride = 1; // revisions for each value
+    std::vector<qint64> m_changes;
+    const RevisionClock *m_clock = nullptr;
+    bool m_seesChanges = true;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,477 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/keybrowser.h"
+
+#include "core/apps/apps.h"
+#include "core/edit/keyspace.h"
+#include "core/models/keytreemodel.h"
+#include "core/models/searchresults.h"
+#include "core/models/valuematches.h"
+#include "core/preferences/preferences.h"
+#include "ui/keylist/listbuttons.h"
+#include "ui/keylist/nokeysnotice.h"
+#include "ui/keylist/results/layoutbuttons.h"
+#include "ui/keylist/results/querypage.h"
+#include "ui/keylist/results/querystatus.h"
+#include "ui/keylist/results/resultbar.h"
+#include "ui/keylist/results/resulttable.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keylist/search/exactrow.h"
+#include "ui/keylist/search/foundkeys.h"
+#include "ui/keylist/search/resultlist.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keylist/search/searchnote.h"
+#include "ui/keytree/directoryopener.h"
+#include "ui/keytree/hiddenkeys.h"
+#include "ui/keytree/keycolumns.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/keytree/loadline.h"
+#include "ui/keytree/slotnames.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/workspace/environmentlook.h"
+
+#include <QApplication>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QScopedValueRollback>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int goingTime = 1'200; // milliseconds a deleted row is still seen
+
+} // namespace
+
+KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent, KeySpace *present)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_model(new KeyTreeModel(keys.index(), this))
+    , m_found(new SearchResults(keys, this))
+    , m_values(new QuerySearch(keys.store(), keys.index(), keys.feed(), keys.leases(), this))
+    , m_valueMatches(new ValueMatches(*m_values, this))
+    , m_conditions(new ConditionSearch(keys, this))
+    , m_search(new SearchBar(keys, *m_found, *m_valueMatches, *m_conditions,
+                             (present ? present : &keys)->preferences(), this))
+    , m_layoutButtons(new LayoutButtons(*m_conditions, keys.store().features(), this))
+    , m_status(new QueryStatus(keys, *m_conditions, this))
+    , m_exact(new ExactRow(this))
+    , m_missing(new MessageBar(this))
+    , m_stack(new PageStack(this))
+    , m_tree(new KeyTreeView(*m_model, this))
+    , m_opener(new DirectoryOpener(keys, *m_tree))
+    , m_results(new FoundKeys(*m_found, *m_valueMatches, this))
+    , m_queryPage(new QueryPage(keys, *m_conditions, this))
+    , m_empty(new EmptyView(this))
+    , m_notice(new NoKeysNotice(keys, *m_found, *m_values, *m_search, *m_empty, this))
+    , m_hidden(keys.store().features().hiddenKeys ? new HiddenKeys(keys, this) : nullptr)
+    , m_load(new LoadLine(keys, this))
+    , m_bar(new ResultBar(!keys.store().features().changes ? ResultBar::Source::Snapshot
+                          : present                        ? ResultBar::Source::Past
+                                                           : ResultBar::Source::Cluster,
+                          this))
+{
+    setObjectName(QStringLiteral("keyBrowser"));
+    const StoreFeatures features = keys.store().features();
+    nameColumns(*m_model, features, environmentLabel(environment));
+    if (auto *const delegate = qobject_cast<KeyTreeDelegate *>(m_tree->itemDelegate()))
+        delegate->setClock(&(present ? present : &keys)->feed().clock());
+    nameColumns(*m_found, features, environmentLabel(environment));
+    m_model->setDraftTest([&drafts = keys.drafts()](const QByteArray &key) { return drafts.contains(key); });
+    m_model->setSlotNames(std::bind_front(&SlotNames::name, new SlotNames(keys, m_model)));
+    connect(&keys.preferences(), &Preferences::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
+    sizeColumns(*m_tree, m_tree->header(), features);
+    QHeaderView *const found = m_results->names().header();
+    sizeColumns(m_results->names(), found, features);
+    for (int column = KeyTreeModel::NameColumn + 1; column < KeyTreeModel::ColumnCount; ++column)
+        found->hideSection(column); // they have no heads here
+    buildLayout();
+    connectSearch();
+    connectResults();
+    connect(m_tree, &KeyTreeView::targetChanged, this, [this](const KeyTarget &target) {
+        m_awaited.clear();
+        emit targetChanged(target);
+    });
+    // The row that was current before something else was looked at can be clicked again.
+    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &KeyBrowser::selectionChanged, Qt::QueuedConnection);
+    connect(m_tree, &KeyTreeView::keyActivated, this, &KeyBrowser::keyActivated);
+    connect(m_tree, &KeyTreeView::menuRequested, this, &KeyBrowser::menuRequested);
+    connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);
+    connect(m_load, &LoadLine::everythingRequested, this, &KeyBrowser::everythingRequested);
+    connect(m_notice, &NoKeysNotice::refreshRequested, this, &KeyBrowser::refreshRequested);
+    connect(m_notice, &NoKeysNotice::signInRequested, this, &KeyBrowser::signInRequested);
+    connect(m_notice, &NoKeysNotice::newKeyRequested, this, &KeyBrowser::newKeyRequested);
+    connect(m_notice, &NoKeysNotice::searchContinued, this, &KeyBrowser::focusList);
+    if (m_hidden) {
+        m_hidden->hide();
+        connect(m_hidden, &HiddenKeys::keyActivated, this, [this](const QByteArray &key) {
+            await(key);
+            emit keyActivated(key);
+        });
+        connect(m_hidden, &HiddenKeys::left, this, &KeyBrowser::focusList);
+    }
+    connectFeed();
+    connectApps(present);
+    updatePage();
+}
+
+KeyBrowser::~KeyBrowser()
+{
+    m_queryPage->table().disconnect(this);
+    m_queryPage->disconnect(this);
+    delete m_queryPage; // before its search
+    delete m_tree;      // before its model
+}
+
+void KeyBrowser::buildLayout()
+{
+    m_missing->setObjectName(QStringLiteral("browserMissing"));
+    m_empty->setObjectName(QStringLiteral("browserEmpty"));
+    m_tree->setFrameShape(QFrame::NoFrame);
+    m_stack->addWidget(m_tree);
+    m_stack->addWidget(m_results);
+    m_empty->setFocusPolicy(Qt::ClickFocus); // so that keys can be pasted into an empty cluster
+    m_stack->addWidget(m_empty);
+    m_stack->addWidget(m_queryPage);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    m_head = &head->parts();
+    m_head->setContentsMargins(8, 0, 8, 1);
+    m_head->addWidget(m_search, 1);
+    m_head->addWidget(m_layoutButtons);
+    m_column = new QVBoxLayout(this);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(0);
+    m_column->addWidget(head);
+    m_column->addWidget(m_missing);
+    m_column->addWidget(m_status);
+    m_column->addWidget(&m_search->note());
+    m_column->addWidget(m_exact);
+    m_column->addWidget(m_load);
+    m_column->addWidget(m_stack, 3);
+    m_column->addWidget(m_bar);
+    if (m_hidden)
+        m_column->addWidget(m_hidden, 2);
+}
+
+void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
+{
+    m_listButtons = new ListButtons(create, more, this);
+    m_head->addWidget(m_listButtons);
+}
+
+void KeyBrowser::connectApps(KeySpace *present)
+{
+    Apps &apps = Apps::of(m_keys);
+    if (present) { // a past revision has preferences of its own
+        const Apps &now = Apps::of(*present);
+        apps.setIgnored({}, now.isIgnored({}));
+        for (const AppInstallation &one : now.recognized())
+            apps.setIgnored(one.root, now.isIgnored(one.root));
+    }
+    // In a chain of joined folders, the app's own folder may be an outer one.
+    m_model->setAppNames([this](const QModelIndex &row) {
+        const auto app = Apps::of(m_keys).at(row.data(KeyTreeModel::KeyBytesRole).toByteArray());
+        return app && app->root.startsWith(
+                          m_tree->outermostOnLine(row).data(KeyTreeModel::KeyBytesRole).toByteArray())
+                   ? app->definition->name
+                   : QString();
+    });
+    connect(&apps, &Apps::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
+    auto *const rest = new QTimer(this); // walking through the tree reads nothing
+    rest->setSingleShot(true);
+    connect(this, &KeyBrowser::targetChanged, rest, [rest] { rest->start(250); });
+    connect(rest, &QTimer::timeout, &apps,
+            [this, &apps] { m_lookingForApp = apps.lookAt(currentTarget().bytes); });
+}
+
+void KeyBrowser::connectFeed()
+{
+    const LiveFeed *feed = &m_keys.feed();
+    connect(feed, &LiveFeed::firstRows, this, &KeyBrowser::applied);
+    connect(feed, &LiveFeed::progressed, this, &KeyBrowser::applied);
+    connect(feed, &LiveFeed::applied, this, &KeyBrowser::applied);
+    connect(feed, &LiveFeed::stateChanged, this, &KeyBrowser::applied);
+    connect(feed, &LiveFeed::recentChanged, this, [this] {
+        if (const Position since = m_keys.feed().recentSince(); since.isValid())
+            m_model->setRecentSince(since.value);
+        m_results->updateRows();
+    });
+    connect(&m_keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
+        m_model->noteDraft(key);
+        m_results->updateRows();
+    });
+    m_model->setStage(&m_keys.stage());
+    m_model->readStage();
+    connect(&m_keys.stage(), &Stage::changed, this, [this] {
+        changeStagedRows(&KeyTreeModel::readStage);
+        updatePage();
+        tree().viewport()->update();
+        m_results->updateRows();
+    });
+    m_purge.setSingleShot(true);
+    m_purge.setInterval(goingTime);
+    connect(&m_purge, &QTimer::timeout, this, [this] {
+        m_keys.index().purge();
+        changeStagedRows(&KeyTreeModel::updateStagedRows);
+        updatePage();
+    });
+}
+
+/// The user stays on a new key when it is written and its staged row gives way to the stored one.
+void KeyBrowser::changeStagedRows(void (KeyTreeModel::*change)())
+{
+    const KeyTarget before = m_tree->currentTarget();
+    (m_model->*change)();
+    if (before.isStaged && m_tree->currentTarget().kind == KeyTarget::Kind::None && before.isKey())
+        await(before.bytes);
+    if (!m_awaited.isEmpty() && !m_search->isActive() && m_model->indexOf(m_awaited).isValid())
+        reveal(QByteArray(m_awaited));
+}
+
+void KeyBrowser::applied()
+{
+    changeStagedRows(&KeyTreeModel::updateStagedRows);
+    if (m_keys.feed().recentSince().isValid())
+        m_model->setRecentSince(m_keys.feed().recentSince().value);
+    if (m_keys.index().goingCount() > 0 && !m_purge.isActive())
+        m_purge.start();
+    updatePage();
+    m_opener->openFirstDirectories();
+    if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling() ||
+        m_keys.feed().isFromCache())
+        m_tree->setJoinsDirectories(true);
+    if (!m_awaited.isEmpty() && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
+        reveal(QByteArray(m_awaited));
+    if (m_keys.feed().mode() == LoadMode::OnDemand) {
+        m_opener->readWanted();
+        m_opener->readTowards(m_awaited);
+    }
+    if (m_search->isActive())
+        m_search->updateScope();
+    m_results->updateRows();
+}
+
+void KeyBrowser::setRights(const QString &missing, const QString &refusal)
+{
+    m_notice->setRefusal(refusal);
+    if (std::exchange(m_missingText, missing) != missing) {
+        if (missing.isEmpty())
+            m_missing->dismiss();
+        else
+            m_missing->showMessage(Severity::Warning, missing,
+                                   tr("Ask for a role that can read these keys, then reload (F5)."));
+    }
+    updatePage();
+}
+
+// --- what is shown ---
+
+void KeyBrowser::updatePage()
+{
+    const bool isSearch = m_search->isActive();
+    const bool isServer = isSearch && m_found->source() == SearchResults::Source::Server;
+    // Staged rows must not hide why no keys are loaded.
+    const bool showsStaged = !isSearch && m_keys.feed().state() == LiveFeed::State::Live;
+    const bool treeIsEmpty =
+        (showsStaged ? m_model->rowCount() : m_keys.index().rowCount(rootDirectory)) == 0;
+    const bool mayFindValues = m_search->searchesValues() &&
+                               (m_values->rowCount() > 0 || m_values->state() == QuerySearch::State::Reading);
+    const bool noResult = isSearch && m_found->rowCount() == 0 && !m_found->isSearching() && !mayFindValues;
+    Page page = isSearch ? ResultsPage : TreePage;
+    if ((treeIsEmpty && !isServer) || noResult)
+        page = EmptyPage;
+    if (showsCondition())
+        page = ConditionPage;
+    if (page == EmptyPage)
+        m_notice->update();
+    m_results->setValuesShown(m_search->searchesValues());
+    if (page != m_stack->currentIndex())
+        turnTo(page);
+    updateHeads();
+    updateResults();
+}
+
+void KeyBrowser::turnTo(Page page)
+{
+    const bool standsIn = std::exchange(m_fieldStandsIn, false) &&
+                          m_search->isAncestorOf(window()->focusWidget()) && m_search->text().isEmpty();
+    const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() ||
+                          m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
+    const bool wasWide = isWide();
+    const bool wereResults = m_stack->currentIndex() == ResultsPage || wasWide;
+    m_stack->setCurrentIndex(page);
+    if (wasWide != isWide())
+        emit wideChanged(isWide());
+    if (hadFocus)
+        focusList();
+    if (!wereResults || page != TreePage || m_revealing)
+        return;
+    if (isElsewhere())
+        emit targetChanged({.kind = KeyTarget::Kind::Key, .bytes = m_awaited});
+    else if (m_tree->currentTarget().kind != KeyTarget::Kind::None)
+        emit targetChanged(m_tree->currentTarget());
+    else if (wasWide)
+        emit targetChanged({});
+}
+
+void KeyBrowser::setWritable(bool writable)
+{
+    if (m_notice->setWritable(writable))
+        updatePage();
+}
+
+void KeyBrowser::setHasOthers()
+{
+    m_notice->setHasOthers();
+    m_status->setHasOthers();
+    updatePage();
+}
+
+// --- where the keyboard is ---
+
+bool KeyBrowser::openFolder(const QByteArray &prefix)
+{
+    const QModelIndex folder = m_model->indexOfDirectory(prefix);
+    if (!folder.isValid())
+        return false;
+    const QScopedValueRollback guard(m_revealing, true);
+    m_search->clear();
+    updatePage();
+    m_awaited.clear();
+    m_tree->reveal(prefix, true);
+    m_tree->expand(folder);
+    return true;
+}
+
+QWidget *KeyBrowser::lists() const
+{
+    return m_stack;
+}
+
+KeyTarget KeyBrowser::currentTarget() const
+{
+    if (m_stack->currentIndex() == TreePage)
+        return m_tree->currentTarget();
+    if (const QByteArray key = m_queryPage->table().currentKey();
+        isWide() && m_conditions->isCurrent() && !key.isEmpty())
+        return {.kind = KeyTarget::Kind::Key, .bytes = key};
+    return m_stack->currentIndex() == ResultsPage ? m_results->currentTarget() : KeyTarget();
+}
+
+SelectedKeys KeyBrowser::selection() const
+{
+    const char separator = m_keys.index().separator();
+    if (hasSelectedResults())
+        return selectedResults();
+    return m_stack->currentIndex() == TreePage ? selectionOf(m_tree->selectionModel()->selection(), separator)
+                                               : selectionOf(currentTarget(), separator);
+}
+
+QList<KeyTarget> KeyBrowser::selectedRows(int most) const
+{
+    if (hasSelectedResults()) {
+        QList<KeyTarget> rows;
+        const QByteArrayList keys = m_queryPage->table().selectedKeys(most);
+        for (const QByteArray &key : keys)
+            rows.append({.kind = KeyTarget::Kind::Key, .bytes = key});
+        return rows;
+    }
+    return m_stack->currentIndex() == TreePage ? rowsOf(m_tree->selectionModel()->selection(), most)
+                                               : QList{currentTarget()};
+}
+
+void KeyBrowser::reveal(const QByteArray &key)
+{
+    const QScopedValueRollback guard(m_revealing, true);
+    m_search->clear();
+    updatePage();
+    m_awaited.clear();
+    if (!m_tree->reveal(key)) {
+        await(key);
+        m_opener->readTowards(m_awaited);
+    }
+}
+
+void KeyBrowser::await(const QByteArray &key)
+{
+    m_tree->selectionModel()->clearSelection();
+    m_awaited = key;
+}
+
+void KeyBrowser::selectionChanged()
+{
+    emit selectionSettled();
+    if (!isElsewhere() || !m_tree->selectionModel()->hasSelection())
+        return;
+    m_awaited.clear();
+    emit targetChanged(m_tree->currentTarget());
+}
+
+void KeyBrowser::revealResult(const QByteArray &key)
+{
+    m_lastSearch = m_search->query().text();
+    m_lastFound = key;
+    reveal(key);
+    if (m_awaited.isEmpty()) {
+        emit targetChanged(m_tree->currentTarget()); // also when it was current already
+        focusList();
+    } else {
+        emit keyActivated(key); // not loaded: it can be worked on all the same
+    }
+}
+
+void KeyBrowser::focusList()
+{
+    switch (m_stack->currentIndex()) {
+    case TreePage:
+        if (!m_tree->currentIndex().isValid())
+            m_tree->setCurrentIndex(m_model->index(0, 0));
+        m_tree->setFocus(Qt::OtherFocusReason);
+        break;
+    case ResultsPage:
+        m_results->focusFirst();
+        break;
+    case ConditionPage:
+        m_queryPage->hasResults() ? m_queryPage->focusFirst() : m_search->focusEnd();
+        break;
+    default:
+        m_search->focusText();
+        m_fieldStandsIn = true;
+        break;
+    }
+}
+
+void KeyBrowser::showHidden(bool show)
+{
+    if (!m_hidden)
+        return;
+    m_hidden->setVisible(show);
+    if (show)
+        m_hidden->read();
+    else
+        focusList();
+}
+
+void KeyBrowser::focusFilter()
+{
+    m_fieldStandsIn = false;
+    m_search->focusText();
+}
+
+void KeyBrowser::focusAddress(const QByteArray &key)
+{
+    m_search->focusAddress(key);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "ui/keylist/results/resultscope.h"
+#include "ui/keytree/keytarget.h"
+#include "ui/keytree/selectedkeys.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+#include <vector>
+
+class QAction;
+class QHBoxLayout;
+class QStackedWidget;
+class QVBoxLayout;
+
+namespace etcdscope {
+
+class ConditionSearch;
+class DirectoryOpener;
+class EmptyView;
+class ExactRow;
+class FoundKeys;
+class HiddenKeys;
+class KeySpace;
+class KeyTreeModel;
+class KeyTreeView;
+class LayoutButtons;
+class LoadLine;
+class MessageBar;
+class NameCopier;
+class NoKeysNotice;
+class QueryPage;
+class QuerySearch;
+class QueryStatus;
+class ResultBar;
+class SearchBar;
+class SearchResults;
+class ValueMatches;
+struct Environment;
+
+/// The left side of a key space: the field for finding keys, and below it the tree or what was found.
+class KeyBrowser final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeyBrowser)
+
+public:
+    /// `environment` heads the tree. If `keys` are those of a past revision, `present` has the newest; it is
+    /// borrowed.
+    KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent = nullptr,
+               KeySpace *present = nullptr);
+    ~KeyBrowser() override;
+
+    /// The parent of tree and result list. Actions on keys belong to this widget.
+    [[nodiscard]] QWidget *lists() const;
+    [[nodiscard]] KeyTreeView &tree() { return *m_tree; }
+    [[nodiscard]] SearchBar &search() { return *m_search; }
+    [[nodiscard]] DirectoryOpener &opener() { return *m_opener; }
+    /// It knows which keys an action on the results means, and why one is not available.
+    [[nodiscard]] ResultBar &resultBar() const { return *m_bar; }
+    /// Whether the page of a condition is shown, which wants the whole width.
+    [[nodiscard]] bool isWide() const;
+    /// Whether the field has a condition that is searched for, and not only typed.
+    [[nodiscard]] bool isConditionRun() const;
+    /// Whether currentTarget() is a hit of a text search in the values.
+    [[nodiscard]] bool isOnValueHit() const;
+    /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
+    /// borrowed.
+    void setHeadActions(QAction &create, const QList<QAction *> &more);
+    [[nodiscard]] KeyTarget currentTarget() const;
+    /// All selected rows. Of more than 10,000 results only the number is given.
+    [[nodiscard]] SelectedKeys selection() const;
+    /// The same rows one by one; no more than `most`.
+    [[nodiscard]] QList<KeyTarget> selectedRows(int most) const;
+    /// Shows the key in the tree. A key that is not loaded yet appears as soon as it is. Until then no row is
+    /// selected and isElsewhere() is true. Choosing another row ends the wait.
+    void reveal(const QByteArray &key);
+    /// Opens the folder with this prefix and selects it. False when it is not loaded.
+    bool openFolder(const QByteArray &prefix);
+    /// Whether the open key has no row, so that currentTarget() is another key.
+    [[nodiscard]] bool isElsewhere() const { return !m_awaited.isEmpty(); }
+    /// Ends the wait of reveal() for a key that is not loaded.
+    void stopAwaiting() { m_awaited.clear(); }
+    void focusList();
+    /// Gives the focus to the field, for a search.
+    void focusFilter();
+    /// Gives the focus to the field with this key in it.
+    void focusAddress(const QByteArray &key);
+    /// Shows or hides the list of hidden keys. Listings leave these out (features().hiddenKeys), so the list
+    /// has only those whose place is known.
+    void showHidden(bool show);
+    /// `missing` says above the tree which keys are missing in it; an empty text says nothing. `refusal`
+    /// takes the place of the tree when the server refuses every key.
+    void setRights(const QString &missing, const QString &refusal);
+    /// Whether the user's rights leave keys out, which every search then says.
+    void setLimitedByRights(bool isLimited);
+    [[nodiscard]] bool isLimitedByRights() const;
+    /// Whether an empty tree offers to make a key; true in the beginning.
+    void setWritable(bool writable);
+    /// The cluster has keys of another API too, in a tree of their own.
+    void setHasOthers();
+
+signals:
+    void targetChanged(const etcdscope::KeyTarget &target);
+    /// Other rows may be selected. Emitted from the event loop.
+    void selectionSettled();
+    /// The person wants to work on the key.
+    void keyActivated(const QByteArray &key);
+    /// The person typed this key, or the name of a folder. `exactly`: it is meant as a key.
+    void keyTyped(const QByteArray &key, bool exactly);
+    void menuRequested(const QPoint &globalPosition);
+    void refreshRequested();
+    /// The person wants all keys loaded, not only those of opened directories.
+    void everythingRequested();
+    void newKeyRequested();
+    void signInRequested();
+    void wideChanged(bool isWide);
+    /// The person wants this done with resultBar()'s scope.
+    void resultsRequested(etcdscope::ResultAction action);
+    /// For the status line.
+    void noted(const QString &text);
+
+protected:
+    bool event(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    enum Page { TreePage, ResultsPage, EmptyPage, ConditionPage };
+
+    void buildLayout();
+    void connectSearch();
+    void connectResults();
+    void connectFeed();
+    void connectApps(KeySpace *present);
+    void changeStagedRows(void (KeyTreeModel::*change)());
+    void applied();
+    void updatePage();
+    void turnTo(Page page);
+    void updateHeads();
+    void updateResults();
+    void leaveResults();
+    [[nodiscard]] bool showsCondition() const;
+    [[nodiscard]] bool hasSelectedResults() const;
+    [[nodiscard]] SelectedKeys selectedResults() const;
+    [[nodiscard]] ResultScope resultScope() const;
+    void copyNames(NameCopier &copier);
+    void searchChanged();
+    [[nodiscard]] std::optional<QByteArray> folderNamed(const QByteArray &name) const;
+    [[nodiscard]] bool looksLikeKey() const;
+    [[nodiscard]] bool meansExactKey() const;
+    void enter(bool exactly);
+    void step(bool forward);
+    void revealResult(const QByteArray &key);
+    void await(const QByteArray &key);
+    void selectionChanged();
+
+    KeySpace &m_keys;
+    KeyTreeModel *m_model;
+    SearchResults *m_found;
+    QuerySearch *m_values; // for plain text
+    ValueMatches *m_valueMatches;
+    ConditionSearch *m_conditions;
+    SearchBar *m_search;
+    LayoutButtons *m_layoutButtons;
+    QueryStatus *m_status;
+    ExactRow *m_exact;
+    MessageBar *m_missing;
+    QStackedWidget *m_stack;
+    KeyTreeView *m_tree;
+    DirectoryOpener *m_opener;
+    FoundKeys *m_results;
+    QueryPage *m_queryPage;
+    EmptyView *m_empty;
+    NoKeysNotice *m_notice; // what m_empty says
+    HiddenKeys *m_hidden;   // null where nothing is hidden
+    LoadLine *m_load;
+    ResultBar *m_bar;
+    QWidget *m_listButtons = nullptr;
+    QHBoxLayout *m_head = nullptr;
+    QVBoxLayout *m_column = nullptr;
+    Call<void> m_lookingForApp;
+    QTimer m_purge;       // deleted rows are seen to go
+    QByteArray m_awaited; // to be shown when it is loaded
+    QString m_missingText;
+    QString m_entered;               // with Enter, while nothing was found yet
+    QueryText m_lastSearch;          // before the person chose a key, for F3
+    QByteArray m_lastFound;          // the key that was chosen
+    std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
+    bool m_hasSeveralResults = false;
+    bool m_revealing = false;
+    bool m_fieldStandsIn = false; // it has the focus only because there was no list
+};
+
+} // namespace etcdscope

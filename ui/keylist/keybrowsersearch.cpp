@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+// KeyBrowser: what the field and its keys do.
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "core/models/searchresults.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/layoutbuttons.h"
+#include "ui/keylist/results/querypage.h"
+#include "ui/keylist/results/resulttable.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keylist/search/exactrow.h"
+#include "ui/keylist/search/foundkeys.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keylist/search/searchnote.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/keytree/loadline.h"
+
+#include <QEvent>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QStackedWidget>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+constexpr int leastWidthForLayout = 1'100; // of the window, for "Group by" and "Columns"
+} // namespace
+
+void KeyBrowser::connectSearch()
+{
+    connect(m_search, &SearchBar::changed, this, &KeyBrowser::searchChanged);
+    connect(m_search, &SearchBar::entered, this, &KeyBrowser::enter);
+    connect(m_exact, &QAbstractButton::clicked, this, [this] {
+        const QByteArray typed = m_search->typedKey().bytes;
+        emit keyTyped(typed, m_keys.index().find(typed) || !folderNamed(typed));
+    });
+    connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
+    connect(m_search, &SearchBar::listRequested, this, &KeyBrowser::focusList);
+    connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
+    connect(m_results, &FoundKeys::chosen, this,
+            [this](const QByteArray &key) { isOnValueHit() ? emit keyActivated(key) : revealResult(key); });
+    connect(m_results, &FoundKeys::menuRequested, this, &KeyBrowser::menuRequested);
+    connect(m_results, &FoundKeys::fieldRequested, m_search, &SearchBar::focusText);
+    connect(m_results, &FoundKeys::left, this, &KeyBrowser::leaveResults);
+    connect(m_results, &FoundKeys::targetChanged, this, [this](const KeyTarget &target) {
+        if (m_stack->currentIndex() == ResultsPage)
+            emit targetChanged(target);
+    });
+}
+
+bool KeyBrowser::isOnValueHit() const
+{
+    return m_stack->currentIndex() == ResultsPage && m_results->isOnValueHit();
+}
+
+void KeyBrowser::leaveResults()
+{
+    if (m_search->stopReading())
+        return;
+    m_search->clear();
+    focusList();
+}
+
+/// The row below the field: what was searched, how much is loaded, or the heads of the tree's columns.
+void KeyBrowser::updateHeads()
+{
+    const bool isSearch = m_search->isActive();
+    const LoadLine::Need need = m_load->need();
+    m_search->note().setVisible(isSearch && !isWide());
+    m_load->setVisible(!isSearch && need != LoadLine::Need::None);
+    m_tree->header()->setVisible(need != LoadLine::Need::Passing);
+    const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
+    const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
+    m_exact->setVisible(isSearch && typed.problem.isEmpty() && (isLoaded || !isWide()));
+    if (m_exact->isHidden())
+        return;
+    const bool isFolder = !m_keys.index().find(typed.bytes) && folderNamed(typed.bytes);
+    m_exact->present(printable(typed.bytes), isFolder, meansExactKey());
+}
+
+/// The prefix of the folder with this name, which may lack the separator at its end.
+std::optional<QByteArray> KeyBrowser::folderNamed(const QByteArray &name) const
+{
+    const QByteArray prefix = directoryNamed(name, m_keys.index().separator());
+    return m_keys.index().findDirectory(prefix) ? std::optional(prefix) : std::nullopt;
+}
+
+/// Whether a text that matches no name is the path of a key, rather than something to look for in the values.
+bool KeyBrowser::looksLikeKey() const
+{
+    const KeyIndex &index = m_keys.index();
+    const LiveFeed &feed = m_keys.feed();
+    if (m_search->searchesValues() && feed.isComplete())
+        return false;
+    const QByteArray typed = m_search->typedKey().bytes;
+    const qsizetype separator = typed.indexOf(index.separator());
+    if (m_search->text().startsWith(QLatin1Char(index.separator())) || m_search->text().startsWith(u"\\x") ||
+        (separator >= 0 && index.findDirectory(typed.first(separator + 1))))
+        return true;
+    const bool knowsTopLevel =
+        feed.isComplete() || (feed.mode() == LoadMode::OnDemand && feed.state() == LiveFeed::State::Live &&
+                              index.unlistedCount(rootDirectory) == 0);
+    return !knowsTopLevel && !typed.contains(' ');
+}
+
+/// Whether Enter opens what was typed instead of the first match.
+bool KeyBrowser::meansExactKey() const
+{
+    if (m_search->query().kind() == Query::Kind::Condition)
+        return false;
+    const QByteArray typed = m_search->typedKey().bytes;
+    if (isWide()) // a condition with a mistake
+        return m_keys.index().find(typed) || folderNamed(typed);
+    return m_search->isAddress() || m_keys.index().find(typed) || folderNamed(typed) ||
+           (m_results->firstKey().isEmpty() && !m_found->isSearching() && looksLikeKey());
+}
+
+void KeyBrowser::enter(bool exactly)
+{
+    const TypedKey typed = m_search->typedKey();
+    if (exactly || meansExactKey()) {
+        m_entered.clear();
+        if (typed.problem.isEmpty())
+            emit keyTyped(typed.bytes, exactly);
+        else
+            m_search->showProblem(typed.problem);
+    } else if (m_search->query().kind() == Query::Kind::Condition || isWide()) {
+        m_entered.clear();
+        if (m_queryPage->hasResults() && m_conditions->search().state() != QuerySearch::State::Stopped)
+            focusList();
+        else
+            m_conditions->run();
+    } else if (const QByteArray first = m_results->firstKey(); !first.isEmpty()) {
+        m_entered.clear();
+        if (m_found->rowCount() > 0)
+            return revealResult(first);
+        m_results->focusFirst();
+        emit keyActivated(m_results->currentTarget().bytes);
+    } else if (m_found->isSearching()) {
+        m_entered = m_search->text(); // the first match opens as soon as it is found
+    } else if (m_search->query().kind() == Query::Kind::Plain && !m_search->searchesValues()) {
+        m_search->searchValuesToo();
+    }
+}
+
+void KeyBrowser::searchChanged()
+{
+    updatePage();
+    if (!m_entered.isEmpty() && (!m_results->firstKey().isEmpty() || !m_found->isSearching())) {
+        if (std::exchange(m_entered, {}) == m_search->text())
+            enter(false);
+    }
+    if (m_stepAfter && !m_found->isSearching())
+        m_results->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
+}
+
+/// F3 and Shift+F3 walk through the matches, also once one was opened.
+bool KeyBrowser::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
+        (m_search->isActive() || !m_lastSearch.isEmpty())) {
+        event->accept(); // else it would search in the value
+        return true;
+    }
+    if (event->type() == QEvent::Resize)
+        m_layoutButtons->setNarrow(window()->width() < leastWidthForLayout);
+    return QWidget::event(event);
+}
+
+void KeyBrowser::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_F3)
+        step(!(event->modifiers() & Qt::ShiftModifier));
+    else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
+        m_keys.feed().cancelReading(); // from the empty field, which has the keyboard until there are rows
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void KeyBrowser::step(bool forward)
+{
+    if (isWide()) {
+        if (m_queryPage->hasResults())
+            m_queryPage->table().step(forward);
+    } else if (m_search->isActive()) {
+        m_results->step(forward);
+    } else if (!m_lastSearch.isEmpty()) {
+        m_stepAfter = forward;
+        m_search->setQuery(m_lastSearch, false);
+    }
+}
+
+} // namespace etcdscope

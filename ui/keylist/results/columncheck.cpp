@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/results/columncheck.h"
+
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/query/kubectlcolumns.h"
+#include "core/query/queryplan.h"
+#include "core/query/querysearch.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/text/query/querysentences.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+ColumnCheck::ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *parent)
+    : QObject(parent)
+    , m_keys(keys)
+    , m_search(search)
+    , m_cells({keys.store(), keys.index(), keys.feed(), m_noDeadlines})
+{
+    connect(&search, &ConditionSearch::restarted, this, [this] { m_present.clear(); });
+    connect(&search, &ConditionSearch::changed, this, &ColumnCheck::follow);
+    connect(&m_cells, &RowCells::changed, this, &ColumnCheck::follow);
+    connect(&keys.feed(), &QObject::destroyed, this, [this] { // and with it the index and the store
+        m_search.disconnect(this);
+        m_cells.reset({}, {});
+    });
+}
+
+/// The line speaks of the fields of the query itself.
+QList<QuerySubject> ColumnCheck::doubtfulColumns() const
+{
+    const QuerySearch &search = m_search.search();
+    if (!m_search.hasChosenColumns() || search.state() != QuerySearch::State::Complete)
+        return {};
+    QList<QuerySubject> columns = m_search.layout().columns;
+    columns.removeIf([&](const QuerySubject &column) {
+        return column.kind != QuerySubject::Kind::Field || m_present.contains(column) ||
+               !kubectlHeading(column.path).isEmpty() || search.query().subjects().contains(column) ||
+               search.tally().found.find(column.path).count > 0;
+    });
+    return columns;
+}
+
+void ColumnCheck::follow()
+{
+    const QuerySearch &search = m_search.search();
+    if (const QList<QuerySubject> columns = doubtfulColumns(); std::exchange(m_columns, columns) != columns)
+        m_cells.reset(QueryPlan::of(search.query(), m_keys.preferences().rules(), {}), columns);
+    std::vector<QueryRow> rows;
+    for (qint64 row = 0; !m_columns.isEmpty() && row < std::min(search.rowCount(), maxRows); ++row) {
+        const QueryRow result = search.row(row);
+        rows.push_back({.key = result.key, .modRevision = result.modRevision});
+    }
+    m_cells.show(rows);
+    for (QueryRow &row : rows)
+        m_cells.fill(row);
+
+    QStringList sentences;
+    for (qsizetype i = 0; i < m_columns.size(); ++i) {
+        qint64 lacking = 0;
+        for (const QueryRow &row : rows) {
+            if (row.cells && (*row.cells)[size_t(i)].text) {
+                m_present += m_columns[i];
+                return follow();
+            }
+            lacking += row.cells && !(*row.cells)[size_t(i)].obstacle ? 1 : 0;
+        }
+        if (lacking > 0)
+            sentences += missingSentences(m_columns[i], lacking);
+    }
+    const bool isRead = std::ranges::all_of(rows, [](const QueryRow &row) { return row.cells.has_value(); });
+    // While a new result is read, what was said stays, so that the line does not flicker.
+    if (const QString text = sentences.join(u' '); isRead && std::exchange(m_sentences, text) != text)
+        emit changed();
+}
+
+QString ColumnCheck::missingSentences(const QuerySubject &column, qint64 checked) const
+{
+    const QString missing =
+        checked == m_search.search().rowCount()
+            ? tr("No result has the field %1.").arg(column.text())
+            : tr("The field %1 is not in the %Ln result(s) checked for it.", nullptr, int(checked))
+                  .arg(column.text());
+    QStringList names;
+    const QList<FieldPath> nearest = m_search.catalog().nearest(column.path);
+    for (const FieldPath &path : nearest) {
+        if (path != column.path)
+            names += QuerySubject{QuerySubject::Kind::Field, path}.text();
+    }
+    return (missing + u' ' + didYouMeanSentence(names)).trimmed();
+}
+
+} // namespace etcdscope

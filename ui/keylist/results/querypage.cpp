@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/results/querypage.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/keylist/results/resultmodel.h"
+#include "ui/keylist/results/resultpreview.h"
+#include "ui/keylist/results/resulttable.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/pagestack.h"
+
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
+    : QWidget(parent)
+    , m_search(search)
+    , m_stack(new PageStack(this))
+    , m_empty(new EmptyView(this))
+    , m_table(new ResultTable(*new ResultModel(search, keys.store().features(), keys.index().separator(),
+                                               this, &keys.feed().clock()),
+                              search, this))
+    , m_preview(new ResultPreview(keys, this))
+{
+    setObjectName(QStringLiteral("queryPage"));
+    m_empty->setObjectName(QStringLiteral("queryEmpty"));
+    auto *const parts = new QSplitter(Qt::Vertical, this);
+    parts->addWidget(m_table);
+    parts->addWidget(m_preview);
+    parts->setCollapsible(0, false);
+    parts->setSizes({7'500, 2'500});
+    m_stack->addWidget(m_empty);
+    m_stack->addWidget(parts);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_stack);
+    connect(m_empty, &EmptyView::activated, &search, &ConditionSearch::run);
+    connect(m_preview, &ResultPreview::openRequested, m_table, &ResultTable::chooseCurrent);
+    connect(m_table, &ResultTable::placeChanged, this, &QueryPage::followPlace);
+}
+
+bool QueryPage::hasResults() const
+{
+    return m_search.isCurrent() && m_table->model()->rowCount() > 0;
+}
+
+void QueryPage::focusFirst()
+{
+    if (!m_table->currentIndex().isValid())
+        m_table->step(true);
+    m_table->setFocus(Qt::OtherFocusReason);
+}
+
+void QueryPage::follow()
+{
+    const bool isCurrent = m_search.isCurrent();
+    const QuerySearch::State state = m_search.search().state();
+    const bool canRun = !isCurrent && m_search.typed().kind() == Query::Kind::Condition;
+    const QString title = !isCurrent                              ? tr("Not searched yet")
+                          : state == QuerySearch::State::Complete ? tr("No matching keys")
+                          : state == QuerySearch::State::Stopped  ? tr("The search was stopped")
+                                                                  : tr("Searching…");
+    m_empty->setContent(title, {}, canRun ? tr("Search") : QString());
+    const bool hasRows = m_search.search().rowCount() > 0;
+    if (!hasRows && m_stack->widget(1)->isAncestorOf(window()->focusWidget()))
+        emit m_table->leftUp();
+    m_stack->setCurrentIndex(hasRows ? 1 : 0);
+    m_stack->widget(1)->setEnabled(isCurrent);
+}
+
+/// While a key is open in the place of this page, changes of the results must not take it away.
+void QueryPage::followPlace()
+{
+    if (!isVisible())
+        return;
+    const QByteArray key = m_table->currentKey();
+    m_preview->present(key, m_table->currentRevision(), m_search.search().query());
+    if (std::exchange(m_key, key) != key)
+        emit currentKeyChanged(key);
+}
+
+void QueryPage::showEvent(QShowEvent *)
+{
+    followPlace();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/results/resultbar.h"
+
+#include "core/query/query.h"
+#include "ui/text/format.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+
+namespace etcdscope {
+
+ResultBar::ResultBar(Source source, QWidget *parent)
+    : FrameRow(Kind::Actions, parent)
+    , m_source(source)
+    , m_label(plainLabel({}, this))
+{
+    setObjectName(QStringLiteral("resultBar"));
+    m_label->setObjectName(QStringLiteral("resultScope"));
+    m_label->setForegroundRole(QPalette::PlaceholderText);
+    parts().addStretch(1);
+    parts().addWidget(m_label);
+    const auto add = [this](ResultAction action, const char *name, const QIcon &icon) {
+        auto *const button = new QPushButton(icon, titleOf(action), this);
+        button->setObjectName(QLatin1String(name));
+        button->setAutoDefault(false);
+        connect(button, &QPushButton::clicked, this, [this, action] { emit requested(action); });
+        parts().addWidget(button);
+        m_buttons.append({action, button});
+    };
+    add(ResultAction::Export, "resultExport", glyphIcon(Glyph::Download));
+    if (source != Source::Snapshot)
+        add(ResultAction::Watch, "resultWatch", glyphIcon(Glyph::Watch));
+    add(ResultAction::CopyTo, "resultCopyTo", glyphIcon(Glyph::Transfer));
+    if (source == Source::Cluster)
+        add(ResultAction::Delete, "resultDelete", glyphIcon(Glyph::Remove, Tone::Error));
+    auto *const more = new MenuButton(
+        QStringLiteral("resultMore"), [this](QMenu &menu) { fillMore(menu); }, this);
+    more->setIcon(glyphIcon(Glyph::More));
+    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    more->setToolTip(tr("More actions for the results"));
+    more->setAccessibleName(more->toolTip());
+    parts().addWidget(more);
+    m_more = more;
+    present();
+}
+
+void ResultBar::setScope(const ResultScope &scope)
+{
+    if (std::exchange(m_scope, scope) != scope)
+        present();
+}
+
+void ResultBar::setWriteRefusal(const QString &refusal)
+{
+    m_writeRefusal = refusal;
+    present();
+}
+
+QString ResultBar::refusalOf(ResultAction action) const
+{
+    if (action == ResultAction::Watch && m_source == Source::Snapshot)
+        return tr("A snapshot cannot be watched.");
+    if (action == ResultAction::Delete && !m_writeRefusal.isEmpty())
+        return m_writeRefusal;
+    if (!m_scope.refusal.isEmpty())
+        return m_scope.refusal;
+    if (action == ResultAction::Watch && m_scope.isSelection) {
+        constexpr qsizetype shortestCondition = 12; // "@key = a or "
+        if (m_scope.selected.size() * shortestCondition > Query::mostBytes ||
+            Query(watchedQuery(m_scope)).mistake())
+            return tr("Too many keys are selected for one watch.");
+    }
+    // These two are also about keys that do not match now.
+    if (m_scope.count == 0 && action != ResultAction::Watch && action != ResultAction::Restore)
+        return tr("There are no results.");
+    return {};
+}
+
+QString ResultBar::titleOf(ResultAction action) const
+{
+    switch (action) {
+    case ResultAction::Export:
+        return tr("Export…");
+    case ResultAction::Watch:
+        return tr("Watch", "a button: watch these keys");
+    case ResultAction::CopyTo:
+        return m_source == Source::Cluster ? tr("Copy To…") : tr("Restore To…");
+    case ResultAction::Delete:
+        return tr("Delete…");
+    case ResultAction::Compare:
+        return tr("Compare…");
+    case ResultAction::Restore:
+        return tr("Restore from Snapshot…");
+    case ResultAction::CopyNames:
+        break;
+    }
+    return tr("Copy Names");
+}
+
+QString ResultBar::scopeTitle() const
+{
+    if (m_scope.isSelection)
+        return tr("%1 selected:").arg(formatNumber(m_scope.count.value_or(0)));
+    if (m_scope.hasUnloaded)
+        return tr("All results, loaded or not:");
+    if (m_scope.count.value_or(0) == 0)
+        return tr("All results:");
+    return m_scope.count == 1 ? tr("1 result:") : tr("All %1 results:").arg(formatNumber(*m_scope.count));
+}
+
+void ResultBar::fillMore(QMenu &menu)
+{
+    QList<ResultAction> actions;
+    for (const auto &[action, button] : std::as_const(m_buttons)) {
+        if (button->isHidden())
+            actions.append(action);
+    }
+    actions.append(ResultAction::Compare);
+    if (m_source == Source::Cluster)
+        actions.append(ResultAction::Restore);
+    actions.append(ResultAction::CopyNames);
+    menu.setToolTipsVisible(true);
+    for (const ResultAction action : std::as_const(actions)) {
+        QAction *const entry = menu.addAction(titleOf(action), this, [this, action] {
+            if (refusalOf(action).isEmpty()) // the results go on changing under an open menu
+                emit requested(action);
+        });
+        entry->setEnabled(refusalOf(action).isEmpty());
+        entry->setToolTip(plainToolTip(refusalOf(action)));
+    }
+    menu.addActions(QWidget::actions()); // added by other features
+}
+
+void ResultBar::present()
+{
+    m_label->setText(scopeTitle());
+    for (const auto &[action, button] : std::as_const(m_buttons)) {
+        const QString refusal = refusalOf(action);
+        button->setEnabled(refusal.isEmpty());
+        button->setToolTip(plainToolTip(refusal));
+    }
+    fit();
+    emit refusalsChanged();
+}
+
+void ResultBar::fit()
+{
+    const QMargins margins = parts().contentsMargins();
+    int room = width() - margins.left() - margins.right() - m_label->sizeHint().width() -
+               m_more->sizeHint().width() - 2 * parts().spacing();
+    for (const auto &[action, button] : std::as_const(m_buttons)) {
+        room -= button->sizeHint().width() + parts().spacing();
+        button->setVisible(room >= 0);
+    }
+}
+
+void ResultBar::resizeEvent(QResizeEvent *event)
+{
+    fit();
+    FrameRow::resizeEvent(event);
+}
+
+} // namespace etcdscope

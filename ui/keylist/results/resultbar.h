@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/keylist/results/resultscope.h"
+#include "ui/widgets/framerow.h"
+
+#include <QList>
+#include <QString>
+
+#include <utility>
+
+class QLabel;
+class QMenu;
+class QPushButton;
+
+namespace etcdscope {
+
+/// Below the results of a search: "All 16 results:" and what can be done with them. A button for which there
+/// is no room goes into the menu "⋯".
+class ResultBar final : public FrameRow
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ResultBar)
+
+public:
+    enum class Source { Cluster, Past, Snapshot };
+
+    ResultBar(Source source, QWidget *parent);
+
+    void setScope(const ResultScope &scope);
+    [[nodiscard]] const ResultScope &scope() const { return m_scope; }
+    /// Why nothing can be written; empty when it can.
+    void setWriteRefusal(const QString &refusal);
+    /// Why the action is not available; empty when it is.
+    [[nodiscard]] QString refusalOf(ResultAction action) const;
+
+signals:
+    void requested(etcdscope::ResultAction action);
+    void refusalsChanged();
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    [[nodiscard]] QString titleOf(ResultAction action) const;
+    [[nodiscard]] QString scopeTitle() const;
+    void fillMore(QMenu &menu);
+    void present();
+    void fit();
+
+    const Source m_source;
+    ResultScope m_scope;
+    QString m_writeRefusal;
+    QLabel *m_label;
+    QList<std::pair<ResultAction, QPushButton *>> m_buttons;
+    QWidget *m_more = nullptr;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/results/resultscope.h"
+
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "core/query/query.h"
+#include "ui/workspace/transferrequest.h"
+
+#include <QStringList>
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+QueryText watchedQuery(const ResultScope &scope)
+{
+    if (scope.selected.isEmpty())
+        return scope.query;
+    QStringList names;
+    for (const QByteArray &key : scope.selected)
+        names.append(QStringLiteral("@key = ") + queryLiteral(printable(key)));
+    return {.pattern = {.text = names.join(QStringLiteral(" or ")), .matchCase = true}};
+}
+
+Destination resultDestination(ResultAction action, const ResultScope &scope, KeySpace &keys, qint64 revision)
+{
+    if (action == ResultAction::Watch)
+        return {.workspace = "watch",
+                .item = scope.prefix,
+                .api = keys.store().api(),
+                .isFolder = true,
+                .query = std::make_shared<QueryText>(watchedQuery(scope))};
+    using Kind = TransferRequest::Kind;
+    std::vector<KeyRange> selected;
+    for (const QByteArray &key : scope.selected)
+        selected.push_back(KeyRange::single(key));
+    const auto request = std::make_shared<TransferRequest>();
+    request->kind = action == ResultAction::CopyTo    ? Kind::CopyTo
+                    : action == ResultAction::Compare ? Kind::Compare
+                    : action == ResultAction::Restore ? Kind::Restore
+                                                      : Kind::Export;
+    request->keys = &keys;
+    request->prefix = scope.prefix;
+    request->selection = KeyRanges(std::move(selected));
+    request->query = scope.query;
+    request->revision = revision;
+    return {.workspace = "transfer", .item = {}, .api = keys.store().api(), .transfer = request};
+}
+
+SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys)
+{
+    SelectedKeys searched;
+    for (const QByteArray &key : scope.selected)
+        searched.parts.push_back(BulkPart::key(key, keys.index().separator()));
+    if (scope.selected.isEmpty()) {
+        for (const KeyRange &range : keys.feed().ranges().within(KeyRange::prefix(scope.prefix)))
+            searched.parts.push_back({range, {}});
+    }
+    searched.rows = scope.count.value_or(qint64(searched.parts.size()));
+    return searched;
+}
+
+} // namespace etcdscope

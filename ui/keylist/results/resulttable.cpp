@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/results/resulttable.h"
+
+#include "ui/keylist/results/columnfitter.h"
+#include "ui/keylist/results/resultdelegate.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keylist/search/shownrows.h"
+
+#include <QContextMenuEvent>
+#include <QGuiApplication>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QScrollBar>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent)
+    : RowTable(model, {}, parent)
+    , m_model(model)
+    , m_shown(new ShownRows(*this, [&model](int first, int last) { model.showRows(first, last); }))
+{
+    setObjectName(QStringLiteral("queryResults"));
+    setAccessibleName(tr("Results"));
+    setItemDelegate(new ResultDelegate(this));
+    setVerticalScrollMode(ScrollPerItem);
+    setHorizontalScrollMode(ScrollPerPixel);
+    new ColumnFitter(*this, model, search);
+    QHeaderView *const head = horizontalHeader();
+    head->setSectionsClickable(true);
+    head->setHighlightSections(false);
+    // QTableView would select the column, and so every row.
+    disconnect(head, &QHeaderView::sectionPressed, this, nullptr);
+    disconnect(head, &QHeaderView::sectionEntered, this, nullptr);
+    connect(head, &QHeaderView::sectionClicked, this,
+            [this, &search](int column) { search.sortBy(m_model.subjectAt(column)); });
+    connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberPlace);
+    connect(&model, &ResultModel::changed, this, &ResultTable::restorePlace);
+    connect(&search, &ConditionSearch::layoutChanged, m_shown, &ShownRows::forget);
+    connect(&search, &ConditionSearch::restarted, this, [this] {
+        selectionModel()->clear();
+        scrollToTop();
+    });
+    connect(this, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        if (QGuiApplication::keyboardModifiers() == Qt::NoModifier)
+            m_model.setFolded(index.row(), !m_model.isFolded(index.row()));
+    });
+    connect(this, &QAbstractItemView::doubleClicked, this, &ResultTable::chooseCurrent);
+}
+
+QByteArray ResultTable::currentKey() const
+{
+    return m_model.keyAt(currentIndex().row());
+}
+
+qint64 ResultTable::currentRevision() const
+{
+    return m_model.revisionAt(currentIndex().row());
+}
+
+bool ResultTable::isAllSelected() const
+{
+    qint64 rows = 0;
+    const QItemSelection selection = selectionModel()->selection();
+    for (const QItemSelectionRange &range : selection)
+        rows += range.height();
+    return rows > 1 && rows == m_model.rowCount();
+}
+
+qint64 ResultTable::selectedCount() const
+{
+    qint64 count = 0;
+    const QItemSelection selection = selectionModel()->selection();
+    for (const QItemSelectionRange &range : selection)
+        count += range.height() - m_model.headsIn(range.top(), range.bottom());
+    return count;
+}
+
+QByteArrayList ResultTable::selectedKeys(qsizetype limit) const
+{
+    QItemSelection selection = selectionModel()->selection();
+    std::sort(selection.begin(), selection.end(),
+              [](const auto &one, const auto &other) { return one.top() < other.top(); });
+    QByteArrayList keys;
+    for (const QItemSelectionRange &range : std::as_const(selection)) {
+        for (int row = range.top(); row <= range.bottom() && keys.size() < limit; ++row) {
+            if (const QByteArray key = m_model.keyAt(row); !key.isEmpty())
+                keys.append(key);
+        }
+    }
+    return keys;
+}
+
+void ResultTable::step(bool forward)
+{
+    const int rows = m_model.rowCount();
+    int row = currentIndex().isValid() ? currentIndex().row() : forward ? -1 : rows;
+    const bool hasKeys = m_model.headsIn(0, rows - 1) < rows;
+    for (int tried = 0; tried < rows; ++tried) {
+        row = (row + (forward ? 1 : -1) + rows) % rows;
+        if (!hasKeys || !m_model.isHead(row))
+            break;
+    }
+    selectionModel()->setCurrentIndex(m_model.index(row, 0),
+                                      QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+void ResultTable::chooseCurrent()
+{
+    const QByteArray key = currentKey();
+    if (key.isEmpty())
+        return;
+    selectionModel()->select(currentIndex(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    emit chosen(key);
+}
+
+// --- while the rows change ---
+
+void ResultTable::rememberPlace()
+{
+    m_shown->forget();
+    if (m_place)
+        return;
+    const int top = verticalScrollBar()->value();
+    Place place{.current = m_model.markOf(currentIndex().row()),
+                .currentRow = currentIndex().row(),
+                .top = top > 0 ? m_model.markOf(top) : ResultModel::Mark(),
+                .isAll = isAllSelected()};
+    const bool isEach = selectedCount() <= maxSelected;
+    const QItemSelection selection = place.isAll ? QItemSelection() : selectionModel()->selection();
+    for (const QItemSelectionRange &range : selection) {
+        if (!isEach)
+            place.selected.emplace_back(m_model.markOf(range.top()), m_model.markOf(range.bottom()));
+        for (int row = range.top(); isEach && row <= range.bottom(); ++row) {
+            if (!m_model.isHead(row) || row == place.currentRow)
+                place.selected.emplace_back(m_model.markOf(row), ResultModel::Mark());
+        }
+    }
+    m_place = std::move(place);
+}
+
+QItemSelection ResultTable::selectionAt(const Place &place) const
+{
+    std::vector<std::pair<int, int>> spans;
+    if (place.isAll && m_model.rowCount() > 0)
+        spans.emplace_back(0, m_model.rowCount() - 1);
+    for (const auto &[firstMark, lastMark] : place.selected) {
+        const int first = m_model.rowOf(firstMark);
+        const int last = lastMark.id.isEmpty() ? first : m_model.rowOf(lastMark);
+        if (first >= 0 && last >= 0)
+            spans.emplace_back(std::min(first, last), std::max(first, last));
+    }
+    std::ranges::sort(spans);
+    QItemSelection selection;
+    for (size_t i = 0; i < spans.size();) {
+        auto [first, last] = spans[i];
+        for (++i; i < spans.size() && spans[i].first <= last + 1; ++i)
+            last = std::max(last, spans[i].second);
+        selection.select(m_model.index(first, 0), m_model.index(last, m_model.columnCount() - 1));
+    }
+    return selection;
+}
+
+void ResultTable::restorePlace()
+{
+    horizontalHeader()->viewport()->update(); // it shows the order
+    if (m_place) {
+        const Place &place = *m_place;
+        int current = m_model.rowOf(place.current);
+        if (current < 0) // its neighbour takes its place, but is not selected
+            current = std::min(place.currentRow, m_model.rowCount() - 1);
+        setAutoScroll(false);
+        if (current != currentIndex().row())
+            selectionModel()->setCurrentIndex(m_model.index(current, 0), QItemSelectionModel::NoUpdate);
+        if (const QItemSelection selection = selectionAt(place); selection != selectionModel()->selection()) {
+            selectionModel()->clearSelection(); // Qt compares each old range with each new one
+            selectionModel()->select(selection, QItemSelectionModel::Select);
+        }
+        setAutoScroll(true);
+        if (const int top = m_model.rowOf(place.top); top >= 0 && top != verticalScrollBar()->value()) {
+            updateGeometries();
+            verticalScrollBar()->setValue(top);
+        }
+        m_place.reset();
+    }
+    emit placeChanged();
+}
+
+// --- the user ---
+
+void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    RowTable::currentChanged(current, previous);
+    if (!m_place)
+        emit placeChanged();
+}
+
+void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
+{
+    // For a screen reader, QTableView would list every selected cell.
+    const auto isLong = [](const QItemSelectionRange &range) { return range.height() > maxSelected; };
+    if (m_place || std::ranges::any_of(selected, isLong) || std::ranges::any_of(deselected, isLong))
+        viewport()->update();
+    else
+        RowTable::selectionChanged(selected, deselected);
+    if (!m_place)
+        emit placeChanged();
+}
+
+void ResultTable::keyPressEvent(QKeyEvent *event)
+{
+    const int row = currentIndex().row();
+    const int key = event->key();
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    if (m_model.isHead(row) && (isEnter || key == Qt::Key_Space))
+        m_model.setFolded(row, !m_model.isFolded(row));
+    else if (m_model.isHead(row) && (key == Qt::Key_Left || key == Qt::Key_Right))
+        m_model.setFolded(row, (key == Qt::Key_Left) != isRightToLeft());
+    else if (isEnter)
+        chooseCurrent();
+    else if (key == Qt::Key_Escape)
+        emit left();
+    else if (key == Qt::Key_Up && row <= 0 && !(event->modifiers() & Qt::ShiftModifier))
+        emit leftUp();
+    else
+        RowTable::keyPressEvent(event);
+}
+
+/// Qt would search a million rows for a typed letter.
+void ResultTable::keyboardSearch(const QString &) {}
+
+void ResultTable::contextMenuEvent(QContextMenuEvent *event)
+{
+    emit menuRequested(event->reason() == QContextMenuEvent::Keyboard
+                           ? viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft())
+                           : event->globalPos());
+}
+
+} // namespace etcdscope

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/keylist/results/resultmodel.h"
+#include "ui/widgets/rowtable.h"
+
+#include <QByteArrayList>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+class ConditionSearch;
+class ShownRows;
+
+/// The table of the results of a condition. The current row, the selection and the top row stay with their
+/// keys while the rows change.
+class ResultTable final : public RowTable
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ResultTable)
+
+public:
+    /// Of more selected rows only the ends are remembered, so no action can take them.
+    static constexpr int maxSelected = 10'000;
+
+    /// Both are borrowed.
+    ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent);
+
+    [[nodiscard]] QByteArray currentKey() const; ///< empty on a head
+    [[nodiscard]] qint64 currentRevision() const;
+    [[nodiscard]] bool isAllSelected() const;
+    [[nodiscard]] qint64 selectedCount() const; ///< without heads
+    /// In the order of their rows; no more than `limit`.
+    [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
+    /// Goes to the next or previous key, and from the last to the first. Among folded groups, to the next
+    /// head.
+    void step(bool forward);
+    /// Selects only the current key, and emits chosen().
+    void chooseCurrent();
+    void keyboardSearch(const QString &text) override;
+
+signals:
+    /// The current key or the selection has changed, or the rows have.
+    void placeChanged();
+    void chosen(const QByteArray &key);
+    void left();   ///< Escape
+    void leftUp(); ///< Up from the first row
+    void menuRequested(const QPoint &globalPosition);
+
+protected:
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
+    void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
+
+private:
+    struct Place
+    {
+        ResultModel::Mark current = {};
+        int currentRow = -1;
+        ResultModel::Mark top = {};
+        bool isAll = false;
+        std::vector<std::pair<ResultModel::Mark, ResultModel::Mark>> selected = {}; ///< first and last rows
+    };
+
+    void rememberPlace();
+    void restorePlace();
+    [[nodiscard]] QItemSelection selectionAt(const Place &place) const;
+
+    ResultModel &m_model;
+    ShownRows *m_shown;
+    std::optional<Place> m_place; // while the rows change
+};
+
+} // namespace etcdscope

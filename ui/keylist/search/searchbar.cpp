@@ -1,0 +1,502 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/search/searchbar.h"
+
+#include "core/apps/apps.h"
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "core/models/searchresults.h"
+#include "core/models/valuematches.h"
+#include "core/preferences/preferences.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keylist/search/searchnote.h"
+#include "ui/keylist/search/switchbutton.h"
+#include "ui/query/catalogsample.h"
+#include "ui/query/queryfield.h"
+#include "ui/text/format.h"
+#include "ui/text/query/searchtext.h"
+#include "ui/text/storetext.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QApplication>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QSignalBlocker>
+#include <QToolButton>
+#include <QToolTip>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int leastWidthForModes = 375;
+
+/// Widens the search for a DNS name to the keys in which an app stores that name.
+KeyPattern withDnsRecords(const KeyPattern &typed, KeySpace &keys)
+{
+    if (typed.kind != KeyPattern::Kind::Substring || !typed.text.contains(u'.'))
+        return typed;
+    const QByteArray path = pathOfDnsName(typed.text.trimmed().toUtf8());
+    QStringList choices{QRegularExpression::escape(typed.text)};
+    for (const AppInstallation &app : Apps::of(keys).installations()) {
+        for (const AppObjectType &type : app.definition->types) {
+            const QByteArray key = app.root + type.path.head() + path;
+            if (type.hasDnsNames &&
+                (keys.index().find(key) || keys.index().findDirectory(QByteArray(key + '/'))))
+                choices +=
+                    QStringLiteral("^%1(?=/|$)").arg(QRegularExpression::escape(QString::fromUtf8(key)));
+        }
+    }
+    return choices.size() > 1
+               ? KeyPattern{choices.join(u'|'), KeyPattern::Kind::RegularExpression, typed.matchCase}
+               : typed;
+}
+
+} // namespace
+
+SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
+                     Preferences &kept, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_results(names)
+    , m_valueMatches(values)
+    , m_conditions(conditions)
+    , m_sample(new CatalogSample(keys, this))
+    , m_note(new SearchNote(parent))
+    , m_field(new QueryField(this))
+    , m_controls(new QWidget(this))
+{
+    setObjectName(QStringLiteral("searchBar"));
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_field->setObjectName(QStringLiteral("keyFilter"));
+    m_field->setPlaceholderText(tr("Search, or type a full key"));
+    m_field->setAccessibleName(m_field->placeholderText());
+    m_field->installEventFilter(this);
+    m_field->showFindShortcut();
+    m_field->setControls(m_controls);
+    auto *const whole = new QHBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->addWidget(m_field);
+    auto *const line = new QHBoxLayout(m_controls);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(2);
+    buildModes();
+    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu})
+        line->addWidget(button);
+    m_star = m_field->makeStar(kept, m_controls);
+    m_star->installEventFilter(this);
+    line->addWidget(m_star);
+    line->addWidget(m_clear);
+
+    connect(m_field, &QueryField::queryChanged, this, &SearchBar::startSearch);
+    connect(&Apps::of(keys), &Apps::changed, this, [this] {
+        if (isActive() && !isCondition())
+            startSearch();
+    });
+    connect(m_field, &QueryField::keptChosen, this,
+            [this] { setQuery(QueryText(m_field->query().text()), true); });
+    connect(m_field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
+    connect(m_sample, &CatalogSample::changed, this, &SearchBar::updateCatalog);
+    connect(m_field, &FilterField::listRequested, this, &SearchBar::listRequested);
+    connect(m_field, &FilterField::left, this, &SearchBar::left);
+    connect(m_note, &SearchNote::serverRequested, this, &SearchBar::actOnServer);
+    connect(m_note, &SearchNote::loadedRequested, this, [this] {
+        m_results.showLoaded();
+        focusText();
+    });
+    connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleValueSearch);
+    const auto progressed = [this] {
+        updateScope();
+        emit changed();
+    };
+    connect(&names, &SearchResults::progressed, this, progressed);
+    connect(&values.search(), &QuerySearch::progressed, this, progressed);
+    connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::startValueSearch);
+    connect(&m_keys.preferences(), &Preferences::changed, this,
+            [this, used = m_keys.preferences().rules()]() mutable {
+                const FormatRules &chosen = m_keys.preferences().rules();
+                const FormatRules former = std::exchange(used, chosen);
+                if (former.encryptionKeys() == chosen.encryptionKeys() &&
+                    former.secrets() == chosen.secrets())
+                    return;
+                m_valuePattern = {};
+                startValueSearch();
+            });
+    connect(&conditions, &ConditionSearch::changed, this, [this] {
+        updateCatalog();
+        emit changed();
+    });
+    updateLook();
+    updateScope();
+}
+
+void SearchBar::buildModes()
+{
+    m_case = addMode(tr("Aa", "sign on a button: match case"), tr("Match case"),
+                     tr("Treats upper and lower case as different"), "searchMatchCase");
+    m_expression = addMode(tr(".*", "sign on a button: regular expression"), tr("Regular expression"),
+                           tr("Uses Perl syntax. Write bytes that are not UTF-8 as \\x80 to \\xff."),
+                           "searchExpression");
+    m_fuzzy = addMode(tr("≈", "sign on a button: fuzzy search"), tr("Fuzzy"),
+                      tr("Finds the letters in this order, even with others between them"), "searchFuzzy");
+    m_values =
+        addMode(tr("in values", "on a button: search in values too"), tr("In values"),
+                tr("Also searches the values. This loads them from the cluster."), "searchValues", true);
+    m_values->setProperty("remembered", false); // it reads much
+    m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Match case, regex, search in values"),
+                         "searchOptions");
+    m_modeMenu->setCheckable(false);
+    connect(m_modeMenu, &QToolButton::clicked, this, &SearchBar::showModeMenu);
+    m_clear = addMode({}, tr("Clear Search"), tr("Back to the tree (Esc)"), "searchClear");
+    m_clear->setCheckable(false);
+    m_clear->setFocusPolicy(Qt::NoFocus);
+    m_clear->setIcon(glyphIcon(Glyph::Close));
+    m_clear->setIconSize(QSize(12, 12));
+    const auto exclude = [this](QToolButton *one, QToolButton *other) {
+        connect(one, &QToolButton::toggled, this, [this, other](bool isOn) {
+            if (isOn) {
+                const QSignalBlocker quiet(other); // one search, not two
+                other->setChecked(false);
+            }
+            takeModes();
+        });
+    };
+    exclude(m_expression, m_fuzzy);
+    exclude(m_fuzzy, m_expression);
+    connect(m_case, &QToolButton::toggled, this, &SearchBar::takeModes);
+    connect(m_values, &QToolButton::toggled, this, [this] {
+        if (isActive())
+            m_address.reset();
+        takeModes();
+    });
+    connect(m_clear, &QToolButton::clicked, this, [this] {
+        clear();
+        emit left();
+    });
+}
+
+void SearchBar::showModeMenu()
+{
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (QToolButton *const mode : {m_case, m_expression, m_fuzzy, m_values}) {
+        QAction *const action = menu->addAction(mode->accessibleName(), mode, &QToolButton::toggle);
+        action->setCheckable(true);
+        action->setChecked(mode->isChecked());
+    }
+    menu->popup(m_modeMenu->mapToGlobal(m_modeMenu->rect().bottomLeft()));
+}
+
+QToolButton *SearchBar::addMode(const QString &sign, const QString &name, const QString &help,
+                                const char *objectName, bool isSwitch)
+{
+    QToolButton *const button = isSwitch ? new SwitchButton(m_controls) : new QToolButton(m_controls);
+    button->setObjectName(QLatin1String(objectName));
+    button->setText(sign);
+    button->setCheckable(true);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setFixedHeight(fontMetrics().height() + 6);
+    button->setAccessibleName(name);
+    button->setAccessibleDescription(help);
+    button->setToolTip(plainToolTip(tr("%1: %2", "name of a mode, what it does").arg(name, help)));
+    button->setProperty("remembered", true);
+    button->installEventFilter(this);
+    return button;
+}
+
+bool SearchBar::isActive() const
+{
+    return !m_field->text().isEmpty() && m_field->text() != m_address;
+}
+
+QString SearchBar::text() const
+{
+    return m_field->text();
+}
+
+bool SearchBar::isCondition() const
+{
+    return m_query.text().pattern.kind == KeyPattern::Kind::Substring &&
+           (m_query.kind() == Query::Kind::Condition || m_query.kind() == Query::Kind::Mistaken);
+}
+
+void SearchBar::setQuery(const QueryText &text, bool runs)
+{
+    m_address.reset();
+    m_field->setQuery(text);
+    startSearch();
+    if (runs)
+        m_conditions.run();
+}
+
+bool SearchBar::stopReading()
+{
+    if (m_conditions.isCurrent() && m_conditions.search().state() == QuerySearch::State::Reading)
+        m_conditions.stop();
+    else if (m_valueMatches.search().state() == QuerySearch::State::Reading)
+        toggleValueSearch();
+    else
+        return false;
+    return true;
+}
+
+void SearchBar::clear()
+{
+    m_address.reset();
+    m_field->clear();
+}
+
+void SearchBar::focusText()
+{
+    if (m_address)
+        clear();
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+void SearchBar::focusEnd()
+{
+    m_field->setFocus(Qt::OtherFocusReason);
+    m_field->end(false);
+}
+
+void SearchBar::focusAddress(const QByteArray &key)
+{
+    m_address = printable(key);
+    m_field->setFocus(Qt::ShortcutFocusReason); // first: Orca does not name a field whose cursor moved before
+    m_field->setText(*m_address);
+    startSearch(); // also if the text is the same
+    m_field->selectAll();
+}
+
+TypedKey SearchBar::typedKey() const
+{
+    return readTypedKey(m_field->text());
+}
+
+void SearchBar::showProblem(const QString &problem)
+{
+    QToolTip::showText(mapToGlobal(QPoint(0, height())), plainToolTip(problem), this);
+}
+
+bool SearchBar::searchesValues() const
+{
+    return !m_valuePattern.text.isEmpty();
+}
+
+void SearchBar::searchValuesToo()
+{
+    m_address.reset();
+    m_values->setChecked(true);
+    startSearch();
+}
+
+void SearchBar::takeModes()
+{
+    QueryText options = m_field->query().text();
+    options.pattern.matchCase = m_case->isChecked();
+    options.pattern.kind = m_expression->isChecked() ? KeyPattern::Kind::RegularExpression
+                           : m_fuzzy->isChecked()    ? KeyPattern::Kind::Fuzzy
+                                                     : KeyPattern::Kind::Substring;
+    options.inValues = m_values->isChecked();
+    m_field->setOptions(options);
+}
+
+void SearchBar::startSearch()
+{
+    QueryText text = m_field->query().text();
+    if (m_address && !std::exchange(text.isLiteral, true))
+        m_field->setOptions(text); // an address names a key
+    const auto check = [](QToolButton *mode, bool isOn) {
+        const QSignalBlocker quiet(mode);
+        mode->setChecked(isOn);
+    };
+    check(m_case, text.pattern.matchCase);
+    check(m_expression, text.pattern.kind == KeyPattern::Kind::RegularExpression);
+    check(m_fuzzy, text.pattern.kind == KeyPattern::Kind::Fuzzy);
+    check(m_values, text.inValues);
+    text.inValues = text.inValues && !m_address;
+    if (!isActive())
+        text.pattern.text.clear();
+    if (m_field->text().isEmpty())
+        m_sample->forget();
+    const bool isSamePattern =
+        text.pattern == m_query.text().pattern && text.isLiteral == m_query.text().isLiteral;
+    m_query = Query(text);
+    updateLook();
+    const KeyPattern names =
+        isCondition() && !m_query.couldBeText() ? KeyPattern() : withDnsRecords(text.pattern, m_keys);
+    if (std::exchange(m_namePattern, names) != names || !isSamePattern) {
+        const auto fault = m_results.setPattern(names);
+        m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
+                                     .arg(fault->detail, formatNumber(fault->position + 1))
+                               : QString());
+    }
+    m_conditions.setTyped(isCondition() ? m_query : Query());
+    startValueSearch();
+    updateScope();
+    emit changed();
+}
+
+/// What could be a condition is searched as text only until it is run as a condition.
+void SearchBar::startValueSearch()
+{
+    QueryText wanted = m_query.text();
+    if (!wanted.inValues || (isCondition() && (!m_query.couldBeText() || m_conditions.isCurrent())))
+        wanted.pattern = {};
+    if (!KeyMatcher(wanted.pattern).fault() &&
+        std::exchange(m_valuePattern, wanted.pattern) != wanted.pattern)
+        m_valueMatches.start(wanted, m_keys.preferences().rules());
+}
+
+void SearchBar::toggleValueSearch()
+{
+    QuerySearch &search = m_valueMatches.search();
+    search.state() == QuerySearch::State::Stopped ? search.resume() : search.stop();
+    updateScope();
+    emit changed();
+}
+
+void SearchBar::updateCatalog()
+{
+    m_field->setCatalog(m_conditions.catalog().sampled() > 0 ? m_conditions.catalog() : m_sample->catalog());
+}
+
+// --- the server ---
+
+/// What the server would be asked for, within what the session shows: what was typed, or the one prefix there
+/// that begins with it.
+QByteArray SearchBar::serverPrefix() const
+{
+    const QByteArray typed = m_results.search().matcher().literalPrefix();
+    const KeyRanges meant = m_keys.feed().ranges().within(KeyRange::prefix(typed));
+    const bool isOne = meant.size() == 1 && meant.front() == KeyRange::prefix(meant.front().begin);
+    return isOne ? meant.front().begin : typed;
+}
+
+bool SearchBar::canSearchServer() const
+{
+    const QByteArray prefix = serverPrefix();
+    return isActive() && !m_keys.feed().isComplete() && !prefix.isEmpty() &&
+           m_keys.feed().ranges().covers(KeyRange::prefix(prefix));
+}
+
+void SearchBar::searchServer()
+{
+    m_results.searchServer(serverPrefix());
+}
+
+void SearchBar::actOnServer()
+{
+    const bool isServer = m_results.source() == SearchResults::Source::Server;
+    if (isServer && m_results.server().isActive())
+        m_results.cancelServer();
+    else if (isServer)
+        m_results.searchServer(m_results.server().prefix());
+    else
+        searchServer();
+}
+
+void SearchBar::updateScope()
+{
+    if (!isActive())
+        return;
+    const bool isServer = m_results.source() == SearchResults::Source::Server;
+    const QuerySearch &values = m_valueMatches.search();
+    QString text = scopeText(m_keys, m_results);
+    if (searchesValues())
+        text += QStringLiteral(" · ") + valuesText(m_keys, values);
+    if (searchesValues() && values.state() == QuerySearch::State::Complete && !values.isLive() &&
+        m_keys.store().features().changes)
+        text = tr("values as of %1, F5 reloads · %2")
+                   .arg(positionText(m_keys.store().features(), values.position().value), text);
+    m_note->setScope(text);
+    if (isServer)
+        m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
+    else if (canSearchServer())
+        m_note->setServer(tr("Search Server for “%1…”").arg(shortPrefix(serverPrefix())),
+                          tr("Loads up to %1 keys that start with exactly this text")
+                              .arg(formatNumber(PrefixSearch::mostKeys)),
+                          false);
+    else
+        m_note->setServer({}, {}, false);
+    const QuerySearch::State state = values.state();
+    if (state == QuerySearch::State::Reading || state == QuerySearch::State::Stopped)
+        m_note->setProgress(SearchNote::Progress{.done = values.tally().searched,
+                                                 .all = valuesToSearch(m_keys, values),
+                                                 .isStopped = state == QuerySearch::State::Stopped});
+    else
+        m_note->setProgress(std::nullopt);
+}
+
+// --- the field ---
+
+bool SearchBar::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::KeyPress && watched == m_field)
+        return handleKey(*static_cast<QKeyEvent *>(event));
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+        updateLook();
+        QMetaObject::invokeMethod(this, &SearchBar::dropAddress, Qt::QueuedConnection);
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+/// An address that the user left as it was is no search.
+void SearchBar::dropAddress()
+{
+    if (m_address && !isActive() && QApplication::focusWidget() && !isAncestorOf(QApplication::focusWidget()))
+        clear();
+}
+
+bool SearchBar::handleKey(const QKeyEvent &event)
+{
+    const bool isEnter = event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter;
+    if (isEnter && m_field->text().isEmpty()) {
+        emit listRequested();
+        return true;
+    }
+    if (isEnter) {
+        emit entered(event.modifiers() & Qt::ControlModifier);
+        return true;
+    }
+    if (event.key() == Qt::Key_Escape && !m_field->text().isEmpty()) {
+        if (!stopReading()) {
+            clear();
+            emit left();
+        }
+        return true;
+    }
+    return false;
+}
+
+/// The modes are there while somebody searches.
+void SearchBar::updateLook()
+{
+    const bool isUsed = !m_field->text().isEmpty() || isAncestorOf(QApplication::focusWidget());
+    const bool hasRoom = width() >= leastWidthForModes;
+    for (QToolButton *button : {m_case, m_expression, m_fuzzy})
+        button->setVisible(isUsed && (hasRoom || button->isChecked()));
+    m_values->setVisible(isUsed && hasRoom); // the results show whether it is on
+    m_modeMenu->setVisible(isUsed && !hasRoom);
+    m_star->setVisible(isUsed);
+    m_clear->setVisible(!m_field->text().isEmpty());
+}
+
+void SearchBar::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    updateLook();
+}
+
+QSize SearchBar::sizeHint() const
+{
+    return {280, fieldHeight(fontMetrics())};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/externaleditor.h"
+
+#include "core/base/onworker.h"
+#include "core/base/printable.h"
+#include "core/edit/openkey.h"
+#include "core/edit/secretfilter.h"
+#include "core/kubernetes/valuemarks.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "core/values/externaltext.h"
+#include "core/values/secret.h"
+#include "core/values/syntaxdetection.h"
+#include "ui/keyeditor/external/editorcommand.h"
+#include "ui/keyeditor/external/externaledit.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/text/decodingtext.h"
+#include "ui/text/storetext.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QDir>
+#include <QMessageBox>
+#include <QProcess>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+/// An edit that is ready to start. Nothing is on the disk yet.
+struct ExternalEditor::Prepared
+{
+    std::shared_ptr<ExternalFile> file;
+    ExternalRecord record;
+    QStringList commandLine = {};
+    bool isEditable = false;
+    bool isSecret = false;
+
+    /// Call it on a worker.
+    void complete(const QString &command)
+    {
+        const QByteArray &key = record.draft.key;
+        const QByteArray &value = record.draft.value;
+        const ValueText text = externalText(value, record.encoding);
+        if (record.fileName.isEmpty()) {
+            const Encoding used = decodeValue(value, record.encoding, {.needsTree = false}).encoding;
+            record.fileName =
+                ExternalFile::nameFor(key, detectSyntax(key, text.text, decoderOf(used.format).syntax));
+        }
+        record.exported = value;
+        record.fileValue = value;
+        record.fileText = text.text;
+        commandLine = editorCommandLine(command, file->path(record));
+        isEditable = text.isEditable;
+        isSecret = hasSecret(value) || hasSecret(record.draft.base.value) ||
+                   text.text.contains("PRIVATE KEY-----") ||
+                   SecretFilter{.rules = record.encoding.secrets}.withholds(key, text.text);
+    }
+
+    [[nodiscard]] bool hasSecret(const QByteArray &value) const
+    {
+        return hasSecretParts(value, record.encoding) || isEncrypted(value) ||
+               isAnySecret(record.draft.key, value) || richContentOf(value) == RichContent::Token ||
+               coveredSecret(value, withoutSecretRules(record.encoding)) ||
+               SecretFilter{.rules = record.encoding.secrets}.withholds(record.draft.key, value);
+    }
+};
+
+ExternalEditor::ExternalEditor(KeySpaceView &view, Session &session, OpenKey &key)
+    : QObject(&view)
+    , m_view(view)
+    , m_session(session)
+    , m_key(key)
+    , m_status(view.panel().page().addMessageBar(QStringLiteral("externalStatus")))
+    , m_failure(view.panel().page().addMessageBar(QStringLiteral("externalFailure")))
+{
+    m_status->setClosable(false);
+    connect(view.keyActions().openExternally, &QAction::triggered, this, &ExternalEditor::open);
+    connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
+    connect(&key, &OpenKey::opened, this, &ExternalEditor::update);
+    connect(&key, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
+        if (ExternalEdit *edit = editOf(outcome.key);
+            edit && !isDeletion && outcome.kind == WriteOutcome::Kind::Done)
+            edit->saved(outcome);
+    });
+    // Queued, so that the stored drafts are restored first.
+    connect(&session, &Session::statusChanged, this, &ExternalEditor::recover, Qt::QueuedConnection);
+    connect(&key.keys().feed(), &LiveFeed::stateChanged, this, &ExternalEditor::recover,
+            Qt::QueuedConnection);
+    connect(&key.keys().drafts(), &DraftStore::keptChanged, this, &ExternalEditor::recover,
+            Qt::QueuedConnection);
+    QTimer::singleShot(0, this, &ExternalEditor::recover);
+    update();
+}
+
+/// Clusters that one script has made share their id, so the addresses count too.
+QString ExternalEditor::owner() const
+{
+    const SessionSettings &settings = m_session.settings();
+    const auto &status = m_view.link().pulse().status();
+    if (settings.isTemporary || !status)
+        return {};
+    QStringList parts = QUrl::toStringList(settings.endpoints.urls(), QUrl::RemoveUserInfo);
+    parts.sort();
+    if (settings.tunnel.isSet())
+        parts << settings.tunnel.jumpHosts << settings.tunnel.farEnd();
+    parts << settings.basePath << QString::number(status->clusterId) << printable(m_session.user())
+          << QString::number(int(m_view.link().api()));
+    return parts.join(u'\n');
+}
+
+ExternalEdit *ExternalEditor::editOf(const QByteArray &key) const
+{
+    const auto found = std::ranges::find(m_edits, key, &ExternalEdit::key);
+    return found == m_edits.end() ? nullptr : *found;
+}
+
+void ExternalEditor::open()
+{
+    m_failure->dismiss();
+    m_key.keys().drafts().collect(m_key.key());
+    if (const ValueEditor &editor = m_view.panel().page().editor(); editor.isBlocked())
+        return m_failure->showMessage(Severity::Critical, editor.problem());
+    const ExternalEditorSettings settings = externalEditorSettings();
+    const ExternalEdit *const edit = editOf(m_key.key());
+    const Draft fresh{.key = m_key.key(),
+                      .base = m_key.base(),
+                      .isNew = m_key.base().modRevision == 0,
+                      .value = m_key.value()};
+    Prepared prepared =
+        edit ? Prepared{edit->file(), edit->record()}
+             : Prepared{std::make_shared<ExternalFile>(ExternalFile::newFolderIn(settings.folder)),
+                        {.owner = owner(),
+                         .draft = m_key.draft() ? *m_key.draft() : fresh,
+                         .encoding = m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding}};
+    prepared.record.encoding.secrets = m_key.keys().preferences().rules().secrets();
+    m_opening = onWorker(
+        this,
+        [prepared, settings]() mutable {
+            prepared.complete(settings.command);
+            return prepared;
+        },
+        [this](const Prepared &completed) { confirm(completed); });
+}
+
+void ExternalEditor::confirm(Prepared prepared)
+{
+    if (!prepared.isEditable)
+        return m_failure->showMessage(
+            Severity::Critical,
+            tr("This value cannot be edited as text. Choose its format, or use Save Value to File."));
+    if (prepared.commandLine.isEmpty())
+        return sayNotStarted();
+    const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
+    if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
+        return launch(prepared);
+    auto *const question = new QMessageBox(&m_view);
+    question->setObjectName(QStringLiteral("externalConsent"));
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setIcon(QMessageBox::Warning);
+    question->setWindowTitle(tr("Open in External Editor"));
+    setPlainText(
+        *question,
+        (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
+                           : tr("Write %1 from the production cluster %2 to a temporary file?"))
+            .arg(printable(prepared.record.draft.key.left(200)), m_view.writeTarget().text()),
+        tr("The file is not encrypted, and only you can read it. It is removed when you save or discard the "
+           "edit. Your editor may keep its own copies."));
+    QPushButton *const accept = question->addButton(tr("Open in External Editor"), QMessageBox::AcceptRole);
+    accept->setObjectName(QStringLiteral("externalConsent.open"));
+    QPushButton *const cancel = question->addButton(tr("Cancel"), QMessageBox::RejectRole);
+    cancel->setObjectName(QStringLiteral("externalConsent.cancel"));
+    question->setDefaultButton(cancel);
+    connect(accept, &QPushButton::clicked, this, [this, prepared] { launch(prepared); });
+    question->open();
+}
+
+void ExternalEditor::launch(const Prepared &prepared)
+{
+    const ExternalRecord &record = prepared.record;
+    // A file that is open already gets what was typed here, unless it has text that the draft lacks.
+    if (ExternalEdit *const edit = editOf(record.draft.key)) {
+        if (edit->readNow() || edit->record().draft.value != record.exported ||
+            edit->record().fileValue == record.exported) {
+            startEditor(prepared.commandLine);
+            return;
+        }
+    }
+    if (const Result<void> written = prepared.file->write(record, record.fileText); !written)
+        return m_failure->showMessage(
+            Severity::Critical,
+            tr("The temporary file could not be written: %1").arg(written.error().detail));
+    ExternalEdit *const former = editOf(record.draft.key);
+    if (!startEditor(prepared.commandLine) && !former)
+        return;
+    if (former)
+        end(former);
+    // The draft ties the edit to this revision, and makes Save and Discard available at once.
+    m_key.keys().drafts().restore(record.draft);
+    follow(prepared.file, record);
+}
+
+bool ExternalEditor::startEditor(const QStringList &commandLine)
+{
+    const bool isStarted = QProcess::startDetached(commandLine.first(), commandLine.mid(1));
+    if (!isStarted)
+        sayNotStarted();
+    return isStarted;
+}
+
+void ExternalEditor::sayNotStarted()
+{
+    const QString &command = externalEditorSettings().command;
+    m_failure->showMessage(Severity::Critical,
+                           command.isEmpty()
+                               ? tr("No text editor was found. Enter its command in Settings.")
+                               : tr("“%1” could not be started. Check the command in Settings. A terminal "
+                                    "editor needs a terminal, as in “xterm -e vim”.")
+                                     .arg(command));
+}
+
+ExternalEdit *ExternalEditor::follow(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record)
+{
+    auto *const edit = new ExternalEdit(m_key.keys(), file, record, this);
+    m_edits += edit;
+    connect(edit, &ExternalEdit::aboutToApply, &m_view.panel().page(), &KeyPage::flush);
+    connect(edit, &ExternalEdit::finished, this, [this, edit] { end(edit); });
+    connect(edit, &ExternalEdit::problemChanged, this, [this, edit] {
+        update();
+        if (edit->problem() != ExternalEdit::Problem::None && edit != m_shown)
+            emit m_view.messageRequested(
+                tr("The external edit of %1 was not applied. Open the key for details.")
+                    .arg(printable(edit->key().left(200))));
+    });
+    update();
+    return edit;
+}
+
+void ExternalEditor::end(ExternalEdit *edit)
+{
+    m_edits.removeOne(edit);
+    edit->stop();
+    edit->deleteLater();
+    update();
+}
+
+void ExternalEditor::recover()
+{
+    KeySpace &keys = m_key.keys();
+    const QString root = externalEditorSettings().folder;
+    const bool awaitsDrafts = m_session.settings().keepWork && keys.workKeeper() && !keys.drafts().isKept();
+    if (root.isEmpty() || awaitsDrafts || keys.feed().state() != LiveFeed::State::Live ||
+        owner() == m_recoveredOwner)
+        return;
+    m_recoveredOwner = owner();
+    inBackground(
+        this, [root, name = m_recoveredOwner] { return ExternalFile::recover(root, name); },
+        [this](const QList<ExternalFile::Recovered> &found) {
+            for (const ExternalFile::Recovered &one : found) {
+                emit m_view.messageRequested(
+                    tr("Recovered the external edit of %1").arg(printable(one.record.draft.key.left(200))));
+                follow(one.file, one.record)->recover();
+            }
+        });
+}
+
+/// Text that has no other place stays on the disk wherever a draft would.
+bool ExternalEditor::outlivesTab(const ExternalEdit &edit) const
+{
+    return edit.problem() != ExternalEdit::Problem::None && m_key.keys().drafts().isKept() &&
+           !edit.record().isSensitive;
+}
+
+int ExternalEditor::collect()
+{
+    int endangered = 0;
+    for (ExternalEdit *edit : QList(m_edits)) {
+        edit->readNow();
+        endangered += edit->problem() != ExternalEdit::Problem::None && !outlivesTab(*edit) ? 1 : 0;
+    }
+    return endangered;
+}
+
+void ExternalEditor::close()
+{
+    DraftStore &drafts = m_key.keys().drafts();
+    for (ExternalEdit *edit : std::exchange(m_edits, {})) {
+        edit->disconnect(this);
+        edit->readNow();
+        edit->file()->setKept(outlivesTab(*edit));
+        const Draft draft = edit->record().draft;
+        delete edit;
+        if (!draft.isNew && draft.value == draft.base.value && !m_key.keys().stage().find(draft.key))
+            drafts.remove(draft.key); // the value was only looked at
+    }
+}
+
+QString ExternalEditor::statusOf(const ExternalEdit &edit)
+{
+    switch (edit.problem()) {
+    case ExternalEdit::Problem::None:
+        break;
+    case ExternalEdit::Problem::Unreadable:
+        return tr("The external file was not applied: it cannot be read, or is too large.");
+    case ExternalEdit::Problem::NotUtf8:
+        return tr("The external file was not applied. Save it as UTF-8.");
+    case ExternalEdit::Problem::NotEncodable:
+        return tr("The external file was not applied. Fix it and save it again. %1")
+            .arg(DecodingText::notEncoded(edit.error()));
+    case ExternalEdit::Problem::Conflict:
+        return tr("The external file was not applied: the same lines were also changed here.");
+    case ExternalEdit::Problem::Blocked:
+        return tr("The external file will be applied once you fix the error in the text here.");
+    }
+    return tr("Open in an external editor. Saving there updates this edit.");
+}
+
+void ExternalEditor::update()
+{
+    ActionRegistry::setUnavailableIf(
+        m_view.keyActions().openExternally,
+        {{!m_key.features().changes, unchangeableText()}, {!m_key.hasValue(), tr("No value is open.")}});
+    ExternalEdit *const edit = editOf(m_key.key());
+    const bool isSame = std::exchange(m_shown, edit) == edit;
+    if (!edit)
+        return m_status->dismiss();
+    if (isSame && m_status->text() == statusOf(*edit))
+        return;
+    const bool isFine = edit->problem() == ExternalEdit::Problem::None;
+    m_status->showMessage(isFine ? Severity::Note : Severity::Critical, statusOf(*edit),
+                          QDir::toNativeSeparators(edit->file()->path(edit->record())));
+    addButtons(edit);
+}
+
+void ExternalEditor::addButtons(ExternalEdit *edit)
+{
+    const auto add = [this, edit](const QString &text, const char *name, const auto &clicked) {
+        connect(m_status->addButton(text, QLatin1String(name)), &QPushButton::clicked, edit, clicked);
+    };
+    if (edit->problem() == ExternalEdit::Problem::None) {
+        add(tr("Remove File"), "externalStop", [this, edit] {
+            edit->readNow();
+            if (edit->problem() != ExternalEdit::Problem::None)
+                return;
+            end(edit);
+            if (!m_view.panel().page().editor().isBlocked())
+                m_key.edit(m_key.value()); // drops a draft without changes
+        });
+    } else if (edit->problem() == ExternalEdit::Problem::Conflict) {
+        add(tr("Use External Lines"), "externalUseFile",
+            [edit] { edit->readNow(ExternalEdit::Prefer::File); });
+        add(tr("Keep These Lines"), "externalUseDraft",
+            [edit] { edit->readNow(ExternalEdit::Prefer::Draft); });
+    } else {
+        add(tr("Open File"), "externalReopen", [this] { open(); });
+        add(tr("Discard File"), "externalDiscard", [this, edit] { end(edit); });
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/keydrag.h"
+
+#include "core/edit/keyspace.h"
+#include "core/models/keytreemodel.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/keymimedata.h"
+#include "ui/keys/keypaste.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keytree/keytreeview.h"
+
+#include <QDrag>
+#include <QDropEvent>
+#include <QGuiApplication>
+#include <QRegion>
+#include <QScrollBar>
+
+namespace etcdscope {
+
+KeyDrag::KeyDrag(KeySpaceView &view)
+    : QObject(&view)
+    , m_view(view)
+    , m_tree(view.tree())
+{
+    // Not the tree itself, because an empty cluster shows a notice in its place.
+    view.browser().lists()->setAcceptDrops(true);
+    view.browser().lists()->installEventFilter(this);
+    // Queued, because the tab may be closed during the drag's event loop.
+    connect(&m_tree, &KeyTreeView::dragRequested, this, &KeyDrag::start, Qt::QueuedConnection);
+    m_expand.setSingleShot(true);
+    m_expand.setInterval(700);
+    connect(&m_expand, &QTimer::timeout, this, [this] {
+        if (m_hovered.isValid())
+            m_tree.expand(m_hovered);
+    });
+    m_scroll.setInterval(50);
+    connect(&m_scroll, &QTimer::timeout, this, &KeyDrag::scrollAtEdge);
+}
+
+void KeyDrag::start()
+{
+    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(m_view);
+    if (!data || !QGuiApplication::mouseButtons().testFlag(Qt::LeftButton))
+        return;
+    auto *const drag = new QDrag(m_view.window());
+    drag->setMimeData(data.release());
+    drag->exec(Qt::CopyAction | Qt::MoveAction,
+               Qt::CopyAction); // whatever the receiver reports, nothing is deleted
+}
+
+bool KeyDrag::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::DragLeave)
+        leave();
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::DragMove &&
+        event->type() != QEvent::Drop)
+        return QObject::eventFilter(watched, event);
+    handleDrag(*static_cast<QDropEvent *>(event));
+    return true;
+}
+
+void KeyDrag::handleDrag(QDropEvent &event)
+{
+    const auto *const data = qobject_cast<const KeyMimeData *>(event.mimeData());
+    if (!data)
+        return event.ignore();
+    m_position = m_tree.viewport()->mapFrom(m_view.browser().lists(), event.position().toPoint());
+    const bool isOnTree = m_tree.isVisible() && m_tree.viewport()->rect().contains(m_position);
+    const QModelIndex row =
+        isOnTree ? m_tree.indexAt(m_position).siblingAtColumn(KeyTreeModel::NameColumn) : QModelIndex();
+    const bool isOwn = data->source == &m_view;
+    KeyTarget target = m_tree.targetAt(row);
+    if (isOwn && isOnTree && !row.isValid()) { // below the last row is the top level
+        const QByteArray root(1, m_view.keys().index().separator());
+        target = {.kind = KeyTarget::Kind::Directory,
+                  .bytes = data->names.first().startsWith(root) ? root : QByteArray()};
+    }
+    const bool isMove = !event.modifiers().testFlag(Qt::ControlModifier) &&
+                        (isOwn || event.modifiers().testFlag(Qt::ShiftModifier));
+    const KeyPaste paste(*data, m_view, target, isMove);
+    const bool isPossible = paste.refusal().isEmpty();
+    event.setDropAction(isMove ? Qt::MoveAction : Qt::CopyAction);
+    event.setAccepted(isPossible || event.type() == QEvent::DragEnter); // or no further event would come
+    if (event.type() == QEvent::Drop) {
+        leave();
+        paste.preview();
+        return;
+    }
+    highlight(paste.folder());
+    m_highlight->setVisible(isPossible);
+    if (m_hovered != row)
+        m_expand.start();
+    m_hovered = row;
+    if (!m_scroll.isActive())
+        m_scroll.start();
+}
+
+void KeyDrag::highlight(const QByteArray &folder)
+{
+    if (!m_highlight) {
+        m_highlight = new QWidget(m_tree.viewport());
+        m_highlight->setAttribute(Qt::WA_TransparentForMouseEvents);
+        m_highlight->setBackgroundRole(QPalette::Link);
+        m_highlight->setAutoFillBackground(true);
+    }
+    const QRect all = m_tree.viewport()->rect();
+    const QRect row = m_tree.visualRect(m_tree.keys().indexOfDirectory(folder));
+    m_highlight->setGeometry(row.intersects(all) ? QRect(0, row.top(), all.width(), row.height()) : all);
+    m_highlight->setMask(QRegion(m_highlight->rect()) - m_highlight->rect().adjusted(2, 2, -2, -2));
+}
+
+void KeyDrag::scrollAtEdge()
+{
+    QScrollBar *const bar = m_tree.verticalScrollBar();
+    const int before = bar->value();
+    if (m_position.y() < m_tree.autoScrollMargin())
+        bar->triggerAction(QScrollBar::SliderSingleStepSub);
+    else if (m_position.y() > m_tree.viewport()->height() - m_tree.autoScrollMargin())
+        bar->triggerAction(QScrollBar::SliderSingleStepAdd);
+    if (bar->value() != before) { // another row is under the pointer now
+        m_expand.stop();
+        m_highlight->hide();
+    }
+}
+
+void KeyDrag::leave()
+{
+    m_expand.stop();
+    m_scroll.stop();
+    m_hovered = QModelIndex();
+    if (m_highlight)
+        m_highlight->hide();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/keytabs.h"
+
+#include "core/edit/bulk/bulkcopy.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QKeyEvent>
+#include <QMenu>
+
+#include <functional>
+
+namespace etcdscope {
+
+namespace {
+
+/// Edits from elsewhere get a tab while there are fewer. The status bar lists all of them.
+constexpr int maxAutomaticTabs = 20;
+
+} // namespace
+
+KeyTabs::KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry)
+    : QObject(&view)
+    , m_key(key)
+    , m_bar(view.panel().tabBar())
+{
+    addActions(view, registry);
+    view.panel().installEventFilter(this);
+    connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
+    connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
+    connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::updateActions);
+    connect(&m_bar, &KeyTabBar::released, this, [this, &page = view.panel().page()](const QByteArray &name) {
+        page.releaseEditor(name);
+        m_entries.remove(name);
+    });
+    const auto remember = [this] {
+        if (m_entries.contains(m_key.key()))
+            m_entries[m_key.key()] = m_key.current();
+    };
+    connect(&key, &OpenKey::opened, this, remember);
+    connect(&key, &OpenKey::factsChanged, this, remember);
+    connect(&key, &OpenKey::opened, this, &KeyTabs::updateActions);
+    connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
+        for (std::optional<Entry> &entry : m_entries)
+            entry.reset(); // a restored backup can have other values at the same revisions
+    });
+
+    connect(&key.keys().bulk(), &BulkRunner::currentChanged, this, [this] {
+        if (const BulkRun *const run = m_key.keys().bulk().current(); run && run->kind() == BulkKind::Rename)
+            connect(run, &Job::finished, this, [this, run] { followRename(*run); });
+    });
+
+    const DraftStore *const drafts = &key.keys().drafts();
+    const auto addTab = [this](const QByteArray &name) {
+        if (m_bar.count() < maxAutomaticTabs)
+            m_bar.pin(name);
+    };
+    connect(drafts, &DraftStore::restored, this, addTab);
+    connect(drafts, &DraftStore::replaced, this, addTab);
+    connect(drafts, &DraftStore::replaced, this, &KeyTabs::updateActions);
+    connect(drafts, &DraftStore::discarded, this, [this](const QByteArray &name) {
+        m_discarded += name;
+        updateActions();
+    });
+    updateActions();
+}
+
+void KeyTabs::addActions(KeySpaceView &view, ActionRegistry &registry)
+{
+    MenuSection section = MenuSection::KeyTabs;
+    const auto add = [&](const char *id, const QString &text, const std::function<void()> &act,
+                         const QList<QKeySequence> &shortcuts = {}) {
+        QAction *const action = registry.add(&view, {.id = id,
+                                                     .text = text,
+                                                     .group = tr("Keys"),
+                                                     .effect = ActionRegistry::Effect::Reads,
+                                                     .shortcuts = shortcuts,
+                                                     .section = section});
+        connect(action, &QAction::triggered, this, act);
+        return action;
+    };
+    const auto closeOthers = [this] {
+        QByteArrayList others = m_bar.keys();
+        others.removeOne(m_key.key());
+        close(others);
+    };
+    const auto reopen = [this] {
+        const QByteArray key = m_closed.takeLast();
+        m_bar.pin(key);
+        emit showRequested(key, true);
+        updateActions();
+    };
+    m_needTabs += add("keys.nextTab", tr("&Next Key"), [this] { step(1); }, {Qt::CTRL | Qt::Key_PageDown});
+    m_needTabs +=
+        add("keys.previousTab", tr("&Previous Key"), [this] { step(-1); }, {Qt::CTRL | Qt::Key_PageUp});
+    m_needCurrent += add("keys.pinTab", tr("&Keep Key Open"), [this] { m_bar.pin(m_key.key()); });
+    m_needCurrent += add("keys.closeTab", tr("&Close Key"), [this] { close({m_key.key()}); });
+    m_needCurrent += add("keys.closeOtherTabs", tr("Close &Other Keys"), closeOthers);
+    m_needTabs += add("keys.closeAllTabs", tr("Close &All Keys"), [this] { close(m_bar.keys()); });
+    m_reopen = add("keys.reopenTab", tr("&Reopen Closed Key"), reopen, {Qt::CTRL | Qt::SHIFT | Qt::Key_T});
+    section = MenuSection::Undo;
+    m_undoDiscard = add("keys.undoDiscard", tr("Undo Discard"), [this] { undoDiscard(); });
+
+    m_bar.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&m_bar, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
+        auto *const menu = new QMenu(m_bar.parentWidget());
+        menu->setObjectName(QStringLiteral("keyTabMenu"));
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(m_needCurrent + QList{m_needTabs.last(), m_reopen});
+        menu->popup(m_bar.mapToGlobal(place));
+    });
+}
+
+void KeyTabs::updateActions()
+{
+    m_discarded.removeIf(
+        [this](const QByteArray &key) { return !m_key.keys().drafts().canUndoDiscard(key); });
+    const QString none = tr("No key is open.");
+    for (QAction *const action : std::as_const(m_needTabs))
+        ActionRegistry::setUnavailableIf(action, {{m_bar.count() == 0, none}});
+    for (QAction *const action : std::as_const(m_needCurrent))
+        ActionRegistry::setUnavailableIf(action, {{m_key.state() == OpenKey::State::Nothing, none}});
+    ActionRegistry::setUnavailableIf(m_reopen, {{m_closed.isEmpty(), tr("No key was closed.")}});
+    ActionRegistry::setUnavailableIf(m_undoDiscard, {{m_discarded.isEmpty(), tr("No edit was discarded.")}});
+}
+
+void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)
+{
+    if (!key.isEmpty())
+        m_bar.select(key);
+    const std::optional<Entry> known = m_entries[key];
+    m_key.open(key, known && (!listed || known->modRevision >= listed->modRevision) ? known : listed);
+}
+
+void KeyTabs::step(int offset)
+{
+    const int index = m_bar.currentIndex() + (m_bar.isActive() ? offset : 0);
+    emit showRequested(m_bar.keyAt((index + m_bar.count()) % m_bar.count()), true);
+}
+
+void KeyTabs::close(const QByteArrayList &keys)
+{
+    const bool closesCurrent = keys.contains(m_key.key());
+    m_closed += keys;
+    for (const QByteArray &key : keys)
+        m_bar.remove(key);
+    if (!closesCurrent)
+        return;
+    if (m_bar.count() > 0)
+        emit showRequested(m_bar.keyAt(m_bar.currentIndex()), true);
+    else
+        emit lastClosed();
+}
+
+void KeyTabs::followRename(const BulkRun &run)
+{
+    const BulkPlan &plan = run.plan();
+    const QByteArrayList pinned = m_bar.pinnedKeys();
+    for (const QByteArray &key : pinned) {
+        const quint32 number = plan.lowerBound(key);
+        if (number == plan.size() || plan.key(number) != key || run.outcomeOf(number) != KeyOutcome::Done ||
+            m_key.keys().drafts().contains(key))
+            continue;
+        const QByteArray newName = static_cast<const BulkCopy &>(run).mapping().nameFor(plan, number);
+        m_bar.rename(key, newName);
+        if (key == m_key.key())
+            m_bar.isActive() ? emit showRequested(newName, false) : open(newName);
+    }
+}
+
+/// Takes the open key if it has a discarded edit and no newer one, else the key that was discarded last.
+void KeyTabs::undoDiscard()
+{
+    const QByteArray key = m_key.canBringBack() && !m_key.draft() ? m_key.key() : m_discarded.last();
+    m_key.keys().drafts().undoDiscard(key);
+    emit showRequested(key, true);
+}
+
+/// In the panel, Ctrl+W closes the key and not the cluster's tab. Two actions cannot share a shortcut.
+bool KeyTabs::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !m_bar.isActive())
+        return QObject::eventFilter(watched, event);
+    const auto *const press = static_cast<QKeyEvent *>(event);
+    if (press->modifiers() != Qt::ControlModifier ||
+        (press->key() != Qt::Key_W && press->key() != Qt::Key_F4))
+        return false;
+    event->accept();
+    // A key that is held down must not run through to the cluster's tab.
+    if (event->type() == QEvent::KeyPress && (!press->isAutoRepeat() || m_bar.count() > 1))
+        close({m_key.key()});
+    return true;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/directorypage.h"
+
+#include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keyheader.h"
+#include "ui/keyeditor/timetolivepanel.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+
+namespace etcdscope {
+
+namespace {
+
+/// A button that does what an action does, and cannot when that cannot.
+QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
+{
+    auto *const button = new QPushButton(ActionRegistry::plainTextOf(action), parent);
+    button->setObjectName(name);
+    button->setAutoDefault(false);
+    const auto follow = [button, action] {
+        button->setEnabled(action->isEnabled());
+        button->setToolTip(plainToolTip(ActionRegistry::reasonOf(action)));
+    };
+    QObject::connect(action, &QAction::changed, button, follow);
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    follow();
+    return button;
+}
+
+} // namespace
+
+DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTarget &target, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_header(new KeyHeader(keys.index().separator(), this))
+    , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this strip is too low for the popover
+    , m_message(new MessageBar(this))
+    , m_contents(makeSentences(QStringLiteral("directoryContents"), this))
+    , m_newKey(buttonFor(actions.newKeyHere, QStringLiteral("directoryNewKey"), this))
+{
+    setObjectName(QStringLiteral("directoryPage"));
+    m_message->setObjectName(QStringLiteral("directoryMessage"));
+    m_header->setFeatures(keys.store().features());
+    m_header->useClockOf(keys.feed());
+    m_timeToLive->addTo(*m_header);
+    setButtonRole(*m_newKey, ButtonRole::Main);
+    m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
+    m_contents->setContentsMargins(16, 8, 16, 8);
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+    buttons->parts().addStretch(1);
+    buttons->parts().addWidget(buttonFor(actions.remove, QStringLiteral("directoryDelete"), this));
+    buttons->parts().addWidget(
+        buttonFor(actions.newDirectory, QStringLiteral("directoryNewDirectory"), this));
+    buttons->parts().addWidget(m_newKey);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_header);
+    layout->addWidget(m_timeToLive);
+    layout->addWidget(m_message);
+    layout->addWidget(m_contents);
+    connect(m_header, &KeyHeader::menuRequested, this,
+            [this, &actions](const QPoint &place) { actions.makeMenu(this)->popup(place); });
+    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
+    connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);
+}
+
+std::pair<qint64, qint64> DirectoryPage::known() const
+{
+    const KeyIndex &index = m_keys.index();
+    const auto directory = index.findDirectory(m_directory);
+    if (!directory || *directory == rootDirectory)
+        return {};
+    const KeyIndex::Row row = index.row(index.rowOf(*directory));
+    return row.isExplicit && !row.isGoing ? std::pair(row.modRevision, row.expires)
+                                          : std::pair<qint64, qint64>();
+}
+
+void DirectoryPage::showDirectory(const KeyTarget &directory)
+{
+    if (directory.bytes != m_directory) {
+        m_directory = directory.bytes;
+        m_entry.reset();
+        m_isRead = false;
+        m_message->dismiss();
+        m_timeToLive->setEntry(m_directory, std::nullopt, 0);
+        read();
+    }
+    updateDirectory(directory);
+}
+
+void DirectoryPage::updateDirectory(const KeyTarget &directory)
+{
+    if (directory.bytes != m_directory)
+        return;
+    if (m_isRead && known() != m_known)
+        read();
+    showFacts();
+}
+
+void DirectoryPage::leave()
+{
+    m_reading.cancel();
+    m_directory.clear();
+    m_entry.reset();
+    m_timeToLive->setEntry({}, std::nullopt, 0);
+}
+
+QWidget &DirectoryPage::buttons() const
+{
+    return *m_newKey->parentWidget();
+}
+
+void DirectoryPage::read()
+{
+    if (m_directory.isEmpty())
+        return;
+    m_known = known();
+    m_reading = m_keys.store().get(m_directory);
+    m_reading.then(this, [this](const Result<ReadResult> &result) { received(result); });
+}
+
+void DirectoryPage::received(const Result<ReadResult> &result)
+{
+    m_isRead = true;
+    if (!result) {
+        m_message->showMessage(Severity::Critical,
+                               tr("The directory could not be loaded. %1").arg(errorText(result.error())));
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("directoryRetry")), &QPushButton::clicked,
+                this, &DirectoryPage::read);
+        return;
+    }
+    m_message->dismiss();
+    m_entry = result->entry;
+    m_timeToLive->setEntry(m_directory, m_entry, steadyNow());
+    if (!m_entry)
+        m_message->showMessage(Severity::Note, tr("This directory expired or was deleted."));
+    showFacts();
+}
+
+void DirectoryPage::showFacts()
+{
+    m_header->setKey(m_directory);
+    m_header->setFacts(m_entry, m_isRead ? tr("does not exist") : tr("loading…"));
+    const KeyIndex &index = m_keys.index();
+    const auto directory = index.findDirectory(m_directory);
+    m_contents->setVisible(directory && !index.isPartial(*directory) && index.rowCount(*directory) == 0);
+}
+
+} // namespace etcdscope

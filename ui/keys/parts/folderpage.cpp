@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/folderpage.h"
+
+#include "core/apps/apps.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "ui/keyeditor/applinks.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keys/parts/directorypage.h"
+#include "ui/tables/apppanel.h"
+#include "ui/tables/tableactions.h"
+#include "ui/tables/tablepanel.h"
+#include "ui/text/format.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/clocktext.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/workspace.h"
+
+#include <QButtonGroup>
+#include <QInputDialog>
+#include <QKeyEvent>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
+                       QAction *recognizeApps, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_title(new KeyLabel(this))
+    , m_slot(new MenuButton(
+          QStringLiteral("folderSlot"), [this](QMenu &menu) { fillSlots(menu); }, this))
+    , m_views(new QButtonGroup(this))
+    , m_recognize(registry.add(this, {.id = "keys.recognizeFolder",
+                                      .text = tr("Recognize the App in This Folder"),
+                                      .group = tr("Keys"),
+                                      .effect = ActionRegistry::Effect::Reads}))
+    , m_second(new FrameRow(FrameRow::Kind::Second, this))
+    , m_facts(new FactsLabel(this))
+    , m_table(new TablePanel(keys, target, registry, this))
+    , m_app(new AppPanel(keys, false, this))
+{
+    setObjectName(QStringLiteral("folderPage"));
+    setFirstFocus(*this, m_table);
+    m_title->setObjectName(QStringLiteral("folderTitle"));
+    m_title->setSeparator(keys.index().separator());
+    m_facts->setObjectName(QStringLiteral("folderFacts"));
+    QToolButton *const favourite = newHeadButton(actions.favourite, this);
+    favourite->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_folderButtons = {favourite, newHeadButton(actions.history, this),
+                       newHeadButton(actions.exportKeys, this)};
+    const TableActions &rows = m_table->rowActions();
+    m_head->parts().setContentsMargins(12, 0, 8, 1);
+    m_head->parts().addWidget(m_slot);
+    m_head->parts().addWidget(m_title, 1);
+    m_head->parts().addStretch(); // for a hidden title
+    m_head->parts().addLayout(
+        newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
+    for (QWidget *const button : std::as_const(m_folderButtons))
+        m_head->parts().addWidget(button);
+    m_head->parts().addWidget(m_newRow = newHeadButton(rows.newRow, this));
+    m_head->parts().addWidget(newMoreButton(
+        QStringLiteral("folderMore"), tr("More actions for the table"),
+        rows.all() + QList{actions.history, actions.exportKeys, m_recognize, recognizeApps}, this));
+    m_second->parts().addWidget(m_facts, 1);
+
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_head);
+    column->addWidget(m_second);
+    column->addWidget(new AppLinks(keys, this));
+    column->addWidget(m_table, 1);
+    column->addWidget(m_app, 1);
+    if (keys.store().features().explicitDirectories) {
+        m_directory = new DirectoryPage(keys, actions, target, this);
+        column->insertWidget(0, m_directory);
+        column->addWidget(&m_directory->buttons());
+    }
+    connect(&m_table->table(), &FolderTable::changed, this, &FolderPage::refresh);
+    connect(m_app, &AppPanel::titleChanged, this, &FolderPage::chooseView);
+    connect(m_views, &QButtonGroup::idClicked, this, [this](int id) {
+        m_keys.preferences().setTableChoice(m_title->key(), "showsKeys", id == 1 ? true : QVariant());
+        chooseView();
+    });
+    m_recognize->setCheckable(true);
+    connect(m_recognize, &QAction::triggered, this, [this](bool isOn) {
+        if (const QByteArray root = appRoot(); !root.isEmpty())
+            Apps::of(m_keys).setIgnored(root, !isOn);
+    });
+    chooseView();
+    connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
+        Workspace::lead(
+            this, {.workspace = "keys", .item = m_title->key(), .revision = revision, .isFolder = true});
+    });
+}
+
+void FolderPage::showFolder(const KeyTarget &folder)
+{
+    const bool isExplicit = m_directory && folder.isExplicit;
+    if (isExplicit)
+        m_directory->showDirectory(folder);
+    // A separator in the key of a typed table is a byte like any other.
+    present(slotOf(folder.bytes).isEmpty() ? TableScope{folder.bytes}
+                                           : TableScope::ofSlot(slotOf(folder.bytes)),
+            isExplicit);
+}
+
+void FolderPage::showSlot(const QByteArray &slot)
+{
+    present(TableScope::ofSlot(slot), false);
+}
+
+void FolderPage::present(const TableScope &scope, bool isExplicit)
+{
+    m_isExplicit = isExplicit;
+    if (m_directory) {
+        m_directory->setVisible(isExplicit);
+        m_directory->buttons().setVisible(isExplicit);
+    }
+    m_table->open(scope);
+    findChild<AppLinks *>()->setKey(scope.prefix);
+    m_app->open(scope.prefix);
+    chooseView();
+}
+
+/// The innermost app around the folder, also one that is turned off; empty if there is none.
+QByteArray FolderPage::appRoot() const
+{
+    QByteArray root;
+    for (const AppInstallation &one : Apps::of(m_keys).recognized()) {
+        if (m_table->table().scope().prefix.startsWith(one.root) && one.root.size() > root.size())
+            root = one.root;
+    }
+    return root;
+}
+
+void FolderPage::chooseView()
+{
+    const TableScope &scope = m_table->table().scope();
+    const QByteArray root = appRoot();
+    const bool hasApp = !m_app->title().isEmpty();
+    const bool showsApp = hasApp && !m_keys.preferences().tableChoice(scope.prefix, "showsKeys").toBool();
+    m_recognize->setChecked(!root.isEmpty() && !Apps::of(m_keys).isIgnored(root));
+    ActionRegistry::setUnavailable(m_recognize,
+                                   root.isEmpty() ? tr("No app was found in this folder.") : QString());
+    m_head->setVisible(!m_isExplicit || !root.isEmpty());
+    m_title->setVisible(!m_isExplicit);
+    // The toggle takes the place of the buttons. The menu has their commands.
+    for (QWidget *const button : std::as_const(m_folderButtons))
+        button->setVisible(!scope.isSlot && (!hasApp || button == m_folderButtons.first()));
+    m_newRow->setVisible(!hasApp);
+    m_views->button(0)->setText(withPlainAmpersands(
+        fontMetrics().elidedText(m_app->title(), Qt::ElideRight, 15 * fontMetrics().height())));
+    m_views->button(showsApp ? 0 : 1)->setChecked(true);
+    for (QAbstractButton *const button : m_views->buttons())
+        button->setVisible(hasApp);
+
+    QWidget *shown = m_table;
+    QWidget *hidden = m_app;
+    if (showsApp)
+        std::swap(shown, hidden);
+    setFirstFocus(*this, shown);
+    shown->show();
+    if (hidden->isAncestorOf(window()->focusWidget()) && isVisible())
+        shown->setFocus(Qt::OtherFocusReason);
+    hidden->hide();
+    m_second->setVisible(!showsApp);
+}
+
+void FolderPage::focusFilter()
+{
+    m_app->isHidden() ? m_table->focusFilter() : m_app->focusFilter();
+}
+
+void FolderPage::updateFolder(const KeyTarget &folder)
+{
+    if (m_directory)
+        m_directory->updateDirectory(folder);
+    refresh();
+}
+
+void FolderPage::leave()
+{
+    if (m_directory)
+        m_directory->leave();
+}
+
+void FolderPage::fillSlots(QMenu &menu)
+{
+    for (const QByteArray &slot : slotsOf(m_keys.index()))
+        addChoice(menu, tr("Slot %1").arg(slotNumber(slot)), slot == m_title->key(),
+                  [this, slot] { showSlot(slot); });
+    menu.addSeparator();
+    menu.addAction(tr("Other Slot…"), this, [this] {
+        auto *const question = new QInputDialog(this);
+        question->setAttribute(Qt::WA_DeleteOnClose);
+        question->setWindowTitle(tr("Typed Table"));
+        question->setLabelText(tr("Slot"));
+        question->setIntRange(0, 0xffff);
+        question->setIntValue(slotNumber(m_title->key()));
+        connect(question, &QInputDialog::intValueSelected, this,
+                [this](int number) { showSlot(bigEndian(number, 2)); });
+        question->open();
+    });
+}
+
+void FolderPage::refresh()
+{
+    const FolderTable &source = m_table->table();
+    const TableContents &contents = *source.contents();
+    const TableScope &scope = source.scope();
+    m_title->setKey(scope.prefix);
+    m_slot->setVisible(scope.isSlot);
+    m_slot->setWords(tr("Slot %1").arg(scope.isSlot ? slotNumber(scope.prefix) : 0));
+
+    QList<Fact> facts;
+    if (!contents.query.filter.isEmpty() && source.filtering() <= FolderTable::Filtering::Begun &&
+        contents.outcome.shownQuery().kind() != Query::Kind::Mistaken)
+        facts += Fact{tr("%1 rows match"), tr("%1 of %2")
+                                               .arg(formatNumber(qint64(contents.shown.size())),
+                                                    formatNumber(qint64(contents.rows.size())))};
+    const auto folder = scope.isSlot ? std::nullopt : m_keys.index().findDirectory(scope.prefix);
+    const qint64 all = std::max(contents.keys, folder ? m_keys.index().keyCount(*folder) : 0);
+    facts += Fact{all == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(all)};
+    if (all != contents.keys && contents.keys > 0)
+        facts += source.isComplete() && contents.folders > 0
+                     ? Fact{tr("%1 in subfolders"), formatNumber(all - contents.keys)}
+                     : Fact{tr("%1 of them in the table"), formatNumber(contents.keys)};
+    if (contents.keys > 0)
+        facts += Fact{tr("values %1"), formatSize(contents.bytes)};
+    if (contents.leased > 0)
+        facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};
+    if (contents.keys > 0 && contents.keys == all && source.isComplete() && m_keys.store().features().history)
+        facts += Fact{tr("last modified %1"),
+                      withRevisionTime(tr("r %1").arg(formatNumber(contents.newest)), &m_keys.feed().clock(),
+                                       contents.newest),
+                      contents.newest};
+    if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
+        facts += Fact{tr("loading…"), QString()};
+    m_facts->setFacts(facts);
+}
+
+void FolderPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier)
+        QWidget::keyPressEvent(event);
+    else if (m_table->isHidden() || !m_table->stopFilter())
+        emit left();
+}
+
+} // namespace etcdscope

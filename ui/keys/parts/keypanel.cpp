@@ -1,0 +1,492 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/keypanel.h"
+
+#include "core/apps/apps.h"
+#include "core/base/background.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "ui/keybulk/bulkrunview.h"
+#include "ui/keybulk/bulktext.h"
+#include "ui/keybulk/deletekeysheet.h"
+#include "ui/keybulk/deletesheet.h"
+#include "ui/keybulk/renamesheet.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keyeditor/newkeypage.h"
+#include "ui/keyhistory/keyhistorypage.h"
+#include "ui/keys/parts/folderpage.h"
+#include "ui/tables/apppanel.h"
+#include "ui/tables/tableactions.h"
+#include "ui/tables/tablepanel.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QApplication>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target,
+                   ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(link.keys())
+    , m_snapshot(link.snapshot())
+    , m_key(key)
+    , m_target(target)
+    , m_actions(actions)
+    , m_registry(registry)
+    , m_recognizeApps(registry.add(this, {.id = "keys.recognizeApps",
+                                          .text = tr("Recognize Apps in This Connection"),
+                                          .group = tr("Keys"),
+                                          .effect = ActionRegistry::Effect::Reads}))
+    , m_tabBar(new KeyTabBar(m_keys, this))
+    , m_stack(new PageStack(this))
+    , m_empty(new EmptyView(this))
+    , m_page(new KeyPage(key, target, actions, link, this))
+    , m_kept(new MessageBar(this))
+    , m_note(new MessageBar(this))
+{
+    setObjectName(QStringLiteral("keyPanel"));
+    m_empty->setObjectName(QStringLiteral("panelEmpty"));
+    m_stack->addWidget(m_empty);
+    m_stack->addWidget(m_page);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_tabBar);
+    layout->addWidget(m_kept);
+    m_kept->setObjectName(QStringLiteral("keptNote"));
+    layout->setSpacing(0);
+    layout->addWidget(m_note);
+    layout->addWidget(m_stack, 1);
+    m_note->setObjectName(QStringLiteral("bulkNote"));
+    m_noteTime.setSingleShot(true);
+    m_noteTime.setInterval(500);
+    connect(&m_noteTime, &QTimer::timeout, this, &KeyPanel::updateNote);
+    connect(m_note, &MessageBar::closed, this, [this] { m_keys.bulk().dismiss(); });
+    connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, &KeyPanel::watchRun);
+    watchRun();
+
+    connect(m_page, &KeyPage::left, this, [this] {
+        if (m_fromTable.isEmpty())
+            return emit left();
+        const TableScope scope = m_folder->table().table().scope();
+        emit tableRequested(scope.prefix, scope.isSlot);
+    });
+    connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
+    connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested({}); });
+    connect(&target, &WriteTarget::changed, this, [this] {
+        if (m_stack->currentWidget() == m_empty && m_several == 0)
+            showNothing();
+    });
+    connect(m_tabBar, &KeyTabBar::countChanged, this, &KeyPanel::updateTabBar);
+    connect(&m_keys.drafts(), &DraftStore::newKeyRestored, this, &KeyPanel::offerNewKey);
+    const auto checkRecognition = [this] { m_recognizeApps->setChecked(!Apps::of(m_keys).isIgnored({})); };
+    m_recognizeApps->setCheckable(true);
+    checkRecognition();
+    connect(&m_keys.preferences(), &Preferences::changed, this, checkRecognition);
+    connect(m_recognizeApps, &QAction::triggered, this,
+            [this](bool isOn) { Apps::of(m_keys).setIgnored({}, !isOn); });
+    showNothing();
+    offerNewKey();
+    m_key.setShown(false);
+}
+
+void KeyPanel::flush()
+{
+    m_page->flush();
+    if (m_newKey)
+        m_newKey->flush();
+}
+
+/// Forms and previews are about other keys, and need the height.
+void KeyPanel::updateTabBar()
+{
+    const QWidget *const page = m_stack->currentWidget();
+    const bool showsKey = page == m_page || page == m_history;
+    m_tabBar->setActive(showsKey);
+    m_tabBar->setVisible(m_tabBar->count() > 0 && (showsKey || page == m_empty || page == m_folder));
+}
+
+void KeyPanel::offerNewKey()
+{
+    if (const NewKeyDraft &draft = m_keys.drafts().newKey(); !draft.isEmpty())
+        showKept(NewKeyPage::keptText(draft.name), [this] { resumeNewKey(); });
+}
+
+void KeyPanel::resumeNewKey()
+{
+    if (!m_newKey)
+        makeNewKeyPage();
+    show(m_newKey);
+    m_newKey->resume();
+}
+
+void KeyPanel::showEvent(QShowEvent *)
+{
+    m_key.setShown(true);
+}
+
+void KeyPanel::hideEvent(QHideEvent *)
+{
+    m_key.setShown(false);
+}
+
+void KeyPanel::leaveNewKey()
+{
+    if (m_key.state() == OpenKey::State::Nothing) {
+        emit sheetLeft();
+        return;
+    }
+    show(m_page);
+    emit left();
+}
+
+void KeyPanel::showKept(const QString &kept, const std::function<void()> &resume)
+{
+    m_kept->showMessage(Severity::Note, kept);
+    connect(m_kept->addButton(tr("Continue"), QStringLiteral("keptContinue")), &QPushButton::clicked, this,
+            resume);
+}
+
+void KeyPanel::showKey()
+{
+    show(m_page);
+}
+
+void KeyPanel::showHistory()
+{
+    if (!m_history) {
+        m_history = new KeyHistoryPage(m_key, m_target, m_snapshot, this);
+        m_stack->addWidget(m_history);
+        connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
+        connect(m_history, &KeyHistoryPage::left, this, [this] {
+            showKey();
+            focusValue();
+        });
+        connect(m_history, &KeyHistoryPage::restoreRequested, this, [this](bool stages) {
+            showKey();
+            stages ? m_page->stage() : m_page->startSave();
+        });
+    }
+    m_history->present();
+    show(m_history);
+    m_history->setFocus(Qt::OtherFocusReason);
+}
+
+FolderPage &KeyPanel::folderPage()
+{
+    if (m_folder)
+        return *m_folder;
+    m_folder = new FolderPage(m_keys, m_actions, m_target, m_registry, m_recognizeApps, this);
+    m_stack->addWidget(m_folder);
+    orderTabsByLayout(*this);
+    TablePanel *const table = &m_folder->table();
+    connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
+    connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
+    connect(&m_folder->app(), &AppPanel::noted, this, &KeyPanel::noted);
+    const auto openFolder = [this](const QByteArray &prefix) { emit tableRequested(prefix, false); };
+    const auto openKey = [this](const QByteArray &key) {
+        emit openRequested(key);
+        m_fromTable = key;
+        focusValue();
+    };
+    connect(table, &TablePanel::folderRequested, this, openFolder);
+    connect(table, &TablePanel::keyRequested, this, openKey);
+    connect(&m_folder->app(), &AppPanel::folderRequested, this, openFolder);
+    connect(&m_folder->app(), &AppPanel::keyRequested, this, openKey);
+    return *m_folder;
+}
+
+void KeyPanel::showDirectory(const KeyTarget &directory)
+{
+    folderPage().showFolder(directory);
+    show(m_folder);
+}
+
+void KeyPanel::updateDirectory(const KeyTarget &directory)
+{
+    if (m_stack->currentWidget() == m_folder)
+        m_folder->updateFolder(directory);
+}
+
+void KeyPanel::showSlot(const QByteArray &slot)
+{
+    folderPage().showSlot(slot);
+    show(m_folder);
+}
+
+bool KeyPanel::focusTableFilter()
+{
+    const bool hasKeyboard = m_folder && m_folder->isAncestorOf(QApplication::focusWidget());
+    if (hasKeyboard)
+        m_folder->focusFilter();
+    return hasKeyboard;
+}
+
+bool KeyPanel::deleteTableRows()
+{
+    const bool hasRows = m_folder && m_folder->table().rowActions().focusedRow();
+    if (hasRows)
+        m_folder->table().rowActions().stageDeletion();
+    return hasRows;
+}
+
+bool KeyPanel::exportTableMatches()
+{
+    return m_folder && m_folder->table().exportMatches();
+}
+
+KeyTarget KeyPanel::focusedTableRow() const
+{
+    if (const QByteArray path = m_folder ? m_folder->app().focusedRow() : QByteArray(); !path.isEmpty())
+        return {.kind = path.endsWith('/') ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+                .bytes = path};
+    const TableRow *const row = m_folder ? m_folder->table().rowActions().focusedRow() : nullptr;
+    if (!row)
+        return {};
+    return {.kind = row->isFolder() ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+            .bytes = row->entry.key};
+}
+
+void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
+                              const QByteArray &right)
+{
+    if (!m_compare) {
+        m_compare = new ComparePage(this);
+        m_stack->addWidget(m_compare);
+        connect(m_compare, &ComparePage::left, this, &KeyPanel::sheetLeft);
+    }
+    m_compare->present(sources, left, right);
+    show(m_compare);
+}
+
+void KeyPanel::showNothing()
+{
+    m_several = 0;
+    m_empty->setContent(tr("No key selected"), tr("Select a key, or press Ctrl+L to enter one."),
+                        writeOffer(tr("New Key…")));
+    show(m_empty);
+}
+
+void KeyPanel::showSeveral(qint64 rows)
+{
+    const QWidget *shown = m_stack->currentWidget();
+    if (shown != m_empty && shown != m_page && shown != m_folder)
+        return;
+    m_several = rows;
+    m_empty->setContent(tr("%1 rows selected").arg(formatNumber(rows)),
+                        tr("You can copy, rename or delete them together."), {});
+    show(m_empty);
+}
+
+bool KeyPanel::showsRun() const
+{
+    return m_run && m_stack->currentWidget() == m_run;
+}
+
+bool KeyPanel::showsSeveral() const
+{
+    return m_several > 0 && m_stack->currentWidget() == m_empty;
+}
+
+/// Nothing is offered that would be refused.
+QString KeyPanel::writeOffer(const QString &button) const
+{
+    return m_target.refusal().isEmpty() ? button : QString();
+}
+
+void KeyPanel::showNewKey(const QByteArray &key, NewKeyPage::Make make)
+{
+    if (!m_newKey)
+        makeNewKeyPage();
+    m_newKey->suggest(key, make);
+    show(m_newKey);
+    m_newKey->focusKey();
+}
+
+void KeyPanel::showDeleteKey(const QByteArray &key)
+{
+    if (!m_deleteKey) {
+        m_deleteKey = new DeleteKeySheet(m_keys, m_target, this);
+        m_stack->addWidget(m_deleteKey);
+        connect(m_deleteKey, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
+        connect(m_deleteKey, &DeleteKeySheet::confirmed, this,
+                [this](const QByteArray &name, const std::optional<Entry> &entry) {
+                    emit sheetLeft();
+                    if (entry)
+                        m_key.remove(*entry);
+                    else
+                        m_key.removeUnread(name);
+                });
+    }
+    show(m_deleteKey);
+    m_deleteKey->present(key, m_key.key() == key ? m_key.current() : std::nullopt);
+}
+
+// --- many keys ---
+
+void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
+{
+    if (!m_delete) {
+        m_delete = new DeleteSheet(m_keys, m_target, this);
+        m_stack->addWidget(m_delete);
+        connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
+        connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
+        connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
+        connect(m_delete, &DeleteSheet::unreadChosen, this, [this](const QByteArray &key) {
+            m_key.removeUnread(key);
+            emit sheetLeft();
+        });
+    }
+    m_delete->present(selection, query);
+    show(m_delete);
+    m_delete->focusFirst();
+}
+
+void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
+                          const std::optional<QByteArray> &pastedAs)
+{
+    if (!m_rename) {
+        m_rename = new RenameSheet(m_keys, m_target, this);
+        m_stack->addWidget(m_rename);
+        connect(m_rename, &RenameSheet::started, this, [this](const QByteArray &newName) {
+            showRun();
+            emit renaming(newName);
+        });
+        connect(m_rename, &RenameSheet::staged, this, &KeyPanel::stage);
+        connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::sheetLeft);
+        connect(m_rename, &RenameSheet::setAside, this, [this](const QString &kept) {
+            emit sheetLeft();
+            showKept(kept, [this] {
+                m_rename->resume();
+                show(m_rename);
+                m_rename->focusFirst();
+            });
+        });
+    }
+    m_rename->present(selection, kind, pastedAs);
+    show(m_rename);
+    m_rename->focusFirst();
+}
+
+void KeyPanel::stage(const std::function<StagedChanges()> &changes)
+{
+    inBackground(this, changes, [this](const StagedChanges &made) {
+        if (const qint64 leftOut = m_keys.stage().add(made); leftOut > 0)
+            m_kept->showMessage(
+                Severity::Warning,
+                tr("Not staged, because another change is staged already: %1.").arg(keysText(leftOut)));
+        emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
+                      int(m_keys.stage().counts().changes)));
+    });
+    emit sheetLeft();
+}
+
+void KeyPanel::showRun()
+{
+    if (!m_run) {
+        m_run = new BulkRunView(m_keys.bulk(), m_target, this);
+        m_stack->addWidget(m_run);
+        connect(m_run, &BulkRunView::undoRequested, this, [this](quint64 run) {
+            Workspace::lead(this, {"changes", {}, m_keys.store().api(), run});
+        });
+        connect(m_run, &BulkRunView::left, this, &KeyPanel::sheetLeft);
+    }
+    show(m_run);
+    m_run->focusFirst();
+}
+
+void KeyPanel::showPage(QWidget *page)
+{
+    m_page->flush();
+    if (m_stack->indexOf(page) < 0)
+        m_stack->addWidget(page);
+    show(page);
+}
+
+void KeyPanel::show(QWidget *page)
+{
+    if (page == m_newKey || page == m_rename)
+        m_kept->dismiss();
+    if (m_delete && page != m_delete)
+        m_delete->abandon();
+    if (m_rename && page != m_rename)
+        m_rename->abandon();
+    if (m_folder && page != m_folder)
+        m_folder->leave();
+    if (m_fromTable != m_key.key())
+        m_fromTable.clear();
+    m_stack->setCurrentWidget(page);
+    updateTabBar();
+    updateNote();
+}
+
+void KeyPanel::watchRun()
+{
+    if (const BulkRun *run = m_keys.bulk().current()) {
+        connect(run, &BulkRun::progressed, this, [this] {
+            if (!m_noteTime.isActive())
+                m_noteTime.start();
+        });
+        connect(run, &BulkRun::stateChanged, this, &KeyPanel::updateNote);
+    }
+    updateNote();
+}
+
+void KeyPanel::updateNote()
+{
+    const BulkRun *run = m_keys.bulk().current();
+    const bool wellDone =
+        run && run->state() == BulkRun::State::Finished && run->count(BulkRun::Outcome::Done) == run->total();
+    // Above the preview of another operation, an old outcome would read as a part of it.
+    const bool isPreview = m_stack->currentWidget() == m_delete || m_stack->currentWidget() == m_rename ||
+                           m_stack->currentWidget() == m_deleteKey;
+    if (!run || wellDone || (isPreview && !run->isActive()) || (m_run && m_stack->currentWidget() == m_run)) {
+        m_note->dismiss();
+        return;
+    }
+    const QString text = tr("%1: %2", "a bulk operation, how far it is").arg(runTitle(*run), runText(*run));
+    const auto severity = run->state() == BulkRun::State::Failed ? Severity::Critical
+                          : !run->isActive()                     ? Severity::Warning
+                                                                 : Severity::Note;
+    m_note->setClosable(!run->isActive());
+    if (m_note->isVisibleTo(this) && m_note->text() == text && m_note->severity() == severity)
+        return;
+    m_note->showMessage(severity, text);
+    connect(m_note->addButton(tr("Show"), QStringLiteral("bulkNoteShow")), &QPushButton::clicked, this,
+            &KeyPanel::showRun);
+}
+
+void KeyPanel::focusValue()
+{
+    if (m_stack->currentWidget() == m_page)
+        m_page->focusValue();
+    else
+        m_stack->currentWidget()->setFocus(Qt::OtherFocusReason);
+}
+
+void KeyPanel::makeNewKeyPage()
+{
+    m_newKey = new NewKeyPage(m_keys, m_target, m_keys.store().features(), this);
+    m_stack->addWidget(m_newKey);
+    connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
+    connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);
+    connect(m_newKey, &NewKeyPage::cancelled, this, &KeyPanel::leaveNewKey);
+    connect(m_newKey, &NewKeyPage::setAside, this, [this](const QString &kept) {
+        leaveNewKey();
+        showKept(kept, [this] { resumeNewKey(); });
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/bulk/bulkpreview.h"
+#include "core/edit/stage/stagedchange.h"
+#include "core/query/querytext.h"
+#include "ui/keyeditor/newkeypage.h"
+#include "ui/keytree/keytarget.h"
+#include "ui/keytree/selectedkeys.h"
+#include "ui/review/comparepage.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <functional>
+
+class QAction;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class BulkRunView;
+class DeleteKeySheet;
+class DeleteSheet;
+class EmptyView;
+class FolderPage;
+class KeyActions;
+class KeyHistoryPage;
+class KeyPage;
+class KeySpace;
+class KeyTabBar;
+class Link;
+class MessageBar;
+class OpenKey;
+class RenameSheet;
+class SnapshotInfo;
+class WriteTarget;
+
+/// The right side: the open key, the form for a new one, what is to be done to many, or why there is nothing
+/// of it. While a bulk operation is not looked at, a bar above says how far it is.
+class KeyPanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeyPanel)
+
+public:
+    /// All are borrowed and outlive this panel.
+    KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
+             QWidget *parent = nullptr);
+
+    void showKey();
+    /// The versions of the open key.
+    void showHistory();
+    void showDirectory(const KeyTarget &directory);
+    /// Its count has changed; does nothing while something else is shown.
+    void updateDirectory(const KeyTarget &directory);
+    /// The typed table with this prefix.
+    void showSlot(const QByteArray &slot);
+    /// See ComparePage::present().
+    void showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
+                        const QByteArray &right);
+    /// Gives the focus to the search field of the table, if the focus is on that page.
+    [[nodiscard]] bool focusTableFilter();
+    /// Stages the deletion of the selected rows of the table, if the focus is on them.
+    [[nodiscard]] bool deleteTableRows();
+    /// Exports what the filter of the table matches, if a filtered table is shown.
+    [[nodiscard]] bool exportTableMatches();
+    /// The key or subfolder of the table that has the focus; of the kind None if there is none.
+    [[nodiscard]] KeyTarget focusedTableRow() const;
+    void showNothing();
+    /// Says how many rows are selected, when there is more than one. Forms and sheets stay.
+    void showSeveral(qint64 rows);
+    [[nodiscard]] bool showsSeveral() const;
+    /// Whether a bulk operation is shown.
+    [[nodiscard]] bool showsRun() const;
+    void showRun();
+    /// The form, with `key` as the beginning of what is to be typed.
+    void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
+    /// Asks whether to delete this key.
+    void showDeleteKey(const QByteArray &key);
+    /// What deleting these rows would do, to be confirmed. With a `query`, only the keys that match it.
+    void showDelete(const SelectedKeys &selection, const QueryText &query = {});
+    /// The same for renaming or duplicating them. For `pastedAs`, see RenameSheet::present().
+    void showRename(const SelectedKeys &selection, BulkKind kind,
+                    const std::optional<QByteArray> &pastedAs = {});
+    /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
+    void showPage(QWidget *page);
+    void leavePage() { emit sheetLeft(); }
+    void focusValue();
+    [[nodiscard]] KeyPage &page() { return *m_page; }
+    [[nodiscard]] KeyTabBar &tabBar() const { return *m_tabBar; }
+    /// Shows the form with the new key that the user has begun.
+    void resumeNewKey();
+    /// Hands all keystrokes that editors hold back to the drafts.
+    void flush();
+
+signals:
+    /// For the status line.
+    void noted(const QString &text);
+    /// Escape: back to the list.
+    void left();
+    void newKeyRequested(const QByteArray &key);
+    /// As the signals of NewKeyPage.
+    void created(const QByteArray &key, etcdscope::Position position);
+    void openRequested(const QByteArray &key);
+    /// The user wants the table of this folder or slot.
+    void tableRequested(const QByteArray &prefix, bool isSlot);
+    /// The selected row is being renamed or duplicated.
+    void renaming(const QByteArray &newName);
+    /// A sheet was left: what the list stands on is to be shown again.
+    void sheetLeft();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void makeNewKeyPage();
+    [[nodiscard]] FolderPage &folderPage();
+    void show(QWidget *page);
+    /// Says what was typed into a form that the user has left. `resume` shows the form again.
+    void showKept(const QString &kept, const std::function<void()> &resume);
+    [[nodiscard]] QString writeOffer(const QString &button) const;
+    void leaveNewKey();
+    void offerNewKey();
+    void updateTabBar();
+    void stage(const std::function<StagedChanges()> &changes);
+    void watchRun();
+    void updateNote();
+
+    KeySpace &m_keys;
+    const SnapshotInfo *const m_snapshot; // null for a cluster
+    OpenKey &m_key;
+    WriteTarget &m_target;
+    KeyActions &m_actions;
+    ActionRegistry &m_registry;
+    QAction *m_recognizeApps;
+    QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
+    qint64 m_several = 0;   // selected rows, while their number is shown
+    KeyTabBar *m_tabBar;
+    QStackedWidget *m_stack;
+    EmptyView *m_empty;
+    KeyPage *m_page;
+    NewKeyPage *m_newKey = nullptr; // made when it is needed
+    MessageBar *m_kept;             // what was typed and left
+    MessageBar *m_note;
+    DeleteSheet *m_delete = nullptr; // these are made when they are needed
+    DeleteKeySheet *m_deleteKey = nullptr;
+    RenameSheet *m_rename = nullptr;
+    KeyHistoryPage *m_history = nullptr;
+    FolderPage *m_folder = nullptr;
+    ComparePage *m_compare = nullptr;
+    BulkRunView *m_run = nullptr;
+    QTimer m_noteTime; // a bar that changes at every turn cannot be read
+};
+
+} // namespace etcdscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/keyplaces.h"
+
+#include "core/preferences/preferences.h"
+#include "ui/keyeditor/keyactions.h"
+#include "ui/text/keytext.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QAction>
+#include <QByteArrayList>
+#include <QMenu>
+#include <QPoint>
+
+#include <utility>
+
+namespace etcdscope {
+
+KeyPlaces::KeyPlaces(Preferences &preferences, const KeyActions &actions, QWidget &list)
+    : QObject(&list)
+    , m_preferences(preferences)
+{
+    const auto mark = [this, star = actions.favourite] {
+        star->setChecked(m_preferences.isFavourite(m_current));
+    };
+    m_stay.setSingleShot(true);
+    connect(&m_stay, &QTimer::timeout, this, [this] { m_preferences.noteRecent(m_current); });
+    connect(&actions, &KeyActions::targetChanged, this, [this, mark](const KeyTarget &target) {
+        if (std::exchange(m_current, target.bytes) != target.bytes)
+            target.isKey() ? m_stay.start(1'000) : m_stay.stop();
+        mark();
+    });
+    connect(&preferences, &Preferences::changed, this, mark);
+    connect(actions.favourite, &QAction::toggled, this, [star = actions.favourite](bool isOn) {
+        star->setIcon(isOn ? glyphIcon(Glyph::Star, Tone::Warning) : glyphIcon(Glyph::Star));
+    });
+    connect(actions.favourite, &QAction::triggered, this,
+            [this](bool isOn) { m_preferences.setFavourite(m_current, isOn); });
+    connect(actions.places, &QAction::triggered, this, [this, &list] { showMenu(list); });
+}
+
+void KeyPlaces::showMenu(QWidget &list)
+{
+    auto *const menu = new QMenu(&list);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const auto add = [&](const QByteArrayList &keys, Glyph glyph, const QString &none) {
+        if (keys.isEmpty())
+            menu->addAction(none)->setEnabled(false);
+        for (const QByteArray &key : keys)
+            menu->addAction(glyphIcon(glyph), withPlainAmpersands(shortName(key)), this,
+                            [this, key] { emit chosen(key); });
+    };
+    add(m_preferences.favourites(), Glyph::Star, tr("No favorites. Ctrl+D adds one."));
+    menu->addSeparator();
+    add(m_preferences.recent(), Glyph::Clock, tr("No recent keys."));
+    menu->popup(list.mapToGlobal(QPoint(8, FrameRow::heightOf(FrameRow::Kind::Head, list.fontMetrics()))));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/treeplace.h"
+
+#include "core/edit/keyspace.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keytree/keytreeview.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype mostDirectories = 1'000;
+constexpr qsizetype maxRestoredTabs = 100;
+
+QString base64(const QByteArray &bytes)
+{
+    return QString::fromLatin1(bytes.toBase64());
+}
+
+QByteArray bytesIn(const QJsonValue &value)
+{
+    return QByteArray::fromBase64(value.toString().toLatin1());
+}
+
+} // namespace
+
+TreePlace TreePlace::of(const KeySpaceView &view, bool isOpen)
+{
+    const KeyTreeView &tree = view.tree();
+    TreePlace place{.api = view.keys().store().api(),
+                    .expanded = tree.openDirectories(mostDirectories),
+                    .isOpen = isOpen,
+                    .tabs = view.panel().tabBar().pinnedKeys()};
+    if (const KeyTabBar &bar = view.panel().tabBar(); bar.isActive())
+        place.key = bar.keyAt(bar.currentIndex());
+    else if (const KeyTarget target = tree.currentTarget(); target.isKey())
+        place.key = target.bytes;
+    return place;
+}
+
+QJsonObject TreePlace::toJson() const
+{
+    QJsonArray prefixes;
+    for (const QByteArray &prefix : expanded)
+        prefixes.append(base64(prefix));
+    QJsonObject object{{QStringLiteral("expanded"), prefixes}, {QStringLiteral("open"), isOpen}};
+    if (api)
+        object.insert(QStringLiteral("api"), int(*api));
+    if (key)
+        object.insert(QStringLiteral("key"), base64(*key));
+    QJsonArray open;
+    for (const QByteArray &tab : tabs)
+        open.append(base64(tab));
+    if (!open.isEmpty())
+        object.insert(QStringLiteral("tabs"), open);
+    return object;
+}
+
+TreePlace TreePlace::fromJson(const QJsonObject &object)
+{
+    TreePlace place;
+    if (const QJsonValue api = object.value(QLatin1String("api")); api.isDouble())
+        place.api = api.toInt() == int(Api::V2) ? Api::V2 : Api::V3;
+    const auto prefixes = object.value(QLatin1String("expanded")).toArray();
+    for (const QJsonValue &prefix : prefixes)
+        place.expanded += bytesIn(prefix);
+    if (const QJsonValue key = object.value(QLatin1String("key")); key.isString())
+        place.key = bytesIn(key);
+    place.isOpen = object.value(QLatin1String("open")).toBool();
+    const auto open = object.value(QLatin1String("tabs")).toArray();
+    for (qsizetype i = std::max<qsizetype>(open.size() - maxRestoredTabs, 0); i < open.size(); ++i)
+        place.tabs += bytesIn(open[i]);
+    return place;
+}
+
+} // namespace etcdscope

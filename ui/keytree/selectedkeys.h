@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/bulk/bulkscope.h"
+#include "core/store/keyranges.h"
+#include "ui/keytree/keytarget.h"
+
+#include <QList>
+
+#include <memory>
+#include <vector>
+
+class QItemSelection;
+
+namespace etcdscope {
+
+class CopiedKeys;
+
+/// The rows that are selected, as ranges of keys. Rows that only the stage has are left out.
+struct SelectedKeys
+{
+    std::vector<BulkPart> parts;
+    qint64 rows = 0;
+    KeyTarget only; ///< the one row, when it is one
+    /// What the list is limited to, when keys below the rows, or between them, lie outside: `parts` are only
+    /// what lies inside.
+    KeyRanges limit = {};
+    /// For deleting the originals of a move: only these keys of `parts` are meant.
+    std::shared_ptr<const CopiedKeys> copied = {};
+
+    [[nodiscard]] bool isEmpty() const { return rows == 0; }
+    [[nodiscard]] bool isOne() const { return rows == 1; }
+    [[nodiscard]] KeyRanges ranges() const;
+    /// The innermost folder that contains all rows. Requires `parts`.
+    [[nodiscard]] QByteArray commonParent(char separator) const;
+};
+
+/// Of a KeyTreeModel's rows. What it costs depends on the ranges, not on the rows in them.
+[[nodiscard]] SelectedKeys selectionOf(const QItemSelection &selection, char separator);
+/// The same rows of a list that shows no more than `ranges`. A key that was chosen by itself always stays.
+[[nodiscard]] SelectedKeys within(SelectedKeys selection, const KeyRanges &ranges);
+/// The selected rows one by one, in the order of their keys; no more than `most`.
+[[nodiscard]] QList<KeyTarget> rowsOf(const QItemSelection &selection, int most);
+/// Of the one row a list stands on.
+[[nodiscard]] SelectedKeys selectionOf(const KeyTarget &target, char separator);
+/// The suggested name for a copy beside the original: "/a/b-copy/" for "/a/b/".
+[[nodiscard]] QByteArray duplicateName(const KeyTarget &original, char separator);
+
+} // namespace etcdscope
