@@ -6,18 +6,21 @@
 
 #include <QDirIterator>
 #include <QFile>
+#include <QHash>
 #include <QMap>
 #include <QRegularExpression>
 #include <QSet>
 
 #include <functional>
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 
 using Rooms = QSet<QString>;
+using Includes = QMap<QString, QMap<QString, QString>>; // who -> whom -> a file that does
 
 /// Which rooms of core each room of core may know. A new room gets its line here, with a thought.
 const QMap<QString, Rooms> &coreOrder()
@@ -111,6 +114,38 @@ const Rooms &knownToUi()
     return rooms;
 }
 
+/// The modules of the Keys page and the other pages, each with those among them that it may use.
+const QMap<QString, Rooms> &pageOrder()
+{
+    static const auto page = [](const char *name, const char *used) {
+        Rooms modules;
+        for (const QString &one : QString::fromLatin1(used).split(u' ', Qt::SkipEmptyParts))
+            modules.insert(QStringLiteral("ui/") + one);
+        return std::pair(QStringLiteral("ui/") + QLatin1String(name), modules);
+    };
+    static const QMap<QString, Rooms> order = {
+        page("keytree", ""),
+        page("keylist", "keytree"),
+        page("keybulk", "keytree"),
+        page("keyeditor", "keytree leases"),
+        page("keyhistory", "keytree keylist"),
+        page("keys", "keytree keylist keybulk keyeditor keyhistory"),
+        page("watch", ""),
+        page("leases", ""),
+        page("locks", "leases"),
+        page("changes", ""),
+        page("cluster", ""),
+        page("usage", "cluster"),
+        page("access", ""),
+        page("transfer", ""),
+        page("log", ""),
+        page("connections", ""),
+        page("settings", "connections"),
+        page("help", ""),
+    };
+    return order;
+}
+
 /// Nothing when `from` may know `to`, else why not.
 std::optional<QString> objection(const QString &from, const QString &to)
 {
@@ -136,9 +171,12 @@ std::optional<QString> objection(const QString &from, const QString &to)
         return QStringLiteral("ui/text serves the subcommands too, so it may not know %1").arg(to);
     if (from == QLatin1String("ui/text") && to == QLatin1String("core/snapshot"))
         return std::nullopt;
-    // The largest room: whatever needs it is built after it, and links all of it.
+    // The largest page: whatever needs it links all of its modules.
     if (to == QLatin1String("ui/keys") && from != QLatin1String("ui/window"))
         return QStringLiteral("only app and ui/window may know ui/keys");
+    if (pageOrder().contains(to) && from != QLatin1String("ui/window") &&
+        !pageOrder().value(from).contains(to))
+        return QStringLiteral("%1 may not know %2, by the order of pages").arg(from, to);
     if (to.startsWith(QLatin1String("ui/")))
         return to == QLatin1String("ui/window") ? std::optional(QStringLiteral("only app may know ui/window"))
                                                 : std::nullopt;
@@ -259,6 +297,16 @@ bool isOfTheWindow(const QString &file)
     return (file.startsWith(u"app/") || file.startsWith(u"ui/")) && !isHeadless(file);
 }
 
+bool isOfKeys(const QString &file)
+{
+    return file.startsWith(u"ui/key");
+}
+
+QString folderOfFile(const QString &file)
+{
+    return file.left(file.lastIndexOf(u'/'));
+}
+
 bool isProtobuf(const QString &include)
 {
     return include.endsWith(QLatin1String(".pb.h")) || include.startsWith(QLatin1String("google/protobuf"));
@@ -299,7 +347,8 @@ public:
             compareWithUses(room.key(), room.value());
         for (auto file = m_includesOf.cbegin(); file != m_includesOf.cend(); ++file)
             followIncludes(file.key());
-        findCircle();
+        findCircle(m_included, QStringLiteral("rooms"));
+        findCircle(m_keysFolders, QStringLiteral("folders"));
         m_breaches.sort();
         m_breaches.removeDuplicates();
         return m_breaches;
@@ -355,6 +404,8 @@ private:
                 if (const auto why = objection(room, included))
                     report(file, *why);
             }
+            if (isOfKeys(file) && isOfKeys(include) && folderOfFile(file) != folderOfFile(include))
+                m_keysFolders[folderOfFile(file)][folderOfFile(include)] = file;
             if (isCore && isGui(include))
                 report(file, QStringLiteral("core does not include %1").arg(include));
             if (isHeadless(file) && (isGui(include) || isOfTheWindow(include)))
@@ -393,11 +444,20 @@ private:
                 report(file,
                        QStringLiteral("%1 may not know protobuf, not through a header either").arg(room));
             const QString reached = roomOf(header);
-            if (!reached.isEmpty() && objectionToReach(room, reached))
+            if (!reached.isEmpty() && !mayReach(room, reached))
                 report(file, QStringLiteral("comes to %1, which %2 may not know").arg(header, room));
             else
                 next += m_includesOf.value(header);
         }
+    }
+
+    /// Remembers its answers, because it is asked for every header that any file reaches.
+    bool mayReach(const QString &from, const QString &to)
+    {
+        auto known = m_mayReach.constFind({from, to});
+        if (known == m_mayReach.cend())
+            known = m_mayReach.insert({from, to}, !objectionToReach(from, to));
+        return *known;
     }
 
     void compareWithUses(const QString &room, const QMap<QString, QString> &included)
@@ -411,26 +471,27 @@ private:
         }
     }
 
-    void findCircle()
+    void findCircle(const Includes &included, const QString &kind)
     {
         QSet<QString> done;
         QStringList path;
         const std::function<void(const QString &)> follow = [&](const QString &room) {
             if (path.contains(room)) {
-                report(room, QStringLiteral("in a circle of rooms: %1")
-                                 .arg((path.mid(path.indexOf(room)) << room).join(QStringLiteral(" -> "))));
+                report(room,
+                       QStringLiteral("in a circle of %1: %2")
+                           .arg(kind, (path.mid(path.indexOf(room)) << room).join(QStringLiteral(" -> "))));
                 return;
             }
             if (done.contains(room))
                 return;
             path << room;
-            const QList<QString> others = m_included.value(room).keys();
+            const QList<QString> others = included.value(room).keys();
             for (const QString &other : others)
                 follow(other);
             path.removeLast();
             done.insert(room);
         };
-        const QList<QString> rooms = m_included.keys();
+        const QList<QString> rooms = included.keys();
         for (const QString &room : rooms)
             follow(room);
     }
@@ -438,8 +499,10 @@ private:
     const QString m_root;
     QStringList m_breaches;
     QMap<QString, Rooms> m_uses;
-    QMap<QString, QStringList> m_includesOf;          // by file
-    QMap<QString, QMap<QString, QString>> m_included; // room -> room -> a file that does
+    QHash<QString, QStringList> m_includesOf; // by file
+    Includes m_included;                      // among rooms
+    Includes m_keysFolders;                   // among the folders of the Keys modules
+    QHash<std::pair<QString, QString>, bool> m_mayReach;
 };
 
 } // namespace

@@ -135,6 +135,16 @@ void TestLayers::breachIsFound_data()
     row("changes link keys", "ui/changes/CMakeLists.txt",
         "etcdscope_room(ui_changes SOURCES c.h USES ui_keys)",
         "ui/changes/CMakeLists.txt: only app and ui/window may know ui/keys");
+    row("backwards among the Keys modules", "ui/keytree/t.h", "#include \"ui/keylist/l.h\"",
+        "ui/keytree may not know ui/keylist, by the order of pages");
+    row("sideways among the Keys modules", "ui/keyeditor/e.h", "#include \"ui/keybulk/b.h\"",
+        "ui/keyeditor may not know ui/keybulk");
+    row("backwards among pages", "ui/leases/l.h", "#include \"ui/locks/l.h\"",
+        "ui/leases may not know ui/locks");
+    row("shared view includes a page", "ui/values/v.h", "#include \"ui/watch/w.h\"",
+        "ui/values may not know ui/watch");
+    row("folders of Keys include each other", "ui/keys/v.h", "#include \"ui/keys/parts/p.h\"",
+        "in a circle of folders: ui/keys -> ui/keys/parts -> ui/keys");
     row("room without a place", "core/news/n.h", "#include \"core/base/a.h\"", "core/news has no place");
     row("not named in USES", "ui/window/m.h", "#include \"ui/widgets/w.h\"", "USES of ui/window do not name");
     row("circle", "ui/keys/v.h", "#include \"ui/log/l.h\"\n",
@@ -183,6 +193,7 @@ void TestLayers::breachIsFound()
     files[QStringLiteral("ui/log/l.h")] = QStringLiteral("#include \"ui/keys/v.h\"\n");
     files[QStringLiteral("ui/log/CMakeLists.txt")] =
         QStringLiteral("etcdscope_room(ui_log SOURCES l.h USES ui_keys)");
+    files[QStringLiteral("ui/keys/parts/p.h")] = QStringLiteral("#include \"ui/keys/v.h\"\n");
     files[QStringLiteral("core/session/s.h")] = QStringLiteral("#include \"core/rpc/r.h\"\n");
     files[QStringLiteral("core/rpc/r.h")] = QStringLiteral("#include \"core/base/a.h\"\n");
     files[QStringLiteral("core/v3/p.h")] = QStringLiteral("#include \"rpc.pb.h\"\n");
