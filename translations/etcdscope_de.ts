@@ -16958,60 +16958,12 @@ Nicht verfügbar: %2</translation>
         <translation>txn, Compare-and-Swap, Compare-and-Delete, Vorlagen</translation>
     </message>
     <message>
-        <source>put, in-order key</source>
-        <translation>put, fortlaufender Schlüssel</translation>
-    </message>
-    <message>
-        <source>regular expression, fuzzy search, match case</source>
-        <translation>regulärer Ausdruck, unscharfe Suche, Groß- und Kleinschreibung</translation>
-    </message>
-    <message>
-        <source>time to live, expiry, refresh TTL, remove TTL</source>
-        <translation>Lebensdauer, Ablauf, TTL auffrischen, TTL entfernen</translation>
-    </message>
-    <message>
-        <source>versions, restore a value</source>
-        <translation>Versionen, Wert wiederherstellen</translation>
-    </message>
-    <message>
-        <source>keys at a revision, restore a folder</source>
-        <translation>Schlüssel bei einer Revision, Ordner wiederherstellen</translation>
-    </message>
-    <message>
-        <source>move</source>
-        <translation>verschieben</translation>
-    </message>
-    <message>
-        <source>protobuf, FlatBuffers, format of values</source>
-        <translation>Protobuf, FlatBuffers, Format der Werte</translation>
-    </message>
-    <message>
-        <source>slots, txaioetcd</source>
-        <translation>Slots, txaioetcd</translation>
-    </message>
-    <message>
-        <source>differences, compare clusters</source>
-        <translation>Unterschiede, Cluster vergleichen</translation>
-    </message>
-    <message>
-        <source>migrate from v2 to v3</source>
-        <translation>von v2 nach v3 migrieren</translation>
-    </message>
-    <message>
         <source>preferences, language, text size</source>
         <translation>Optionen, Sprache, Textgröße</translation>
     </message>
     <message>
         <source>Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation</source>
         <translation>Kubernetes-Objekte, defekt, Finalizer, hängender Namespace, Verschlüsselung, Schlüsselrotation</translation>
-    </message>
-    <message>
-        <source>Copy as Manifest, kubectl apply</source>
-        <translation>Als Manifest kopieren, kubectl apply</translation>
-    </message>
-    <message>
-        <source>Kubernetes manifests, undelete a namespace</source>
-        <translation>Kubernetes-Manifeste, gelöschten Namespace zurückholen</translation>
     </message>
     <message>
         <source>EncryptionConfiguration, encrypted Secrets</source>
@@ -17102,42 +17054,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restore Sessions at Start</source>
         <translation>Sitzungen beim Start wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Collapse All Below</source>
-        <translation>Alles darunter zuklappen</translation>
-    </message>
-    <message>
-        <source>Expand All Below</source>
-        <translation>Alles darunter aufklappen</translation>
-    </message>
-    <message>
-        <source>Favourite</source>
-        <translation>Favorit</translation>
-    </message>
-    <message>
-        <source>Fit the Key Column</source>
-        <translation>Schlüsselspalte anpassen</translation>
-    </message>
-    <message>
-        <source>Favourites and Recent Keys</source>
-        <translation>Favoriten und letzte Schlüssel</translation>
-    </message>
-    <message>
-        <source>Load Folders When Opened</source>
-        <translation>Ordner beim Öffnen laden</translation>
-    </message>
-    <message>
-        <source>Restore a Namespace</source>
-        <translation>Namespace wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Values in the List</source>
-        <translation>Werte in der Liste</translation>
-    </message>
-    <message>
-        <source>Watch This</source>
-        <translation>Beobachten</translation>
     </message>
     <message>
         <source>Create Again</source>
@@ -17479,17 +17395,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>To continue, type the cluster name (%1):</source>
         <translation>Geben Sie zum Fortfahren den Clusternamen ein (%1):</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictResolver</name>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>Konflikte lösen</translation>
-    </message>
-    <message>
-        <source>The open key has no conflict.</source>
-        <translation>Der offene Schlüssel hat keinen Konflikt.</translation>
     </message>
 </context>
 <context>
@@ -20099,10 +20004,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die externe Datei wird übernommen, sobald Sie den Fehler im Text hier beheben.</translation>
     </message>
     <message>
-        <source>No value is open.</source>
-        <translation>Kein Wert ist geöffnet.</translation>
-    </message>
-    <message>
         <source>Remove File</source>
         <translation>Datei entfernen</translation>
     </message>
@@ -21584,297 +21485,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyActions</name>
-    <message>
-        <source>Keys</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>&amp;New Key…</source>
-        <translation>&amp;Neuer Schlüssel…</translation>
-    </message>
-    <message>
-        <source>New Key &amp;Here…</source>
-        <translation>Neuer Schlüssel &amp;hier…</translation>
-    </message>
-    <message>
-        <source>New D&amp;irectory…</source>
-        <translation>Neues Verzei&amp;chnis…</translation>
-    </message>
-    <message>
-        <source>&amp;Save…</source>
-        <translation>&amp;Speichern…</translation>
-    </message>
-    <message>
-        <source>Sta&amp;ge</source>
-        <translation>Vor&amp;merken</translation>
-    </message>
-    <message>
-        <source>&amp;Rename…</source>
-        <translation>&amp;Umbenennen…</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate…</source>
-        <translation>&amp;Duplizieren…</translation>
-    </message>
-    <message>
-        <source>&amp;Delete…</source>
-        <translation>&amp;Löschen…</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>Verlauf</translation>
-    </message>
-    <message>
-        <source>Ti&amp;me Travel</source>
-        <translation>Ze&amp;itreise</translation>
-    </message>
-    <message>
-        <source>Compare With…</source>
-        <translation>Vergleichen mit…</translation>
-    </message>
-    <message>
-        <source>Show as Ta&amp;ble</source>
-        <translation>Als &amp;Tabelle zeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Key</source>
-        <translation>Schlüssel &amp;kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Value</source>
-        <translation>&amp;Wert</translation>
-    </message>
-    <message>
-        <source>&amp;Key</source>
-        <translation>&amp;Schlüssel</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;get Command</source>
-        <translation>etcdctl-&amp;get-Befehl</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;put Command</source>
-        <translation>etcdctl-&amp;put-Befehl</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;del Command</source>
-        <translation>etcdctl-&amp;del-Befehl</translation>
-    </message>
-    <message>
-        <source>&amp;JSON</source>
-        <translation>&amp;JSON</translation>
-    </message>
-    <message>
-        <source>&amp;YAML</source>
-        <translation>&amp;YAML</translation>
-    </message>
-    <message>
-        <source>&amp;curl put Command</source>
-        <translation>&amp;curl-put-Befehl</translation>
-    </message>
-    <message>
-        <source>G&amp;o put Statement</source>
-        <translation>G&amp;o-put-Anweisung</translation>
-    </message>
-    <message>
-        <source>Py&amp;thon put Statement</source>
-        <translation>Py&amp;thon-put-Anweisung</translation>
-    </message>
-    <message>
-        <source>&amp;Hex</source>
-        <translation>&amp;Hex</translation>
-    </message>
-    <message>
-        <source>&amp;Base64</source>
-        <translation>&amp;Base64</translation>
-    </message>
-    <message>
-        <source>&amp;Revision</source>
-        <translation>&amp;Revision</translation>
-    </message>
-    <message>
-        <source>&amp;Index</source>
-        <translation>&amp;Index</translation>
-    </message>
-    <message>
-        <source>&amp;Load Value from File…</source>
-        <translation>We&amp;rt aus Datei laden…</translation>
-    </message>
-    <message>
-        <source>Save Value to &amp;File…</source>
-        <translation>Wert in Datei s&amp;peichern…</translation>
-    </message>
-    <message>
-        <source>E&amp;xport…</source>
-        <translation>E&amp;xportieren…</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
-    </message>
-    <message>
-        <source>Copy To…</source>
-        <translation>Kopieren nach…</translation>
-    </message>
-    <message>
-        <source>Compare Folder With…</source>
-        <translation>Ordner vergleichen mit…</translation>
-    </message>
-    <message>
-        <source>Reload Ke&amp;ys</source>
-        <translation>Schlüssel n&amp;eu laden</translation>
-    </message>
-    <message>
-        <source>S&amp;top Loading</source>
-        <translation>L&amp;aden stoppen</translation>
-    </message>
-    <message>
-        <source>Show Hidden &amp;Keys</source>
-        <translation>Versteckte Schlüssel zei&amp;gen</translation>
-    </message>
-    <message>
-        <source>The v3 API has no real directories. Create a key below the new path instead.</source>
-        <translation>Die v3-API hat keine echten Verzeichnisse. Legen Sie stattdessen einen Schlüssel unter dem neuen Pfad an.</translation>
-    </message>
-    <message>
-        <source>The v3 API has no hidden keys.</source>
-        <translation>Die v3-API hat keine versteckten Schlüssel.</translation>
-    </message>
-    <message>
-        <source>&amp;Search Keys</source>
-        <translation>Schlüssel &amp;suchen</translation>
-    </message>
-    <message>
-        <source>&amp;Go to Key…</source>
-        <translation>Gehe &amp;zu Schlüssel…</translation>
-    </message>
-    <message>
-        <source>Find in &amp;Value</source>
-        <translation>Im &amp;Wert suchen</translation>
-    </message>
-    <message>
-        <source>Find &amp;Next in Value</source>
-        <translation>&amp;Nächster Treffer im Wert</translation>
-    </message>
-    <message>
-        <source>Find Pr&amp;evious in Value</source>
-        <translation>&amp;Voriger Treffer im Wert</translation>
-    </message>
-    <message>
-        <source>T&amp;yped Tables</source>
-        <translation>T&amp;ypisierte Tabellen</translation>
-    </message>
-    <message>
-        <source>The v2 API has no binary keys.</source>
-        <translation>Die v2-API hat keine binären Schlüssel.</translation>
-    </message>
-    <message>
-        <source>No keys are loading.</source>
-        <translation>Es werden keine Schlüssel geladen.</translation>
-    </message>
-    <message>
-        <source>No key is selected.</source>
-        <translation>Kein Schlüssel ist ausgewählt.</translation>
-    </message>
-    <message>
-        <source>This is a folder, not a key.</source>
-        <translation>Das ist ein Ordner, kein Schlüssel.</translation>
-    </message>
-    <message>
-        <source>This key was deleted.</source>
-        <translation>Dieser Schlüssel wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>These commands only work with the v3 API.</source>
-        <translation>Diese Befehle gehen nur mit der v3-API.</translation>
-    </message>
-    <message>
-        <source>The key has a NUL byte. Commands cannot contain it.</source>
-        <translation>Der Schlüssel enthält ein NUL-Byte. Befehle können es nicht enthalten.</translation>
-    </message>
-    <message>
-        <source>Select a folder first.</source>
-        <translation>Wählen Sie zuerst einen Ordner.</translation>
-    </message>
-    <message>
-        <source>Discard &amp;Edit</source>
-        <translation>Änderung &amp;verwerfen</translation>
-    </message>
-    <message>
-        <source>Set &amp;TTL…</source>
-        <translation>&amp;TTL setzen…</translation>
-    </message>
-    <message>
-        <source>Search &amp;in Values</source>
-        <translation>&amp;In Werten suchen</translation>
-    </message>
-    <message>
-        <source>Schema and Key Pattern…</source>
-        <translation>Schema und Schlüsselmuster…</translation>
-    </message>
-    <message>
-        <source>&amp;Manifest</source>
-        <translation>&amp;Manifest</translation>
-    </message>
-    <message>
-        <source>&amp;Watch</source>
-        <translation>&amp;Beobachten</translation>
-    </message>
-    <message>
-        <source>&amp;Expand All</source>
-        <translation>Alles au&amp;fklappen</translation>
-    </message>
-    <message>
-        <source>C&amp;ollapse All</source>
-        <translation>Alles &amp;zuklappen</translation>
-    </message>
-    <message>
-        <source>Load &amp;Folders on Demand</source>
-        <translation>&amp;Ordner bei Bedarf laden</translation>
-    </message>
-    <message>
-        <source>Favorites and Recent &amp;Keys…</source>
-        <translation>&amp;Favoriten und letzte Schlüssel…</translation>
-    </message>
-    <message>
-        <source>Fav&amp;orite</source>
-        <translation>Fav&amp;orit</translation>
-    </message>
-    <message>
-        <source>Show Values in &amp;List</source>
-        <translation>Werte in &amp;Liste zeigen</translation>
-    </message>
-    <message>
-        <source>Fit Key Column</source>
-        <translation>Schlüsselspalte anpassen</translation>
-    </message>
-    <message>
-        <source>Staged only. Apply or unstage it in Changes.</source>
-        <translation>Nur vorgemerkt. In „Änderungen“ anwenden oder nicht mehr vormerken.</translation>
-    </message>
-    <message>
-        <source>Commands are not available for a snapshot.</source>
-        <translation>Für einen Snapshot gibt es keine Befehle.</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history.</source>
-        <translation>Die v2-API hat keinen Verlauf.</translation>
-    </message>
-    <message>
-        <source>A snapshot cannot be watched.</source>
-        <translation>Ein Snapshot lässt sich nicht beobachten.</translation>
-    </message>
-    <message>
-        <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
-        <translation>Die v2-API kann das nicht atomar. Legen Sie einen neuen Schlüssel an und löschen Sie diesen.</translation>
-    </message>
-    <message>
-        <source>Open in Externa&amp;l Editor</source>
-        <translation>In externem Editor ö&amp;ffnen</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::KeyBrowser</name>
     <message>
         <source>Ask for a role that can read these keys, then reload (F5).</source>
@@ -21895,28 +21505,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Invalid regular expression.</source>
         <translation>Ungültiger regulärer Ausdruck.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyClipboard</name>
-    <message>
-        <source>Cut Key</source>
-        <translation>Schlüssel ausschneiden</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>Schlüssel einfügen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) cut. Paste to move.</source>
-        <translation>
-            <numerusform>%Ln Zeile ausgeschnitten. Zum Verschieben einfügen.</numerusform>
-            <numerusform>%Ln Zeilen ausgeschnitten. Zum Verschieben einfügen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy or cut keys in this window first.</source>
-        <translation>Kopieren Sie zuerst Schlüssel in diesem Fenster, oder schneiden Sie sie aus.</translation>
     </message>
 </context>
 <context>
@@ -21961,6 +21549,472 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Fit Key Column</source>
         <translation>Schlüsselspalte anpassen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyCommands</name>
+    <message>
+        <source>Nothing was copied: only folders are selected</source>
+        <translation>Nichts kopiert: Es sind nur Ordner ausgewählt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cut. Paste to move.</source>
+        <translation>
+            <numerusform>%Ln Zeile ausgeschnitten. Zum Verschieben einfügen.</numerusform>
+            <numerusform>%Ln Zeilen ausgeschnitten. Zum Verschieben einfügen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy or cut keys in this window first.</source>
+        <translation>Kopieren Sie zuerst Schlüssel in diesem Fenster, oder schneiden Sie sie aus.</translation>
+    </message>
+    <message>
+        <source>Commands are not available for a snapshot.</source>
+        <translation>Für einen Snapshot gibt es keine Befehle.</translation>
+    </message>
+    <message>
+        <source>These commands only work with the v3 API.</source>
+        <translation>Diese Befehle gehen nur mit der v3-API.</translation>
+    </message>
+    <message>
+        <source>The key has a NUL byte. Commands cannot contain it.</source>
+        <translation>Der Schlüssel enthält ein NUL-Byte. Befehle können es nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Key</source>
+        <translation>Schlüssel &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Cut Key</source>
+        <translation>Schlüssel ausschneiden</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>Schlüssel einfügen</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>&amp;Wert</translation>
+    </message>
+    <message>
+        <source>&amp;Key</source>
+        <translation>&amp;Schlüssel</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;get Command</source>
+        <translation>etcdctl-&amp;get-Befehl</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;put Command</source>
+        <translation>etcdctl-&amp;put-Befehl</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;del Command</source>
+        <translation>etcdctl-&amp;del-Befehl</translation>
+    </message>
+    <message>
+        <source>&amp;JSON</source>
+        <translation>&amp;JSON</translation>
+    </message>
+    <message>
+        <source>&amp;YAML</source>
+        <translation>&amp;YAML</translation>
+    </message>
+    <message>
+        <source>&amp;Manifest</source>
+        <translation>&amp;Manifest</translation>
+    </message>
+    <message>
+        <source>Copy as Manifest, kubectl apply</source>
+        <translation>Als Manifest kopieren, kubectl apply</translation>
+    </message>
+    <message>
+        <source>&amp;curl put Command</source>
+        <translation>&amp;curl-put-Befehl</translation>
+    </message>
+    <message>
+        <source>G&amp;o put Statement</source>
+        <translation>G&amp;o-put-Anweisung</translation>
+    </message>
+    <message>
+        <source>Py&amp;thon put Statement</source>
+        <translation>Py&amp;thon-put-Anweisung</translation>
+    </message>
+    <message>
+        <source>&amp;Hex</source>
+        <translation>&amp;Hex</translation>
+    </message>
+    <message>
+        <source>&amp;Base64</source>
+        <translation>&amp;Base64</translation>
+    </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation>&amp;Revision</translation>
+    </message>
+    <message>
+        <source>&amp;Index</source>
+        <translation>&amp;Index</translation>
+    </message>
+    <message>
+        <source>Too many rows are selected</source>
+        <translation>Zu viele Zeilen sind ausgewählt</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
+        <translation>Die v2-API kann das nicht atomar. Legen Sie einen neuen Schlüssel an und löschen Sie diesen.</translation>
+    </message>
+    <message>
+        <source>&amp;New Key…</source>
+        <translation>&amp;Neuer Schlüssel…</translation>
+    </message>
+    <message>
+        <source>put, in-order key</source>
+        <translation>put, fortlaufender Schlüssel</translation>
+    </message>
+    <message>
+        <source>New Key &amp;Here…</source>
+        <translation>Neuer Schlüssel &amp;hier…</translation>
+    </message>
+    <message>
+        <source>New D&amp;irectory…</source>
+        <translation>Neues Verzei&amp;chnis…</translation>
+    </message>
+    <message>
+        <source>The v3 API has no real directories. Create a key below the new path instead.</source>
+        <translation>Die v3-API hat keine echten Verzeichnisse. Legen Sie stattdessen einen Schlüssel unter dem neuen Pfad an.</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Speichern…</translation>
+    </message>
+    <message>
+        <source>Sta&amp;ge</source>
+        <translation>Vor&amp;merken</translation>
+    </message>
+    <message>
+        <source>Discard &amp;Edit</source>
+        <translation>Änderung &amp;verwerfen</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
+    </message>
+    <message>
+        <source>The open key has no conflict.</source>
+        <translation>Der offene Schlüssel hat keinen Konflikt.</translation>
+    </message>
+    <message>
+        <source>&amp;Rename…</source>
+        <translation>&amp;Umbenennen…</translation>
+    </message>
+    <message>
+        <source>move</source>
+        <translation>verschieben</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate…</source>
+        <translation>&amp;Duplizieren…</translation>
+    </message>
+    <message>
+        <source>Set &amp;TTL…</source>
+        <translation>&amp;TTL setzen…</translation>
+    </message>
+    <message>
+        <source>time to live, expiry, refresh TTL, remove TTL</source>
+        <translation>Lebensdauer, Ablauf, TTL auffrischen, TTL entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>&amp;Löschen…</translation>
+    </message>
+    <message>
+        <source>Open in Externa&amp;l Editor</source>
+        <translation>In externem Editor ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>Kein Wert ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>&amp;Search Keys</source>
+        <translation>Schlüssel &amp;suchen</translation>
+    </message>
+    <message>
+        <source>regular expression, fuzzy search, match case</source>
+        <translation>regulärer Ausdruck, unscharfe Suche, Groß- und Kleinschreibung</translation>
+    </message>
+    <message>
+        <source>Search &amp;in Values</source>
+        <translation>&amp;In Werten suchen</translation>
+    </message>
+    <message>
+        <source>&amp;Go to Key…</source>
+        <translation>Gehe &amp;zu Schlüssel…</translation>
+    </message>
+    <message>
+        <source>Favorites and Recent &amp;Keys…</source>
+        <translation>&amp;Favoriten und letzte Schlüssel…</translation>
+    </message>
+    <message>
+        <source>Favourites and Recent Keys</source>
+        <translation>Favoriten und letzte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Fav&amp;orite</source>
+        <translation>Fav&amp;orit</translation>
+    </message>
+    <message>
+        <source>Favourite</source>
+        <translation>Favorit</translation>
+    </message>
+    <message>
+        <source>Find in &amp;Value</source>
+        <translation>Im &amp;Wert suchen</translation>
+    </message>
+    <message>
+        <source>Find &amp;Next in Value</source>
+        <translation>&amp;Nächster Treffer im Wert</translation>
+    </message>
+    <message>
+        <source>Find Pr&amp;evious in Value</source>
+        <translation>&amp;Voriger Treffer im Wert</translation>
+    </message>
+    <message>
+        <source>Replace in Value</source>
+        <translation>Im Wert ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace in Keys…</source>
+        <translation>In Schlüsseln ersetzen…</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history.</source>
+        <translation>Die v2-API hat keinen Verlauf.</translation>
+    </message>
+    <message>
+        <source>This key is not in a folder</source>
+        <translation>Dieser Schlüssel liegt in keinem Ordner</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>versions, restore a value</source>
+        <translation>Versionen, Wert wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Ti&amp;me Travel</source>
+        <translation>Ze&amp;itreise</translation>
+    </message>
+    <message>
+        <source>keys at a revision, restore a folder</source>
+        <translation>Schlüssel bei einer Revision, Ordner wiederherstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>&amp;Beobachten</translation>
+    </message>
+    <message>
+        <source>Watch This</source>
+        <translation>Beobachten</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched.</source>
+        <translation>Ein Snapshot lässt sich nicht beobachten.</translation>
+    </message>
+    <message>
+        <source>Compare With…</source>
+        <translation>Vergleichen mit…</translation>
+    </message>
+    <message>
+        <source>Show as Ta&amp;ble</source>
+        <translation>Als &amp;Tabelle zeigen</translation>
+    </message>
+    <message>
+        <source>No key is selected.</source>
+        <translation>Kein Schlüssel ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>Dieser Schlüssel wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Staged only. Apply or unstage it in Changes.</source>
+        <translation>Nur vorgemerkt. In „Änderungen“ anwenden oder nicht mehr vormerken.</translation>
+    </message>
+    <message>
+        <source>This is a folder, not a key.</source>
+        <translation>Das ist ein Ordner, kein Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>Kein Schlüssel ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>&amp;Next Key</source>
+        <translation>&amp;Nächster Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Key</source>
+        <translation>&amp;Vorheriger Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Key Open</source>
+        <translation>Schlüssel &amp;geöffnet lassen</translation>
+    </message>
+    <message>
+        <source>&amp;Close Key</source>
+        <translation>Schlüssel &amp;schließen</translation>
+    </message>
+    <message>
+        <source>Close &amp;Other Keys</source>
+        <translation>An&amp;dere Schlüssel schließen</translation>
+    </message>
+    <message>
+        <source>Close &amp;All Keys</source>
+        <translation>&amp;Alle Schlüssel schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed Key</source>
+        <translation>Geschlossenen Schlüssel &amp;wieder öffnen</translation>
+    </message>
+    <message>
+        <source>No key was closed.</source>
+        <translation>Es wurde kein Schlüssel geschlossen.</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>Verwerfen rückgängig machen</translation>
+    </message>
+    <message>
+        <source>No edit was discarded.</source>
+        <translation>Es wurde keine Änderung verworfen.</translation>
+    </message>
+    <message>
+        <source>&amp;Load Value from File…</source>
+        <translation>We&amp;rt aus Datei laden…</translation>
+    </message>
+    <message>
+        <source>Save Value to &amp;File…</source>
+        <translation>Wert in Datei s&amp;peichern…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>E&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Copy To…</source>
+        <translation>Kopieren nach…</translation>
+    </message>
+    <message>
+        <source>migrate from v2 to v3</source>
+        <translation>von v2 nach v3 migrieren</translation>
+    </message>
+    <message>
+        <source>Compare Folder With…</source>
+        <translation>Ordner vergleichen mit…</translation>
+    </message>
+    <message>
+        <source>differences, compare clusters</source>
+        <translation>Unterschiede, Cluster vergleichen</translation>
+    </message>
+    <message>
+        <source>Select a folder first.</source>
+        <translation>Wählen Sie zuerst einen Ordner.</translation>
+    </message>
+    <message>
+        <source>No keys are loading.</source>
+        <translation>Es werden keine Schlüssel geladen.</translation>
+    </message>
+    <message>
+        <source>T&amp;yped Tables</source>
+        <translation>T&amp;ypisierte Tabellen</translation>
+    </message>
+    <message>
+        <source>slots, txaioetcd</source>
+        <translation>Slots, txaioetcd</translation>
+    </message>
+    <message>
+        <source>The v2 API has no binary keys.</source>
+        <translation>Die v2-API hat keine binären Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Schema and Key Pattern…</source>
+        <translation>Schema und Schlüsselmuster…</translation>
+    </message>
+    <message>
+        <source>protobuf, FlatBuffers, format of values</source>
+        <translation>Protobuf, FlatBuffers, Format der Werte</translation>
+    </message>
+    <message>
+        <source>Show Values in &amp;List</source>
+        <translation>Werte in &amp;Liste zeigen</translation>
+    </message>
+    <message>
+        <source>Values in the List</source>
+        <translation>Werte in der Liste</translation>
+    </message>
+    <message>
+        <source>Fit Key Column</source>
+        <translation>Schlüsselspalte anpassen</translation>
+    </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>Schlüsselspalte anpassen</translation>
+    </message>
+    <message>
+        <source>&amp;Expand All</source>
+        <translation>Alles au&amp;fklappen</translation>
+    </message>
+    <message>
+        <source>Expand All Below</source>
+        <translation>Alles darunter aufklappen</translation>
+    </message>
+    <message>
+        <source>Too many keys to expand all</source>
+        <translation>Zu viele Schlüssel, um alles aufzuklappen</translation>
+    </message>
+    <message>
+        <source>C&amp;ollapse All</source>
+        <translation>Alles &amp;zuklappen</translation>
+    </message>
+    <message>
+        <source>Collapse All Below</source>
+        <translation>Alles darunter zuklappen</translation>
+    </message>
+    <message>
+        <source>Reload Ke&amp;ys</source>
+        <translation>Schlüssel n&amp;eu laden</translation>
+    </message>
+    <message>
+        <source>S&amp;top Loading</source>
+        <translation>L&amp;aden stoppen</translation>
+    </message>
+    <message>
+        <source>Load &amp;Folders on Demand</source>
+        <translation>&amp;Ordner bei Bedarf laden</translation>
+    </message>
+    <message>
+        <source>Load Folders When Opened</source>
+        <translation>Ordner beim Öffnen laden</translation>
+    </message>
+    <message>
+        <source>Show Hidden &amp;Keys</source>
+        <translation>Versteckte Schlüssel zei&amp;gen</translation>
+    </message>
+    <message>
+        <source>The v3 API has no hidden keys.</source>
+        <translation>Die v3-API hat keine versteckten Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -22069,6 +22123,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was copied: the text exceeds 32 MiB</source>
         <translation>Nichts kopiert: Der Text hat mehr als 32 MiB</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the limit is %1 rows</source>
+        <translation>Nichts kopiert: Das Limit liegt bei %1 Zeilen</translation>
     </message>
 </context>
 <context>
@@ -22766,18 +22824,6 @@ Nicht verfügbar: %2</translation>
         <source>Created at %1: %2</source>
         <translation>Angelegt bei %1: %2</translation>
     </message>
-    <message>
-        <source>Too many rows are selected</source>
-        <translation>Zu viele Zeilen sind ausgewählt</translation>
-    </message>
-    <message>
-        <source>Too many keys to expand all</source>
-        <translation>Zu viele Schlüssel, um alles aufzuklappen</translation>
-    </message>
-    <message>
-        <source>This key is not in a folder</source>
-        <translation>Dieser Schlüssel liegt in keinem Ordner</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::KeyTabBar</name>
@@ -22792,57 +22838,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, preview</source>
         <translation>%1, Vorschau</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyTabs</name>
-    <message>
-        <source>Keys</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>&amp;Next Key</source>
-        <translation>&amp;Nächster Schlüssel</translation>
-    </message>
-    <message>
-        <source>&amp;Previous Key</source>
-        <translation>&amp;Vorheriger Schlüssel</translation>
-    </message>
-    <message>
-        <source>&amp;Keep Key Open</source>
-        <translation>Schlüssel &amp;geöffnet lassen</translation>
-    </message>
-    <message>
-        <source>&amp;Close Key</source>
-        <translation>Schlüssel &amp;schließen</translation>
-    </message>
-    <message>
-        <source>Close &amp;Other Keys</source>
-        <translation>An&amp;dere Schlüssel schließen</translation>
-    </message>
-    <message>
-        <source>Close &amp;All Keys</source>
-        <translation>&amp;Alle Schlüssel schließen</translation>
-    </message>
-    <message>
-        <source>&amp;Reopen Closed Key</source>
-        <translation>Geschlossenen Schlüssel &amp;wieder öffnen</translation>
-    </message>
-    <message>
-        <source>Undo Discard</source>
-        <translation>Verwerfen rückgängig machen</translation>
-    </message>
-    <message>
-        <source>No key is open.</source>
-        <translation>Kein Schlüssel ist geöffnet.</translation>
-    </message>
-    <message>
-        <source>No key was closed.</source>
-        <translation>Es wurde kein Schlüssel geschlossen.</translation>
-    </message>
-    <message>
-        <source>No edit was discarded.</source>
-        <translation>Es wurde keine Änderung verworfen.</translation>
     </message>
 </context>
 <context>
@@ -23046,6 +23041,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restore Namespace…</source>
         <translation>Namespace wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Kubernetes manifests, undelete a namespace</source>
+        <translation>Kubernetes-Manifeste, gelöschten Namespace zurückholen</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace</source>
+        <translation>Namespace wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -28357,17 +28360,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ReplaceActions</name>
-    <message>
-        <source>Replace in Value</source>
-        <translation>Im Wert ersetzen</translation>
-    </message>
-    <message>
-        <source>Replace in Keys…</source>
-        <translation>In Schlüsseln ersetzen…</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ReplaceDiff</name>
     <message>
         <source>Open Key</source>
@@ -29667,17 +29659,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revoke Anyway</source>
         <translation>Trotzdem widerrufen</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RowCopying</name>
-    <message>
-        <source>Nothing was copied: the limit is %1 rows</source>
-        <translation>Nichts kopiert: Das Limit liegt bei %1 Zeilen</translation>
-    </message>
-    <message>
-        <source>Nothing was copied: only folders are selected</source>
-        <translation>Nichts kopiert: Es sind nur Ordner ausgewählt</translation>
     </message>
 </context>
 <context>

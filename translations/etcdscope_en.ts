@@ -1488,7 +1488,7 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyClipboard</name>
+    <name>etcdscope::KeyCommands</name>
     <message numerus="yes">
         <source>%Ln row(s) cut. Paste to move.</source>
         <translation>

@@ -16799,60 +16799,12 @@ Not available: %2</source>
         <translation>txn, 比较并交换, 比较并删除, 模板</translation>
     </message>
     <message>
-        <source>put, in-order key</source>
-        <translation>put, 有序键</translation>
-    </message>
-    <message>
-        <source>regular expression, fuzzy search, match case</source>
-        <translation>正则表达式, 模糊搜索, 区分大小写</translation>
-    </message>
-    <message>
-        <source>time to live, expiry, refresh TTL, remove TTL</source>
-        <translation>生存时间, 过期, 刷新 TTL, 移除 TTL</translation>
-    </message>
-    <message>
-        <source>versions, restore a value</source>
-        <translation>版本, 恢复值</translation>
-    </message>
-    <message>
-        <source>keys at a revision, restore a folder</source>
-        <translation>某个修订版本的键, 恢复文件夹</translation>
-    </message>
-    <message>
-        <source>move</source>
-        <translation>移动</translation>
-    </message>
-    <message>
-        <source>protobuf, FlatBuffers, format of values</source>
-        <translation>protobuf, FlatBuffers, 值的格式</translation>
-    </message>
-    <message>
-        <source>slots, txaioetcd</source>
-        <translation>槽位, txaioetcd</translation>
-    </message>
-    <message>
-        <source>differences, compare clusters</source>
-        <translation>差异, 比较集群</translation>
-    </message>
-    <message>
-        <source>migrate from v2 to v3</source>
-        <translation>从 v2 迁移到 v3</translation>
-    </message>
-    <message>
         <source>preferences, language, text size</source>
         <translation>首选项, 语言, 文字大小</translation>
     </message>
     <message>
         <source>Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation</source>
         <translation>Kubernetes 对象, 损坏, 终结器, 命名空间卡住, 加密, 密钥轮换</translation>
-    </message>
-    <message>
-        <source>Copy as Manifest, kubectl apply</source>
-        <translation>复制为清单, kubectl apply</translation>
-    </message>
-    <message>
-        <source>Kubernetes manifests, undelete a namespace</source>
-        <translation>Kubernetes 清单, 找回已删除的命名空间</translation>
     </message>
     <message>
         <source>EncryptionConfiguration, encrypted Secrets</source>
@@ -16943,42 +16895,6 @@ Not available: %2</source>
     <message>
         <source>Restore Sessions at Start</source>
         <translation>启动时恢复会话</translation>
-    </message>
-    <message>
-        <source>Collapse All Below</source>
-        <translation>折叠所有下级</translation>
-    </message>
-    <message>
-        <source>Expand All Below</source>
-        <translation>展开所有下级</translation>
-    </message>
-    <message>
-        <source>Favourite</source>
-        <translation>收藏</translation>
-    </message>
-    <message>
-        <source>Fit the Key Column</source>
-        <translation>自动调整键列宽度</translation>
-    </message>
-    <message>
-        <source>Favourites and Recent Keys</source>
-        <translation>收藏和最近的键</translation>
-    </message>
-    <message>
-        <source>Load Folders When Opened</source>
-        <translation>打开文件夹时加载</translation>
-    </message>
-    <message>
-        <source>Restore a Namespace</source>
-        <translation>恢复命名空间</translation>
-    </message>
-    <message>
-        <source>Values in the List</source>
-        <translation>在列表中显示值</translation>
-    </message>
-    <message>
-        <source>Watch This</source>
-        <translation>监听此项</translation>
     </message>
     <message>
         <source>Create Again</source>
@@ -17319,17 +17235,6 @@ Not available: %2</source>
     <message>
         <source>To continue, type the cluster name (%1):</source>
         <translation>要继续，请输入集群名称（%1）：</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictResolver</name>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>解决冲突</translation>
-    </message>
-    <message>
-        <source>The open key has no conflict.</source>
-        <translation>当前键没有冲突。</translation>
     </message>
 </context>
 <context>
@@ -19924,10 +19829,6 @@ Not available: %2</source>
         <translation>修正此处文本中的错误后，将应用外部文件。</translation>
     </message>
     <message>
-        <source>No value is open.</source>
-        <translation>没有打开的值。</translation>
-    </message>
-    <message>
         <source>Remove File</source>
         <translation>移除文件</translation>
     </message>
@@ -21395,297 +21296,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyActions</name>
-    <message>
-        <source>Keys</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>&amp;New Key…</source>
-        <translation>新建键(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>New Key &amp;Here…</source>
-        <translation>在此新建键(&amp;H)…</translation>
-    </message>
-    <message>
-        <source>New D&amp;irectory…</source>
-        <translation>新建目录(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Save…</source>
-        <translation>保存(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Sta&amp;ge</source>
-        <translation>暂存(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Rename…</source>
-        <translation>重命名(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>D&amp;uplicate…</source>
-        <translation>克隆(&amp;U)…</translation>
-    </message>
-    <message>
-        <source>&amp;Delete…</source>
-        <translation>删除(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Ti&amp;me Travel</source>
-        <translation>时间回溯(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Compare With…</source>
-        <translation>比较…</translation>
-    </message>
-    <message>
-        <source>Show as Ta&amp;ble</source>
-        <translation>显示为表格(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Key</source>
-        <translation>复制键(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Value</source>
-        <translation>值(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Key</source>
-        <translation>键(&amp;K)</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;get Command</source>
-        <translation>etcdctl &amp;get 命令</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;put Command</source>
-        <translation>etcdctl &amp;put 命令</translation>
-    </message>
-    <message>
-        <source>etcdctl &amp;del Command</source>
-        <translation>etcdctl &amp;del 命令</translation>
-    </message>
-    <message>
-        <source>&amp;JSON</source>
-        <translation>&amp;JSON</translation>
-    </message>
-    <message>
-        <source>&amp;YAML</source>
-        <translation>&amp;YAML</translation>
-    </message>
-    <message>
-        <source>&amp;curl put Command</source>
-        <translation>&amp;curl put 命令</translation>
-    </message>
-    <message>
-        <source>G&amp;o put Statement</source>
-        <translation>G&amp;o put 语句</translation>
-    </message>
-    <message>
-        <source>Py&amp;thon put Statement</source>
-        <translation>Py&amp;thon put 语句</translation>
-    </message>
-    <message>
-        <source>&amp;Hex</source>
-        <translation>十六进制(&amp;H)</translation>
-    </message>
-    <message>
-        <source>&amp;Base64</source>
-        <translation>&amp;Base64</translation>
-    </message>
-    <message>
-        <source>&amp;Revision</source>
-        <translation>修订版本(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Index</source>
-        <translation>索引(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Load Value from File…</source>
-        <translation>从文件加载值(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>Save Value to &amp;File…</source>
-        <translation>将值保存到文件(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>E&amp;xport…</source>
-        <translation>导出(&amp;X)…</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
-    </message>
-    <message>
-        <source>Copy To…</source>
-        <translation>复制到…</translation>
-    </message>
-    <message>
-        <source>Compare Folder With…</source>
-        <translation>比较文件夹…</translation>
-    </message>
-    <message>
-        <source>Reload Ke&amp;ys</source>
-        <translation>重新加载键(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>S&amp;top Loading</source>
-        <translation>停止加载(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Show Hidden &amp;Keys</source>
-        <translation>显示隐藏键(&amp;K)</translation>
-    </message>
-    <message>
-        <source>The v3 API has no real directories. Create a key below the new path instead.</source>
-        <translation>v3 API 没有真正的目录。请直接在新路径下创建键。</translation>
-    </message>
-    <message>
-        <source>The v3 API has no hidden keys.</source>
-        <translation>v3 API 没有隐藏键。</translation>
-    </message>
-    <message>
-        <source>&amp;Search Keys</source>
-        <translation>搜索键(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Go to Key…</source>
-        <translation>转到键(&amp;G)…</translation>
-    </message>
-    <message>
-        <source>Find in &amp;Value</source>
-        <translation>在值中查找(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Find &amp;Next in Value</source>
-        <translation>在值中查找下一个(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Find Pr&amp;evious in Value</source>
-        <translation>在值中查找上一个(&amp;E)</translation>
-    </message>
-    <message>
-        <source>T&amp;yped Tables</source>
-        <translation>类型化表(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>The v2 API has no binary keys.</source>
-        <translation>v2 API 不支持二进制键。</translation>
-    </message>
-    <message>
-        <source>No keys are loading.</source>
-        <translation>没有正在加载的键。</translation>
-    </message>
-    <message>
-        <source>No key is selected.</source>
-        <translation>未选择键。</translation>
-    </message>
-    <message>
-        <source>This is a folder, not a key.</source>
-        <translation>这是文件夹，不是键。</translation>
-    </message>
-    <message>
-        <source>This key was deleted.</source>
-        <translation>此键已被删除。</translation>
-    </message>
-    <message>
-        <source>These commands only work with the v3 API.</source>
-        <translation>这些命令仅适用于 v3 API。</translation>
-    </message>
-    <message>
-        <source>The key has a NUL byte. Commands cannot contain it.</source>
-        <translation>此键含有 NUL 字节，命令中不能包含它。</translation>
-    </message>
-    <message>
-        <source>Select a folder first.</source>
-        <translation>请先选择文件夹。</translation>
-    </message>
-    <message>
-        <source>Discard &amp;Edit</source>
-        <translation>丢弃编辑(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Set &amp;TTL…</source>
-        <translation>设置 TTL(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>Search &amp;in Values</source>
-        <translation>在值中搜索(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Schema and Key Pattern…</source>
-        <translation>Schema 与键模式…</translation>
-    </message>
-    <message>
-        <source>&amp;Manifest</source>
-        <translation>清单(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Watch</source>
-        <translation>监听(&amp;W)</translation>
-    </message>
-    <message>
-        <source>&amp;Expand All</source>
-        <translation>全部展开(&amp;E)</translation>
-    </message>
-    <message>
-        <source>C&amp;ollapse All</source>
-        <translation>全部折叠(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Load &amp;Folders on Demand</source>
-        <translation>按需加载文件夹(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Favorites and Recent &amp;Keys…</source>
-        <translation>收藏和最近的键(&amp;K)…</translation>
-    </message>
-    <message>
-        <source>Fav&amp;orite</source>
-        <translation>收藏(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Show Values in &amp;List</source>
-        <translation>在列表中显示值(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Fit Key Column</source>
-        <translation>自动调整键列宽度</translation>
-    </message>
-    <message>
-        <source>Staged only. Apply or unstage it in Changes.</source>
-        <translation>仅已暂存。请在“变更”中应用或取消暂存。</translation>
-    </message>
-    <message>
-        <source>Commands are not available for a snapshot.</source>
-        <translation>快照不支持命令。</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history.</source>
-        <translation>v2 API 没有历史记录。</translation>
-    </message>
-    <message>
-        <source>A snapshot cannot be watched.</source>
-        <translation>无法监听快照。</translation>
-    </message>
-    <message>
-        <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
-        <translation>v2 API 无法原子地完成此操作。请新建一个键，再删除此键。</translation>
-    </message>
-    <message>
-        <source>Open in Externa&amp;l Editor</source>
-        <translation>在外部编辑器中打开(&amp;L)</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::KeyBrowser</name>
     <message>
         <source>Ask for a role that can read these keys, then reload (F5).</source>
@@ -21706,27 +21316,6 @@ Not available: %2</source>
     <message>
         <source>Invalid regular expression.</source>
         <translation>正则表达式无效。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyClipboard</name>
-    <message>
-        <source>Cut Key</source>
-        <translation>剪切键</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>粘贴键</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) cut. Paste to move.</source>
-        <translation>
-            <numerusform>已剪切 %Ln 行。粘贴即可移动。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy or cut keys in this window first.</source>
-        <translation>请先在此窗口中复制或剪切键。</translation>
     </message>
 </context>
 <context>
@@ -21771,6 +21360,471 @@ Not available: %2</source>
     <message>
         <source>Fit Key Column</source>
         <translation>自动调整键列宽度</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyCommands</name>
+    <message>
+        <source>Nothing was copied: only folders are selected</source>
+        <translation>未复制：选中的都是文件夹</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cut. Paste to move.</source>
+        <translation>
+            <numerusform>已剪切 %Ln 行。粘贴即可移动。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy or cut keys in this window first.</source>
+        <translation>请先在此窗口中复制或剪切键。</translation>
+    </message>
+    <message>
+        <source>Commands are not available for a snapshot.</source>
+        <translation>快照不支持命令。</translation>
+    </message>
+    <message>
+        <source>These commands only work with the v3 API.</source>
+        <translation>这些命令仅适用于 v3 API。</translation>
+    </message>
+    <message>
+        <source>The key has a NUL byte. Commands cannot contain it.</source>
+        <translation>此键含有 NUL 字节，命令中不能包含它。</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Key</source>
+        <translation>复制键(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cut Key</source>
+        <translation>剪切键</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>粘贴键</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Key</source>
+        <translation>键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;get Command</source>
+        <translation>etcdctl &amp;get 命令</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;put Command</source>
+        <translation>etcdctl &amp;put 命令</translation>
+    </message>
+    <message>
+        <source>etcdctl &amp;del Command</source>
+        <translation>etcdctl &amp;del 命令</translation>
+    </message>
+    <message>
+        <source>&amp;JSON</source>
+        <translation>&amp;JSON</translation>
+    </message>
+    <message>
+        <source>&amp;YAML</source>
+        <translation>&amp;YAML</translation>
+    </message>
+    <message>
+        <source>&amp;Manifest</source>
+        <translation>清单(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Copy as Manifest, kubectl apply</source>
+        <translation>复制为清单, kubectl apply</translation>
+    </message>
+    <message>
+        <source>&amp;curl put Command</source>
+        <translation>&amp;curl put 命令</translation>
+    </message>
+    <message>
+        <source>G&amp;o put Statement</source>
+        <translation>G&amp;o put 语句</translation>
+    </message>
+    <message>
+        <source>Py&amp;thon put Statement</source>
+        <translation>Py&amp;thon put 语句</translation>
+    </message>
+    <message>
+        <source>&amp;Hex</source>
+        <translation>十六进制(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Base64</source>
+        <translation>&amp;Base64</translation>
+    </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation>修订版本(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Index</source>
+        <translation>索引(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Too many rows are selected</source>
+        <translation>所选的行过多</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
+        <translation>v2 API 无法原子地完成此操作。请新建一个键，再删除此键。</translation>
+    </message>
+    <message>
+        <source>&amp;New Key…</source>
+        <translation>新建键(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>put, in-order key</source>
+        <translation>put, 有序键</translation>
+    </message>
+    <message>
+        <source>New Key &amp;Here…</source>
+        <translation>在此新建键(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>New D&amp;irectory…</source>
+        <translation>新建目录(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>The v3 API has no real directories. Create a key below the new path instead.</source>
+        <translation>v3 API 没有真正的目录。请直接在新路径下创建键。</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Sta&amp;ge</source>
+        <translation>暂存(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Discard &amp;Edit</source>
+        <translation>丢弃编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>The open key has no conflict.</source>
+        <translation>当前键没有冲突。</translation>
+    </message>
+    <message>
+        <source>&amp;Rename…</source>
+        <translation>重命名(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>move</source>
+        <translation>移动</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate…</source>
+        <translation>克隆(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Set &amp;TTL…</source>
+        <translation>设置 TTL(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>time to live, expiry, refresh TTL, remove TTL</source>
+        <translation>生存时间, 过期, 刷新 TTL, 移除 TTL</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>删除(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Open in Externa&amp;l Editor</source>
+        <translation>在外部编辑器中打开(&amp;L)</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>没有打开的值。</translation>
+    </message>
+    <message>
+        <source>&amp;Search Keys</source>
+        <translation>搜索键(&amp;S)</translation>
+    </message>
+    <message>
+        <source>regular expression, fuzzy search, match case</source>
+        <translation>正则表达式, 模糊搜索, 区分大小写</translation>
+    </message>
+    <message>
+        <source>Search &amp;in Values</source>
+        <translation>在值中搜索(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Go to Key…</source>
+        <translation>转到键(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Favorites and Recent &amp;Keys…</source>
+        <translation>收藏和最近的键(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>Favourites and Recent Keys</source>
+        <translation>收藏和最近的键</translation>
+    </message>
+    <message>
+        <source>Fav&amp;orite</source>
+        <translation>收藏(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Favourite</source>
+        <translation>收藏</translation>
+    </message>
+    <message>
+        <source>Find in &amp;Value</source>
+        <translation>在值中查找(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Find &amp;Next in Value</source>
+        <translation>在值中查找下一个(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Find Pr&amp;evious in Value</source>
+        <translation>在值中查找上一个(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Replace in Value</source>
+        <translation>在值中替换</translation>
+    </message>
+    <message>
+        <source>Replace in Keys…</source>
+        <translation>在多个键中替换…</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history.</source>
+        <translation>v2 API 没有历史记录。</translation>
+    </message>
+    <message>
+        <source>This key is not in a folder</source>
+        <translation>此键不在任何文件夹中</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>versions, restore a value</source>
+        <translation>版本, 恢复值</translation>
+    </message>
+    <message>
+        <source>Ti&amp;me Travel</source>
+        <translation>时间回溯(&amp;M)</translation>
+    </message>
+    <message>
+        <source>keys at a revision, restore a folder</source>
+        <translation>某个修订版本的键, 恢复文件夹</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>监听(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Watch This</source>
+        <translation>监听此项</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched.</source>
+        <translation>无法监听快照。</translation>
+    </message>
+    <message>
+        <source>Compare With…</source>
+        <translation>比较…</translation>
+    </message>
+    <message>
+        <source>Show as Ta&amp;ble</source>
+        <translation>显示为表格(&amp;B)</translation>
+    </message>
+    <message>
+        <source>No key is selected.</source>
+        <translation>未选择键。</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>此键已被删除。</translation>
+    </message>
+    <message>
+        <source>Staged only. Apply or unstage it in Changes.</source>
+        <translation>仅已暂存。请在“变更”中应用或取消暂存。</translation>
+    </message>
+    <message>
+        <source>This is a folder, not a key.</source>
+        <translation>这是文件夹，不是键。</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>没有打开的键。</translation>
+    </message>
+    <message>
+        <source>&amp;Next Key</source>
+        <translation>下一个键(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Key</source>
+        <translation>上一个键(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Key Open</source>
+        <translation>保持键打开(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Close Key</source>
+        <translation>关闭键(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Close &amp;Other Keys</source>
+        <translation>关闭其他键(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close &amp;All Keys</source>
+        <translation>关闭所有键(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed Key</source>
+        <translation>重新打开已关闭的键(&amp;R)</translation>
+    </message>
+    <message>
+        <source>No key was closed.</source>
+        <translation>没有已关闭的键。</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>撤销丢弃</translation>
+    </message>
+    <message>
+        <source>No edit was discarded.</source>
+        <translation>没有已丢弃的编辑。</translation>
+    </message>
+    <message>
+        <source>&amp;Load Value from File…</source>
+        <translation>从文件加载值(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Save Value to &amp;File…</source>
+        <translation>将值保存到文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>导出(&amp;X)…</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>导入…</translation>
+    </message>
+    <message>
+        <source>Copy To…</source>
+        <translation>复制到…</translation>
+    </message>
+    <message>
+        <source>migrate from v2 to v3</source>
+        <translation>从 v2 迁移到 v3</translation>
+    </message>
+    <message>
+        <source>Compare Folder With…</source>
+        <translation>比较文件夹…</translation>
+    </message>
+    <message>
+        <source>differences, compare clusters</source>
+        <translation>差异, 比较集群</translation>
+    </message>
+    <message>
+        <source>Select a folder first.</source>
+        <translation>请先选择文件夹。</translation>
+    </message>
+    <message>
+        <source>No keys are loading.</source>
+        <translation>没有正在加载的键。</translation>
+    </message>
+    <message>
+        <source>T&amp;yped Tables</source>
+        <translation>类型化表(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>slots, txaioetcd</source>
+        <translation>槽位, txaioetcd</translation>
+    </message>
+    <message>
+        <source>The v2 API has no binary keys.</source>
+        <translation>v2 API 不支持二进制键。</translation>
+    </message>
+    <message>
+        <source>Schema and Key Pattern…</source>
+        <translation>Schema 与键模式…</translation>
+    </message>
+    <message>
+        <source>protobuf, FlatBuffers, format of values</source>
+        <translation>protobuf, FlatBuffers, 值的格式</translation>
+    </message>
+    <message>
+        <source>Show Values in &amp;List</source>
+        <translation>在列表中显示值(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Values in the List</source>
+        <translation>在列表中显示值</translation>
+    </message>
+    <message>
+        <source>Fit Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
+    <message>
+        <source>&amp;Expand All</source>
+        <translation>全部展开(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Expand All Below</source>
+        <translation>展开所有下级</translation>
+    </message>
+    <message>
+        <source>Too many keys to expand all</source>
+        <translation>键太多，无法全部展开</translation>
+    </message>
+    <message>
+        <source>C&amp;ollapse All</source>
+        <translation>全部折叠(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Collapse All Below</source>
+        <translation>折叠所有下级</translation>
+    </message>
+    <message>
+        <source>Reload Ke&amp;ys</source>
+        <translation>重新加载键(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>S&amp;top Loading</source>
+        <translation>停止加载(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Load &amp;Folders on Demand</source>
+        <translation>按需加载文件夹(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Load Folders When Opened</source>
+        <translation>打开文件夹时加载</translation>
+    </message>
+    <message>
+        <source>Show Hidden &amp;Keys</source>
+        <translation>显示隐藏键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>The v3 API has no hidden keys.</source>
+        <translation>v3 API 没有隐藏键。</translation>
     </message>
 </context>
 <context>
@@ -21872,6 +21926,10 @@ Not available: %2</source>
     <message>
         <source>Nothing was copied: the text exceeds 32 MiB</source>
         <translation>未复制：文本超过 32 MiB</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the limit is %1 rows</source>
+        <translation>未复制：上限为 %1 行</translation>
     </message>
 </context>
 <context>
@@ -22567,18 +22625,6 @@ Not available: %2</source>
         <source>Created at %1: %2</source>
         <translation>已在%1 创建：%2</translation>
     </message>
-    <message>
-        <source>Too many rows are selected</source>
-        <translation>所选的行过多</translation>
-    </message>
-    <message>
-        <source>Too many keys to expand all</source>
-        <translation>键太多，无法全部展开</translation>
-    </message>
-    <message>
-        <source>This key is not in a folder</source>
-        <translation>此键不在任何文件夹中</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::KeyTabBar</name>
@@ -22593,57 +22639,6 @@ Not available: %2</source>
     <message>
         <source>%1, preview</source>
         <translation>%1，预览</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyTabs</name>
-    <message>
-        <source>Keys</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>&amp;Next Key</source>
-        <translation>下一个键(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Previous Key</source>
-        <translation>上一个键(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep Key Open</source>
-        <translation>保持键打开(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Close Key</source>
-        <translation>关闭键(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Close &amp;Other Keys</source>
-        <translation>关闭其他键(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Close &amp;All Keys</source>
-        <translation>关闭所有键(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Reopen Closed Key</source>
-        <translation>重新打开已关闭的键(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Undo Discard</source>
-        <translation>撤销丢弃</translation>
-    </message>
-    <message>
-        <source>No key is open.</source>
-        <translation>没有打开的键。</translation>
-    </message>
-    <message>
-        <source>No key was closed.</source>
-        <translation>没有已关闭的键。</translation>
-    </message>
-    <message>
-        <source>No edit was discarded.</source>
-        <translation>没有已丢弃的编辑。</translation>
     </message>
 </context>
 <context>
@@ -22847,6 +22842,14 @@ Not available: %2</source>
     <message>
         <source>Restore Namespace…</source>
         <translation>恢复命名空间…</translation>
+    </message>
+    <message>
+        <source>Kubernetes manifests, undelete a namespace</source>
+        <translation>Kubernetes 清单, 找回已删除的命名空间</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace</source>
+        <translation>恢复命名空间</translation>
     </message>
 </context>
 <context>
@@ -28121,17 +28124,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ReplaceActions</name>
-    <message>
-        <source>Replace in Value</source>
-        <translation>在值中替换</translation>
-    </message>
-    <message>
-        <source>Replace in Keys…</source>
-        <translation>在多个键中替换…</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ReplaceDiff</name>
     <message>
         <source>Open Key</source>
@@ -29416,17 +29408,6 @@ Not available: %2</source>
     <message>
         <source>Revoke Anyway</source>
         <translation>仍然吊销</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RowCopying</name>
-    <message>
-        <source>Nothing was copied: the limit is %1 rows</source>
-        <translation>未复制：上限为 %1 行</translation>
-    </message>
-    <message>
-        <source>Nothing was copied: only folders are selected</source>
-        <translation>未复制：选中的都是文件夹</translation>
     </message>
 </context>
 <context>

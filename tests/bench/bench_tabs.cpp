@@ -5,6 +5,7 @@
 #include "core/edit/openkey.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QAction>
@@ -36,7 +37,7 @@ int main(int argc, char *argv[])
         (void)keys.writer().start(
             Write::writeUnread(key, "[\n" + line.repeated(100'000 / line.size()) + "  0\n]\n"));
         bench.waitFor([&] { return !keys.writer().isWriting(key) && keys.index().find(key); });
-        view.resumeEdit(key);
+        view.navigator().resumeEdit(key);
         bench.waitFor(isReady);
         editor()->goTo(1'000, 14);
         type();

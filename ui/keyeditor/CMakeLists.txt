@@ -7,6 +7,7 @@ etcdscope_room(
   applinks.h
   changenote.cpp
   changenote.h
+  commandplaces.h
   conflictsheet.cpp
   conflictsheet.h
   editorstack.cpp
@@ -21,8 +22,6 @@ etcdscope_room(
   external/externalfile.h
   filebases.cpp
   filebases.h
-  keyactions.cpp
-  keyactions.h
   keyfooter.cpp
   keyfooter.h
   keyformat.cpp
@@ -77,7 +76,6 @@ etcdscope_room(
   ui_values
   ui_review
   ui_leases
-  ui_keytree
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -8,7 +8,7 @@
 #include "core/values/changedlines.h"
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"
-#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/codeeditor.h"
@@ -46,7 +46,7 @@ qsizetype changedLinesOf(const QByteArray &base, const QByteArray &value, const 
 
 } // namespace
 
-KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent)
+KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlaces &actions, QWidget *parent)
     : FrameRow(Kind::Actions, parent)
     , m_key(key)
     , m_editor(&editor)
@@ -78,10 +78,10 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     parts().addWidget(revert);
     parts().addWidget(stage);
     parts().addWidget(save);
-    follow(*revert, *actions.revert);
+    follow(*revert, *actions.actionAt(CommandPlace::Discard));
     setTabOrder(revert, stage);
-    follow(*stage, *actions.stage);
-    follow(*save, *actions.save);
+    follow(*stage, *actions.actionAt(CommandPlace::Stage));
+    follow(*save, *actions.actionAt(CommandPlace::Save));
 
     m_passingTime.setSingleShot(true);
     m_passingTime.setInterval(passingTime);

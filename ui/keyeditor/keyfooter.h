@@ -12,8 +12,8 @@ class QPushButton;
 
 namespace etcdscope {
 
+class CommandPlaces;
 class CutLabel;
-class KeyActions;
 class OpenKey;
 class ValueEditor;
 struct Draft;
@@ -27,7 +27,8 @@ class KeyFooter final : public FrameRow
 
 public:
     /// Key, editor and actions are borrowed.
-    KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent = nullptr);
+    KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlaces &actions,
+              QWidget *parent = nullptr);
 
     /// Describes another editor from now on. It is borrowed, and the former one still exists.
     void setEditor(ValueEditor &editor);

@@ -10,10 +10,10 @@
 #include "ui/keyeditor/appcompleter.h"
 #include "ui/keyeditor/applinks.h"
 #include "ui/keyeditor/changenote.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/conflictsheet.h"
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/filebases.h"
-#include "ui/keyeditor/keyactions.h"
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
 #include "ui/keyeditor/keyheader.h"
@@ -38,7 +38,6 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -54,7 +53,7 @@
 
 namespace etcdscope {
 
-KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &link, QWidget *parent)
+KeyPage::KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
@@ -86,17 +85,15 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_header);
-    m_header->addHeadButton(actions.history);
-    m_header->addHeadButton(actions.favourite)->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_header->addHeadButton(actions.actionAt(CommandPlace::History));
+    m_header->addHeadButton(actions.actionAt(CommandPlace::Favorite))
+        ->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_header->setFeatures(key.features());
     m_header->useClockOf(key.keys().feed());
     connect(m_header, &KeyHeader::menuRequested, this, [this](const QPoint &place) {
-        m_actions
-            .makeMenu(this,
-                      {m_actions.setTimeToLive, m_actions.openExternally, m_actions.loadFile, m_actions.find})
-            ->popup(place);
+        m_actions.makeMenu(this, {CommandPlace::ValueMenu})->popup(place);
     });
-    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
+    connect(m_header, &KeyHeader::copyRequested, actions.actionAt(CommandPlace::CopyKey), &QAction::trigger);
     if (key.features().timeToLive) {
         m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
         m_timeToLive->addTo(*m_header);
@@ -114,8 +111,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     }
     m_lock = new LockNote(link.lockObserver(), this);
     layout->addWidget(m_lock);
-    m_format = new KeyFormat(key, *m_editor, *actions.table, this);
-    connect(actions.schema, &QAction::triggered, m_format, &KeyFormat::editRule);
+    m_format = new KeyFormat(key, *m_editor, *actions.actionAt(CommandPlace::ShowTable), this);
     layout->addWidget(m_format);
     auto *const object = new ObjectPanel(key, this);
     m_cover->addTool(object->linkOfSecret());
@@ -156,7 +152,8 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(m_messages, &KeyMessages::createAgainRequested, this, &KeyPage::overwrite);
     connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
     connect(m_messages, &KeyMessages::bringBackRequested, this, &KeyPage::bringBack);
-    connect(m_messages, &KeyMessages::saveAgainRequested, actions.save, &QAction::trigger);
+    connect(m_messages, &KeyMessages::saveAgainRequested, actions.actionAt(CommandPlace::Save),
+            &QAction::trigger);
     connect(m_messages, &KeyMessages::unlockRequested, &target, &WriteTarget::requestUnlock);
     connect(&target, &WriteTarget::changed, this, &KeyPage::showNotice);
     connect(m_notice, &EmptyView::activated, this, [this] {
@@ -190,24 +187,31 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
     connect(&key, &OpenKey::followed, this, &KeyPage::followed);
     connect(&key, &OpenKey::written, this, &KeyPage::written);
-    connectFiles(key.keys().index().separator());
+    new FileBases(m_key, *m_files);
     showKey();
 }
 
-void KeyPage::connectFiles(char separator)
+void KeyPage::loadFile()
 {
-    new FileBases(m_key, *m_files);
-    connect(m_actions.loadFile, &QAction::triggered, m_files, &ValueFiles::askLoad);
-    const auto save = [this, separator] {
-        const QString name = safeFileName(m_key.key(), separator);
-        const bool isUncertain = m_key.features().completeness == Completeness::Uncertain;
-        m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
-    };
-    connect(m_actions.saveFile, &QAction::triggered, this, save);
-    connect(m_actions.find, &QAction::triggered, m_cover, &SecretCover::uncover);
-    connect(m_actions.find, &QAction::triggered, this, [this] { m_editor->find(); });
-    connect(m_actions.findNext, &QAction::triggered, this, [this] { m_editor->findNext(true); });
-    connect(m_actions.findPrevious, &QAction::triggered, this, [this] { m_editor->findNext(false); });
+    m_files->askLoad();
+}
+
+void KeyPage::saveFile()
+{
+    const QString name = safeFileName(m_key.key(), m_key.keys().index().separator());
+    const bool isUncertain = m_key.features().completeness == Completeness::Uncertain;
+    m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
+}
+
+void KeyPage::findInValue()
+{
+    m_cover->uncover();
+    m_editor->find();
+}
+
+void KeyPage::editFormat()
+{
+    m_format->editRule();
 }
 
 void KeyPage::showKey()
@@ -549,11 +553,16 @@ void KeyPage::focusValue(bool unmasks)
 void KeyPage::updateFooter()
 {
     const bool editing = m_body->currentIndex() == EditorPage;
-    updateActions();
     m_footer->setVisible(editing);
     // The diff names the revision and the sizes itself, and needs the room.
     m_header->findChild<FactsLabel *>()->parentWidget()->setVisible(m_body->currentIndex() != SavePage);
     m_footer->updateNote();
+    updateRefusals();
+}
+
+void KeyPage::updateRefusals()
+{
+    const bool editing = m_body->currentIndex() == EditorPage;
     QString reason;
     if (!m_key.features().changes)
         reason = unchangeableText();
@@ -565,27 +574,22 @@ void KeyPage::updateFooter()
     else if (!editing)
         reason = tr("Confirm or go back to the editor first.");
     const bool isFaulty = m_editor->isBlocked() && !m_editor->isHolding();
-    for (QAction *const action : {m_actions.save, m_actions.stage}) {
-        action->setProperty("etcdscopeFault",
-                            isFaulty ? QVariant::fromValue(QPointer(m_showFault)) : QVariant());
-        ActionRegistry::setUnavailable(action, isFaulty ? m_editor->problem() : reason);
-    }
-    ActionRegistry::setUnavailable(m_actions.revert, reason);
-}
-
-void KeyPage::updateActions()
-{
-    const QString noValue = m_body->currentIndex() == EditorPage ? QString() : tr("No value is open.");
-    const QString writing = m_key.isWriting() ? tr("The key is being saved.") : QString();
-    ActionRegistry::setUnavailable(m_actions.loadFile, noValue.isEmpty() ? writing : noValue);
-    ActionRegistry::setUnavailableIf(
-        m_actions.setTimeToLive,
-        {{!m_lease && !m_timeToLive, unchangeableText()}, {!m_key.current(), tr("No value is open.")}});
-    if (!m_key.features().changes)
-        ActionRegistry::setUnavailable(m_actions.loadFile, unchangeableText());
-    for (QAction *action :
-         {m_actions.schema, m_actions.saveFile, m_actions.find, m_actions.findNext, m_actions.findPrevious})
-        ActionRegistry::setUnavailable(action, noValue);
+    for (const CommandPlace place : {CommandPlace::Save, CommandPlace::Stage})
+        m_actions.actionAt(place)->setProperty(
+            "etcdscopeFault", isFaulty ? QVariant::fromValue(QPointer(m_showFault)) : QVariant());
+    const QString noValue = tr("No value is open.");
+    const Refusals refusals{.save = isFaulty ? m_editor->problem() : reason,
+                            .discard = reason,
+                            .read = editing ? QString() : noValue,
+                            .load = !m_key.features().changes ? unchangeableText()
+                                    : !editing                ? noValue
+                                    : m_key.isWriting()       ? tr("The key is being saved.")
+                                                              : QString(),
+                            .timeToLive = !m_lease && !m_timeToLive ? unchangeableText()
+                                          : !m_key.current()        ? noValue
+                                                                    : QString()};
+    if (std::exchange(m_refusals, refusals) != refusals)
+        emit refusalsChanged();
 }
 
 void KeyPage::keyPressEvent(QKeyEvent *event)

@@ -12,10 +12,10 @@ class QStackedWidget;
 namespace etcdscope {
 
 class AppLinks;
+class CommandPlaces;
 class ConflictSheet;
 class EditorStack;
 class EmptyView;
-class KeyActions;
 class KeyFooter;
 class KeyFormat;
 class KeyHeader;
@@ -41,9 +41,23 @@ class KeyPage final : public QWidget
     Q_DISABLE_COPY_MOVE(KeyPage)
 
 public:
-    /// All are borrowed. The key is of this link.
-    KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &link, QWidget *parent = nullptr);
+    /// Why something cannot be done with the value now; each is empty if it can.
+    struct Refusals
+    {
+        QString save; ///< also for staging
+        QString discard;
+        QString read; ///< for all that needs the editor and changes nothing
+        QString load;
+        QString timeToLive;
 
+        bool operator==(const Refusals &) const = default;
+    };
+
+    /// All are borrowed. The key is of this link.
+    KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
+            QWidget *parent = nullptr);
+
+    [[nodiscard]] const Refusals &refusals() const { return m_refusals; }
     /// Shows the change and asks the person to confirm the save.
     void startSave();
     void stage();
@@ -53,6 +67,12 @@ public:
     void backToEditor();
     /// Gives the focus to the field for the key's TTL.
     void editTimeToLive();
+    void editFormat();
+    /// These two ask for the file.
+    void loadFile();
+    void saveFile();
+    /// Also shows the values of a Secret.
+    void findInValue();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
     /// The tab of this key was closed. Its draft stays.
@@ -65,6 +85,7 @@ public:
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
 signals:
+    void refusalsChanged();
     /// editor() is another one now.
     void editorChanged();
     /// The person pressed Escape to go back to the list.
@@ -98,13 +119,13 @@ private:
     void bringBack();
     void merge(const QByteArray &value);
     void overwrite();
-    void connectFiles(char separator);
     void updateFooter();
-    void updateActions();
+    void updateRefusals();
 
     OpenKey &m_key;
     WriteTarget &m_target;
-    KeyActions &m_actions;
+    const CommandPlaces &m_actions;
+    Refusals m_refusals;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
     bool m_focusWhenRead = false;
     bool m_unmasksWhenRead = true;

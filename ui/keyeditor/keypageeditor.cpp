@@ -4,8 +4,8 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/editorstack.h"
-#include "ui/keyeditor/keyactions.h"
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
 #include "ui/keyeditor/keyheader.h"
@@ -47,7 +47,8 @@ void KeyPage::connectEditor()
     connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     connect(m_editor, &ValueEditor::viewerChosen, this,
             [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
-    connect(m_editor, &ValueEditor::saveToFileRequested, this, [this] { m_actions.saveFile->trigger(); });
+    connect(m_editor, &ValueEditor::saveToFileRequested, this,
+            [this] { m_actions.actionAt(CommandPlace::SaveFile)->trigger(); });
 }
 
 void KeyPage::openEditor()

@@ -5,46 +5,55 @@ etcdscope_room(
   clipboard/copiedmanifests.h
   clipboard/keycopier.cpp
   clipboard/keycopier.h
-  conflictresolver.cpp
-  conflictresolver.h
-  externaleditor.cpp
-  externaleditor.h
-  keyclipboard.cpp
-  keyclipboard.h
-  keydrag.cpp
-  keydrag.h
+  clipboard/keydrag.cpp
+  clipboard/keydrag.h
+  clipboard/keymimedata.cpp
+  clipboard/keymimedata.h
+  clipboard/keypaste.cpp
+  clipboard/keypaste.h
+  commands/copycommands.cpp
+  commands/editcommands.cpp
+  commands/findcommands.cpp
+  commands/inspectcommands.cpp
+  commands/keycommand.cpp
+  commands/keycommand.h
+  commands/keycommandactions.cpp
+  commands/keycommandactions.h
+  commands/keycontext.cpp
+  commands/keycontext.h
+  commands/tabcommands.cpp
+  commands/transfercommands.cpp
+  commands/viewcommands.cpp
   keyfinder.cpp
   keyfinder.h
-  keymimedata.cpp
-  keymimedata.h
-  keypaste.cpp
-  keypaste.h
   keyspaceview.cpp
   keyspaceview.h
-  keyspaceviewactions.cpp
-  keyspaceviewresults.cpp
   keysworkspace.cpp
   keysworkspace.h
-  keytabs.cpp
-  keytabs.h
+  parts/conflictresolver.cpp
+  parts/conflictresolver.h
   parts/directorypage.cpp
   parts/directorypage.h
+  parts/externaleditor.cpp
+  parts/externaleditor.h
   parts/folderpage.cpp
   parts/folderpage.h
+  parts/keynavigator.cpp
+  parts/keynavigator.h
   parts/keypanel.cpp
   parts/keypanel.h
   parts/keyplaces.cpp
   parts/keyplaces.h
-  replaceactions.cpp
-  replaceactions.h
+  parts/keytabs.cpp
+  parts/keytabs.h
+  parts/replacelauncher.cpp
+  parts/replacelauncher.h
+  parts/valuehit.cpp
+  parts/valuehit.h
   restoredtree.cpp
   restoredtree.h
-  rowcopying.cpp
-  rowcopying.h
   treeplace.cpp
   treeplace.h
-  valuehit.cpp
-  valuehit.h
   USES
   base
   apps

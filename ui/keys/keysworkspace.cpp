@@ -8,9 +8,12 @@
 #include "ui/keyhistory/timetravelpage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
-#include "ui/keys/conflictresolver.h"
-#include "ui/keys/keypaste.h"
+#include "ui/keys/clipboard/keypaste.h"
+#include "ui/keys/commands/keycommandactions.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/conflictresolver.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
 #include "ui/keys/restoredtree.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -47,11 +50,14 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     layout->addWidget(m_head);
     layout->addWidget(m_stack);
     addJoined();
-    m_restoreNamespace = registry.add(this, {.id = "keys.restoreNamespace",
-                                             .text = tr("Restore Namespace…"),
-                                             .group = tr("Keys"),
-                                             .effect = ActionRegistry::Effect::Reads,
-                                             .section = MenuSection::Transfer});
+    m_restoreNamespace = registry.add(
+        this, {.id = "keys.restoreNamespace",
+               .text = tr("Restore Namespace…"),
+               .group = tr("Keys"),
+               .effect = ActionRegistry::Effect::Reads,
+               .section = MenuSection::Transfer,
+               .terms = tr("Kubernetes manifests, undelete a namespace").split(QLatin1String(", "))
+                        << tr("Restore a Namespace")});
     connect(m_restoreNamespace, &QAction::triggered, this, &KeysWorkspace::restoreNamespace);
     connect(this, &Workspace::frontChanged, this, &KeysWorkspace::offerNamespaces);
     offerNamespaces();
@@ -76,7 +82,7 @@ QIcon KeysWorkspace::icon() const
 
 void KeysWorkspace::focusFirst()
 {
-    m_past ? m_past->setFocus(Qt::OtherFocusReason) : openView().focusFirst();
+    m_past ? m_past->setFocus(Qt::OtherFocusReason) : openView().navigator().focusList();
 }
 
 bool KeysWorkspace::isInFront(const QWidget &part) const
@@ -99,7 +105,7 @@ void KeysWorkspace::showItem(const Destination &destination)
             openKeySpace(link->keys());
     }
     if (destination.transfer)
-        return KeyPaste::askToDeleteOriginals(openView(), *destination.transfer);
+        return KeyPaste::askToDeleteOriginals(openView().navigator(), *destination.transfer);
     if (destination.revision)
         return travel(destination);
     if (destination.query)
@@ -110,11 +116,11 @@ void KeysWorkspace::showItem(const Destination &destination)
     const bool isEdited =
         destination.item.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(destination.item);
     if (isEdited && !destination.wantsHistory && !destination.wantsResolve)
-        return openView().resumeEdit(destination.item);
+        return openView().navigator().resumeEdit(destination.item);
     goToKey(destination.item);
-    destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();
+    destination.wantsHistory ? openView().navigator().showHistory(destination.item) : focusFirst();
     if (destination.wantsResolve)
-        openView().findChild<ConflictResolver *>()->open(destination.item);
+        openView().conflicts().open(destination.item);
 }
 
 void KeysWorkspace::travel(const Destination &destination)
@@ -179,7 +185,7 @@ int KeysWorkspace::unsavedCount() const
 void KeysWorkspace::showJob(const Job &job)
 {
     openKeySpace(*static_cast<const KeySpace *>(job.target()));
-    openView().showRun();
+    openView().panel().showRun();
 }
 
 QJsonObject KeysWorkspace::saveState() const
@@ -239,12 +245,15 @@ void KeysWorkspace::offerNamespaces()
                                                            : QString());
 }
 
-void KeysWorkspace::extendMenu(QMenu *menu)
+void KeysWorkspace::showRowMenu(KeySpaceView &view, const QPoint &globalPosition)
 {
-    if (namespaceOfKey(objectPrefixes(), openView().currentTarget().bytes).isEmpty())
-        return;
-    menu->addSeparator();
-    menu->addAction(m_restoreNamespace);
+    view.navigator().announceCurrent();
+    QMenu *const menu = view.commands().makeRowMenu(&view);
+    if (!namespaceOfKey(objectPrefixes(), view.currentTarget().bytes).isEmpty()) {
+        menu->addSeparator();
+        menu->addAction(m_restoreNamespace);
+    }
+    menu->popup(globalPosition);
 }
 
 void KeysWorkspace::restoreNamespace()
@@ -283,7 +292,8 @@ void KeysWorkspace::add(Link &link)
     connect(added, &KeySpaceView::messageRequested, this, &Workspace::messageRequested);
     connect(added, &KeySpaceView::unlockRequested, this, &Workspace::unlockRequested);
     connect(added, &KeySpaceView::signInRequested, this, &Workspace::signInRequested);
-    connect(added, &KeySpaceView::menuMade, this, &KeysWorkspace::extendMenu);
+    connect(&added->browser(), &KeyBrowser::menuRequested, added,
+            [this, added](const QPoint &position) { showRowMenu(*added, position); });
     if (link.api() == Api::V3)
         connect(&ApiServerPrefixes::of(link.keys()), &ApiServerPrefixes::changed, this,
                 &KeysWorkspace::offerNamespaces);

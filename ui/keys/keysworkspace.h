@@ -11,7 +11,6 @@
 #include <vector>
 
 class QAction;
-class QMenu;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -75,7 +74,7 @@ private:
     void openWhereKeysAre();
     [[nodiscard]] QByteArrayList objectPrefixes() const;
     void offerNamespaces();
-    void extendMenu(QMenu *menu);
+    void showRowMenu(KeySpaceView &view, const QPoint &globalPosition);
     void restoreNamespace();
     void open(int number);
 

@@ -172,7 +172,8 @@ CommandPalette::Group CommandPalette::matchingActions() const
                 {!action->isEnabled(), typed.isEmpty() ? 0 : matchRank(name, typed), action, {}});
             continue;
         }
-        const QStringList terms = allTerms.value(ActionRegistry::idOf(action));
+        const QStringList terms =
+            ActionRegistry::termsOf(action) + allTerms.value(ActionRegistry::idOf(action));
         const auto term = std::ranges::find_if(
             terms, [&](const QString &one) { return hasWords(words + u' ' + one, typed); });
         if (term != terms.end()) // a name that has the words fits better

@@ -24,6 +24,8 @@ constexpr auto FaultProperty = "etcdscopeFault";
 constexpr auto GroupProperty = "etcdscopeGroup";
 constexpr auto EffectProperty = "etcdscopeEffect";
 constexpr auto SectionProperty = "etcdscopeSection";
+constexpr auto RareProperty = "etcdscopeRare";
+constexpr auto TermsProperty = "etcdscopeTerms";
 constexpr auto OwnReasonProperty = "etcdscopeOwnReason";
 constexpr auto ReasonProperty = "etcdscopeReason";
 constexpr auto RefusalProperty = "etcdscopeWritesRefused";
@@ -137,6 +139,8 @@ QAction *ActionRegistry::add(QWidget *widget, const Spec &spec)
     action->setProperty(GroupProperty, spec.group);
     action->setProperty(EffectProperty, int(spec.effect));
     action->setProperty(SectionProperty, int(spec.section));
+    action->setProperty(RareProperty, spec.isRare);
+    action->setProperty(TermsProperty, spec.terms);
     action->setShortcuts(spec.shortcuts);
 #ifdef Q_OS_WIN
     // There, Redo is Ctrl+Y as well, and that is the key which the Edit menu presses.
@@ -181,6 +185,16 @@ ActionRegistry::Effect ActionRegistry::effectOf(const QAction *action)
 MenuSection ActionRegistry::sectionOf(const QAction *action)
 {
     return MenuSection(action->property(SectionProperty).toInt());
+}
+
+bool ActionRegistry::isRare(const QAction *action)
+{
+    return action->property(RareProperty).toBool();
+}
+
+QStringList ActionRegistry::termsOf(const QAction *action)
+{
+    return action->property(TermsProperty).toStringList();
 }
 
 QString ActionRegistry::plainTextOf(const QAction *action)

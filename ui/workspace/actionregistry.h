@@ -8,6 +8,7 @@
 #include <QList>
 #include <QObject>
 #include <QPointer>
+#include <QStringList>
 
 #include <utility>
 
@@ -45,6 +46,8 @@ public:
         QList<QKeySequence> shortcuts = {};
         Qt::ShortcutContext context = Qt::WidgetWithChildrenShortcut;
         MenuSection section = MenuSection::Other;
+        bool isRare = false;    ///< keeps it out of the menu bar, whatever its section
+        QStringList terms = {}; ///< translated; further words under which the palette finds it
     };
 
     explicit ActionRegistry(QObject *parent = nullptr);
@@ -59,6 +62,8 @@ public:
     [[nodiscard]] static QString groupOf(const QAction *action);
     [[nodiscard]] static Effect effectOf(const QAction *action);
     [[nodiscard]] static MenuSection sectionOf(const QAction *action);
+    [[nodiscard]] static bool isRare(const QAction *action);
+    [[nodiscard]] static QStringList termsOf(const QAction *action);
 
     /// Returns the text without its mnemonic.
     [[nodiscard]] static QString plainTextOf(const QAction *action);

@@ -38,23 +38,14 @@ bool isInMenuBar(const QAction *action)
 {
     static const QByteArrayList pageCommands{"changes.transaction", "maintenance.snapshot",
                                              "timeline.saveReport"};
-    static const QByteArrayList rareCommands{
-        "keys.copyBase64", "keys.copyCurl",     "keys.copyDelete",   "keys.copyGo",       "keys.copyHex",
-        "keys.copyKeyAs",  "keys.copyManifest", "keys.copyPython",   "keys.copyRevision", "keys.cut",
-        "keys.favourite",  "keys.findNext",     "keys.findPrevious", "keys.fitNames",     "keys.paste",
-        "keys.schema",     "keys.searchValues", "keys.typedTables"};
     switch (ActionRegistry::sectionOf(action)) {
-    case MenuSection::Viewers:
     case MenuSection::OtherTab:
-    case MenuSection::KeyTabs:
-    case MenuSection::Folders:
-    case MenuSection::Reading:
     case MenuSection::LockAgain:
         return false;
     case MenuSection::Other:
         return pageCommands.contains(ActionRegistry::idOf(action));
     default:
-        return !rareCommands.contains(ActionRegistry::idOf(action));
+        return !ActionRegistry::isRare(action);
     }
 }
 

@@ -6,6 +6,8 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keylist/keybrowser.h"
+#include "ui/keys/commands/keycommandactions.h"
+#include "ui/keys/keyspaceview.h"
 #include "ui/keytree/keytreedelegate.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/codeeditor.h"
@@ -55,6 +57,7 @@ private slots:
     void theContextMenuOpensByKeyboard();
     void everyFocusableControlHasAName();
     void noTwoActionsShareAShortcut();
+    void everyButtonHasExactlyOneCommand();
     void tabLeavesEveryControl();
     void aStoppedLoadSaysSoAndGoesOn();
     void escapeStopsALoad();
@@ -406,6 +409,15 @@ void TestKeyBrowsing::everyFocusableControlHasAName()
     f->select("/app/");
     filter(QStringLiteral("alpha"));
     QCOMPARE(nameless(), QStringList());
+}
+
+void TestKeyBrowsing::everyButtonHasExactlyOneCommand()
+{
+    const KeyCommandActions &commands = f->workspace->openView().commands();
+    for (int place = int(CommandPlace::NewKey); place <= int(CommandPlace::FitNames); ++place)
+        QCOMPARE(commands.actionsAt(CommandPlace(place)).size(), 1);
+    for (const KeyCommandActions::Item &item : commands.items()) // no id is used twice
+        QCOMPARE(f->workspace->findChildren<QAction *>(item.action->objectName()).size(), 1);
 }
 
 void TestKeyBrowsing::noTwoActionsShareAShortcut()

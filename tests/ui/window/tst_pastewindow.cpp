@@ -3,7 +3,7 @@
 #include "core/models/keytreemodel.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keylist/keybrowser.h"
-#include "ui/keys/keymimedata.h"
+#include "ui/keys/clipboard/keymimedata.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/window/sessiontabs.h"
@@ -152,7 +152,7 @@ private slots:
         QApplication::sendEvent(viewport, &move);
         QTest::mouseRelease(viewport, Qt::LeftButton, {}, positionOf("/b/"));
         QCOMPARE(dragged.size(), 1);
-        const auto data = KeyMimeData::fromSelection(view());
+        const auto data = KeyMimeData::fromSelection(view().navigator());
         QVERIFY(!drop(*data, positionOf("/a/")));
         QVERIFY(drop(*data, positionOf("/b/"), Qt::ControlModifier) && tells("renameConfirm", "Duplicate 2"));
         QVERIFY(drop(*data, positionOf("/b/")) && tells("renameConfirm", "Move 2"));
@@ -165,7 +165,7 @@ private slots:
     {
         openSource();
         select({"/a/1", "/a/sub/"});
-        const auto data = KeyMimeData::fromSelection(view());
+        const auto data = KeyMimeData::fromSelection(view().navigator());
         openOther();
         QVERIFY(w->trigger("view.transfer"));
         auto *const tabs = w->window.findChild<SessionTabBar *>();

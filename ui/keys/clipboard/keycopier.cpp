@@ -72,6 +72,11 @@ KeyCopier::KeyCopier(const Session &session, Link &link, QObject *parent)
 {
 }
 
+QString KeyCopier::limitText()
+{
+    return tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(maxRows));
+}
+
 void KeyCopier::setNames(QMimeData &data, const QByteArrayList &keys)
 {
     QStringList lines;

@@ -26,6 +26,10 @@ class KeyCopier final : public QObject
     Q_DISABLE_COPY_MOVE(KeyCopier)
 
 public:
+    static constexpr int maxRows = 10'000;
+    /// Says that more than maxRows are selected.
+    [[nodiscard]] static QString limitText();
+
     /// Both are borrowed.
     KeyCopier(const Session &session, Link &link, QObject *parent = nullptr);
 

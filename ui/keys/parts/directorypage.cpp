@@ -3,7 +3,7 @@
 
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/keyheader.h"
 #include "ui/keyeditor/timetolivepanel.h"
 #include "ui/text/errortext.h"
@@ -43,14 +43,15 @@ QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
 
 } // namespace
 
-DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTarget &target, QWidget *parent)
+DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target,
+                             QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
     , m_header(new KeyHeader(keys.index().separator(), this))
     , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this strip is too low for the popover
     , m_message(new MessageBar(this))
     , m_contents(makeSentences(QStringLiteral("directoryContents"), this))
-    , m_newKey(buttonFor(actions.newKeyHere, QStringLiteral("directoryNewKey"), this))
+    , m_newKey(buttonFor(actions.actionAt(CommandPlace::NewKeyHere), QStringLiteral("directoryNewKey"), this))
 {
     setObjectName(QStringLiteral("directoryPage"));
     m_message->setObjectName(QStringLiteral("directoryMessage"));
@@ -62,9 +63,10 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     m_contents->setContentsMargins(16, 8, 16, 8);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);
-    buttons->parts().addWidget(buttonFor(actions.remove, QStringLiteral("directoryDelete"), this));
     buttons->parts().addWidget(
-        buttonFor(actions.newDirectory, QStringLiteral("directoryNewDirectory"), this));
+        buttonFor(actions.actionAt(CommandPlace::Delete), QStringLiteral("directoryDelete"), this));
+    buttons->parts().addWidget(buttonFor(actions.actionAt(CommandPlace::NewDirectory),
+                                         QStringLiteral("directoryNewDirectory"), this));
     buttons->parts().addWidget(m_newKey);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -74,8 +76,8 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     layout->addWidget(m_message);
     layout->addWidget(m_contents);
     connect(m_header, &KeyHeader::menuRequested, this,
-            [this, &actions](const QPoint &place) { actions.makeMenu(this)->popup(place); });
-    connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
+            [this, &actions](const QPoint &place) { actions.makeMenu(this, {})->popup(place); });
+    connect(m_header, &KeyHeader::copyRequested, actions.actionAt(CommandPlace::CopyKey), &QAction::trigger);
     connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);
 }
 

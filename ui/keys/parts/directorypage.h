@@ -14,8 +14,8 @@ class QPushButton;
 
 namespace etcdscope {
 
+class CommandPlaces;
 class EmptyView;
-class KeyActions;
 class KeyHeader;
 class KeySpace;
 class MessageBar;
@@ -31,7 +31,7 @@ class DirectoryPage final : public QWidget
 
 public:
     /// All are borrowed and outlive this.
-    DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTarget &target, QWidget *parent);
+    DirectoryPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target, QWidget *parent);
 
     void showDirectory(const KeyTarget &directory);
     /// Something has changed in the key space; does nothing for another directory.

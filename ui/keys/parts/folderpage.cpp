@@ -5,7 +5,7 @@
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "ui/keyeditor/applinks.h"
-#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keys/parts/directorypage.h"
 #include "ui/tables/apppanel.h"
 #include "ui/tables/tableactions.h"
@@ -30,8 +30,8 @@
 
 namespace etcdscope {
 
-FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
-                       QAction *recognizeApps, QWidget *parent)
+FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target,
+                       ActionRegistry &registry, QAction *recognizeApps, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
@@ -53,10 +53,10 @@ FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target,
     m_title->setObjectName(QStringLiteral("folderTitle"));
     m_title->setSeparator(keys.index().separator());
     m_facts->setObjectName(QStringLiteral("folderFacts"));
-    QToolButton *const favourite = newHeadButton(actions.favourite, this);
+    QToolButton *const favourite = newHeadButton(actions.actionAt(CommandPlace::Favorite), this);
     favourite->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_folderButtons = {favourite, newHeadButton(actions.history, this),
-                       newHeadButton(actions.exportKeys, this)};
+    m_folderButtons = {favourite, newHeadButton(actions.actionAt(CommandPlace::History), this),
+                       newHeadButton(actions.actionAt(CommandPlace::Export), this)};
     const TableActions &rows = m_table->rowActions();
     m_head->parts().setContentsMargins(12, 0, 8, 1);
     m_head->parts().addWidget(m_slot);
@@ -69,7 +69,7 @@ FolderPage::FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target,
     m_head->parts().addWidget(m_newRow = newHeadButton(rows.newRow, this));
     m_head->parts().addWidget(newMoreButton(
         QStringLiteral("folderMore"), tr("More actions for the table"),
-        rows.all() + QList{actions.history, actions.exportKeys, m_recognize, recognizeApps}, this));
+        rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this));
     m_second->parts().addWidget(m_facts, 1);
 
     auto *const column = new QVBoxLayout(this);

@@ -15,10 +15,10 @@ namespace etcdscope {
 
 class ActionRegistry;
 class AppPanel;
+class CommandPlaces;
 class DirectoryPage;
 class FactsLabel;
 class FrameRow;
-class KeyActions;
 class KeyLabel;
 class MenuButton;
 class TablePanel;
@@ -33,7 +33,7 @@ class FolderPage final : public QWidget
 
 public:
     /// All are borrowed and outlive the page. `recognizeApps` is added to the menu.
-    FolderPage(KeySpace &keys, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
+    FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target, ActionRegistry &registry,
                QAction *recognizeApps, QWidget *parent);
 
     void showFolder(const KeyTarget &folder);

@@ -12,7 +12,7 @@
 #include "ui/keybulk/deletekeysheet.h"
 #include "ui/keybulk/deletesheet.h"
 #include "ui/keybulk/renamesheet.h"
-#include "ui/keyeditor/keyactions.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
@@ -37,7 +37,7 @@
 
 namespace etcdscope {
 
-KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target,
+KeyPanel::KeyPanel(Link &link, OpenKey &key, const CommandPlaces &actions, WriteTarget &target,
                    ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_keys(link.keys())

@@ -21,11 +21,11 @@ namespace etcdscope {
 
 class ActionRegistry;
 class BulkRunView;
+class CommandPlaces;
 class DeleteKeySheet;
 class DeleteSheet;
 class EmptyView;
 class FolderPage;
-class KeyActions;
 class KeyHistoryPage;
 class KeyPage;
 class KeySpace;
@@ -46,8 +46,8 @@ class KeyPanel final : public QWidget
 
 public:
     /// All are borrowed and outlive this panel.
-    KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &target, ActionRegistry &registry,
-             QWidget *parent = nullptr);
+    KeyPanel(Link &link, OpenKey &key, const CommandPlaces &actions, WriteTarget &target,
+             ActionRegistry &registry, QWidget *parent = nullptr);
 
     void showKey();
     /// The versions of the open key.
@@ -89,6 +89,7 @@ public:
     void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
+    [[nodiscard]] WriteTarget &writeTarget() const { return m_target; }
     [[nodiscard]] KeyTabBar &tabBar() const { return *m_tabBar; }
     /// Shows the form with the new key that the user has begun.
     void resumeNewKey();
@@ -133,7 +134,7 @@ private:
     const SnapshotInfo *const m_snapshot; // null for a cluster
     OpenKey &m_key;
     WriteTarget &m_target;
-    KeyActions &m_actions;
+    const CommandPlaces &m_actions;
     ActionRegistry &m_registry;
     QAction *m_recognizeApps;
     QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there

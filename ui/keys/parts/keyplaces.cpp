@@ -2,7 +2,7 @@
 #include "ui/keys/parts/keyplaces.h"
 
 #include "core/preferences/preferences.h"
-#include "ui/keyeditor/keyactions.h"
+#include "ui/keytree/keytarget.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -19,32 +19,40 @@
 
 namespace etcdscope {
 
-KeyPlaces::KeyPlaces(Preferences &preferences, const KeyActions &actions, QWidget &list)
+KeyPlaces::KeyPlaces(Preferences &preferences, QAction &star, QWidget &list)
     : QObject(&list)
     , m_preferences(preferences)
+    , m_star(star)
+    , m_list(list)
 {
-    const auto mark = [this, star = actions.favourite] {
-        star->setChecked(m_preferences.isFavourite(m_current));
-    };
     m_stay.setSingleShot(true);
     connect(&m_stay, &QTimer::timeout, this, [this] { m_preferences.noteRecent(m_current); });
-    connect(&actions, &KeyActions::targetChanged, this, [this, mark](const KeyTarget &target) {
-        if (std::exchange(m_current, target.bytes) != target.bytes)
-            target.isKey() ? m_stay.start(1'000) : m_stay.stop();
-        mark();
+    connect(&preferences, &Preferences::changed, this, &KeyPlaces::mark);
+    connect(&star, &QAction::toggled, this, [this](bool isOn) {
+        m_star.setIcon(isOn ? glyphIcon(Glyph::Star, Tone::Warning) : glyphIcon(Glyph::Star));
     });
-    connect(&preferences, &Preferences::changed, this, mark);
-    connect(actions.favourite, &QAction::toggled, this, [star = actions.favourite](bool isOn) {
-        star->setIcon(isOn ? glyphIcon(Glyph::Star, Tone::Warning) : glyphIcon(Glyph::Star));
-    });
-    connect(actions.favourite, &QAction::triggered, this,
-            [this](bool isOn) { m_preferences.setFavourite(m_current, isOn); });
-    connect(actions.places, &QAction::triggered, this, [this, &list] { showMenu(list); });
 }
 
-void KeyPlaces::showMenu(QWidget &list)
+void KeyPlaces::setTarget(const KeyTarget &target)
 {
-    auto *const menu = new QMenu(&list);
+    if (std::exchange(m_current, target.bytes) != target.bytes)
+        target.isKey() ? m_stay.start(1'000) : m_stay.stop();
+    mark();
+}
+
+void KeyPlaces::setFavourite(bool isFavourite)
+{
+    m_preferences.setFavourite(m_current, isFavourite);
+}
+
+void KeyPlaces::mark()
+{
+    m_star.setChecked(m_preferences.isFavourite(m_current));
+}
+
+void KeyPlaces::showMenu()
+{
+    auto *const menu = new QMenu(&m_list);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto add = [&](const QByteArrayList &keys, Glyph glyph, const QString &none) {
         if (keys.isEmpty())
@@ -56,7 +64,8 @@ void KeyPlaces::showMenu(QWidget &list)
     add(m_preferences.favourites(), Glyph::Star, tr("No favorites. Ctrl+D adds one."));
     menu->addSeparator();
     add(m_preferences.recent(), Glyph::Clock, tr("No recent keys."));
-    menu->popup(list.mapToGlobal(QPoint(8, FrameRow::heightOf(FrameRow::Kind::Head, list.fontMetrics()))));
+    menu->popup(
+        m_list.mapToGlobal(QPoint(8, FrameRow::heightOf(FrameRow::Kind::Head, m_list.fontMetrics()))));
 }
 
 } // namespace etcdscope

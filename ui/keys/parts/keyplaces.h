@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-class KeyActions;
 class Preferences;
+struct KeyTarget;
 
 /// Favourites and recent keys: marks them, and offers them in a menu. A key is recent once it was open for a
 /// second.
@@ -18,16 +18,23 @@ class KeyPlaces final : public QObject
     Q_DISABLE_COPY_MOVE(KeyPlaces)
 
 public:
-    /// All are borrowed. The menu opens on `list`, which owns this object.
-    KeyPlaces(Preferences &preferences, const KeyActions &actions, QWidget &list);
+    /// All are borrowed. `star` is checked for a favourite. The menu opens on `list`, which owns this object.
+    KeyPlaces(Preferences &preferences, QAction &star, QWidget &list);
+
+    void setTarget(const KeyTarget &target);
+    /// For the target.
+    void setFavourite(bool isFavourite);
+    void showMenu();
 
 signals:
     void chosen(const QByteArray &key);
 
 private:
-    void showMenu(QWidget &list);
+    void mark();
 
     Preferences &m_preferences;
+    QAction &m_star;
+    QWidget &m_list;
     QByteArray m_current;
     QTimer m_stay;
 };

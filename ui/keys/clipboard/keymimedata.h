@@ -11,7 +11,7 @@
 
 namespace etcdscope {
 
-class KeySpaceView;
+class KeyNavigator;
 
 /// Keys and folders on the clipboard or in a drag. It refers to the keys and holds no values, which the
 /// preview of a paste reads. Other programs get the names as text, one per line.
@@ -22,10 +22,10 @@ class KeyMimeData final : public QMimeData
 
 public:
     KeyMimeData() = default;
-    /// The selected rows. Null if there are none, or too many, which the view then reports.
-    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeySpaceView &view);
+    /// The selected rows. Null if there are none, or too many, which the navigator then reports.
+    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator);
 
-    QPointer<KeySpaceView> source; ///< null once its tab is closed
+    QPointer<KeyNavigator> source; ///< null once its tab is closed
     SelectedKeys selection;
     QByteArrayList names;   ///< of all rows
     QByteArrayList folders; ///< of the rows that are folders

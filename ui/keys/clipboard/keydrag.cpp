@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/keydrag.h"
+#include "ui/keys/clipboard/keydrag.h"
 
 #include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "ui/keylist/keybrowser.h"
-#include "ui/keys/keymimedata.h"
-#include "ui/keys/keypaste.h"
-#include "ui/keys/keyspaceview.h"
+#include "ui/keys/clipboard/keymimedata.h"
+#include "ui/keys/clipboard/keypaste.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
 
 #include <QDrag>
@@ -17,14 +17,14 @@
 
 namespace etcdscope {
 
-KeyDrag::KeyDrag(KeySpaceView &view)
-    : QObject(&view)
-    , m_view(view)
-    , m_tree(view.tree())
+KeyDrag::KeyDrag(KeyNavigator &navigator)
+    : QObject(&navigator)
+    , m_navigator(navigator)
+    , m_tree(navigator.browser().tree())
 {
     // Not the tree itself, because an empty cluster shows a notice in its place.
-    view.browser().lists()->setAcceptDrops(true);
-    view.browser().lists()->installEventFilter(this);
+    navigator.browser().lists()->setAcceptDrops(true);
+    navigator.browser().lists()->installEventFilter(this);
     // Queued, because the tab may be closed during the drag's event loop.
     connect(&m_tree, &KeyTreeView::dragRequested, this, &KeyDrag::start, Qt::QueuedConnection);
     m_expand.setSingleShot(true);
@@ -39,10 +39,10 @@ KeyDrag::KeyDrag(KeySpaceView &view)
 
 void KeyDrag::start()
 {
-    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(m_view);
+    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(m_navigator);
     if (!data || !QGuiApplication::mouseButtons().testFlag(Qt::LeftButton))
         return;
-    auto *const drag = new QDrag(m_view.window());
+    auto *const drag = new QDrag(m_tree.window());
     drag->setMimeData(data.release());
     drag->exec(Qt::CopyAction | Qt::MoveAction,
                Qt::CopyAction); // whatever the receiver reports, nothing is deleted
@@ -64,20 +64,20 @@ void KeyDrag::handleDrag(QDropEvent &event)
     const auto *const data = qobject_cast<const KeyMimeData *>(event.mimeData());
     if (!data)
         return event.ignore();
-    m_position = m_tree.viewport()->mapFrom(m_view.browser().lists(), event.position().toPoint());
+    m_position = m_tree.viewport()->mapFrom(m_navigator.browser().lists(), event.position().toPoint());
     const bool isOnTree = m_tree.isVisible() && m_tree.viewport()->rect().contains(m_position);
     const QModelIndex row =
         isOnTree ? m_tree.indexAt(m_position).siblingAtColumn(KeyTreeModel::NameColumn) : QModelIndex();
-    const bool isOwn = data->source == &m_view;
+    const bool isOwn = data->source == &m_navigator;
     KeyTarget target = m_tree.targetAt(row);
     if (isOwn && isOnTree && !row.isValid()) { // below the last row is the top level
-        const QByteArray root(1, m_view.keys().index().separator());
+        const QByteArray root(1, m_navigator.keys().index().separator());
         target = {.kind = KeyTarget::Kind::Directory,
                   .bytes = data->names.first().startsWith(root) ? root : QByteArray()};
     }
     const bool isMove = !event.modifiers().testFlag(Qt::ControlModifier) &&
                         (isOwn || event.modifiers().testFlag(Qt::ShiftModifier));
-    const KeyPaste paste(*data, m_view, target, isMove);
+    const KeyPaste paste(*data, m_navigator, target, isMove);
     const bool isPossible = paste.refusal().isEmpty();
     event.setDropAction(isMove ? Qt::MoveAction : Qt::CopyAction);
     event.setAccepted(isPossible || event.type() == QEvent::DragEnter); // or no further event would come

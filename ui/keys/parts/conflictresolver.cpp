@@ -1,64 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/conflictresolver.h"
+#include "ui/keys/parts/conflictresolver.h"
 
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
-#include "ui/keyeditor/keyactions.h"
 #include "ui/keyeditor/keypage.h"
-#include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/review/resolvepage.h"
 #include "ui/widgets/listandpage.h"
-#include "ui/workspace/actionregistry.h"
 
 #include <utility>
 
 namespace etcdscope {
 
-ConflictResolver::ConflictResolver(KeySpaceView &view, ActionRegistry &registry)
-    : QObject(&view)
-    , m_view(view)
-    , m_action(registry.add(&view, {.id = "keys.resolve",
-                                    .text = tr("Resolve Conflicts"),
-                                    .group = ActionRegistry::groupOf(view.keyActions().save),
-                                    .section = ActionRegistry::sectionOf(view.keyActions().save)}))
+ConflictResolver::ConflictResolver(const OpenKey &key, KeyNavigator &navigator, QObject *parent)
+    : QObject(parent)
+    , m_key(key)
+    , m_navigator(navigator)
+    , m_panel(navigator.panel())
 {
-    const auto openCurrent = [this] { open(m_view.current().key()); };
-    connect(m_action, &QAction::triggered, this, openCurrent);
-    connect(&view.panel().page(), &KeyPage::resolveRequested, this, openCurrent);
-    connect(&view.current(), &OpenKey::opened, this, &ConflictResolver::followKey);
-    connect(&view.current(), &OpenKey::factsChanged, this, &ConflictResolver::followKey);
-    connect(&view.keys().drafts(), &DraftStore::changed, this, &ConflictResolver::followDraft);
-    followKey();
+    connect(&m_panel.page(), &KeyPage::resolveRequested, this, [this] { open(m_key.key()); });
+    connect(&key, &OpenKey::opened, this, &ConflictResolver::followKey);
+    connect(&key, &OpenKey::factsChanged, this, &ConflictResolver::followKey);
+    connect(&key.keys().drafts(), &DraftStore::changed, this, &ConflictResolver::followDraft);
 }
 
 bool ConflictResolver::hasConflict() const
 {
-    return m_view.current().isOvertaken() && m_view.current().current();
+    return m_key.isOvertaken() && m_key.current();
 }
 
 void ConflictResolver::open(const QByteArray &key)
 {
-    const OpenKey &current = m_view.current();
     m_awaited.clear();
-    m_view.keys().drafts().collect(key);
-    if (current.key() != key || !current.draft())
+    m_key.keys().drafts().collect(key);
+    if (m_key.key() != key || !m_key.draft())
         return;
     if (!hasConflict()) { // their version may still be loading
         m_awaited = key;
         return;
     }
-    KeyPage &keyPage = m_view.panel().page();
+    KeyPage &keyPage = m_panel.page();
     ResolvePage &page = pageOf(key);
-    if (const auto &text = current.draft()->unencodedText; text && text != page.draft().unencodedText) {
+    if (const auto &text = m_key.draft()->unencodedText; text && text != page.draft().unencodedText) {
         leave(); // the merge would drop the text that has the error
         return keyPage.editor().goToProblem();
     }
     keyPage.compare(); // disables Save, Stage and Discard
     present(page);
-    m_view.parts().turnToPage();
-    m_view.panel().showPage(&page);
+    m_navigator.turnToPanel().showPage(&page);
     ListAndPage::setFullWidth(page);
     page.setFocus(Qt::OtherFocusReason);
 }
@@ -67,10 +58,10 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
 {
     if (ResolvePage *const page = m_pages.value(key))
         return *page;
-    auto *const page = new ResolvePage(m_view.current().features(), &m_view.panel());
+    auto *const page = new ResolvePage(m_key.features(), &m_panel);
     page->hide();
     m_pages.insert(key, page);
-    DraftStore &drafts = m_view.keys().drafts();
+    DraftStore &drafts = m_key.keys().drafts();
     connect(&drafts, &DraftStore::collecting, page, &ResolvePage::flush);
     connect(page, &ResolvePage::draftChanged, this, [this, page, &drafts] {
         if (const Draft *const before = drafts.find(page->draft().key); before && m_edited != page)
@@ -90,16 +81,14 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
 
 void ConflictResolver::present(ResolvePage &page)
 {
-    const OpenKey &key = m_view.current();
-    page.present(*key.draft(), *key.current(),
-                 m_view.keys().preferences().rules().ruleOf(key.key()).encoding);
+    page.present(*m_key.draft(), *m_key.current(),
+                 m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
 }
 
 void ConflictResolver::followKey()
 {
-    ActionRegistry::setUnavailable(m_action, hasConflict() ? QString() : tr("The open key has no conflict."));
-    const QByteArray key = m_view.current().key();
-    if (m_awaited != key || !m_view.current().draft())
+    const QByteArray key = m_key.key();
+    if (m_awaited != key || !m_key.draft())
         m_awaited.clear();
     if (!hasConflict())
         return;
@@ -111,7 +100,7 @@ void ConflictResolver::followKey()
 
 void ConflictResolver::followDraft(const QByteArray &key)
 {
-    if (m_view.keys().drafts().contains(key) || !m_pages.contains(key))
+    if (m_key.keys().drafts().contains(key) || !m_pages.contains(key))
         return;
     ResolvePage *const page = m_pages.take(key);
     page->disconnect(this);
@@ -124,18 +113,18 @@ void ConflictResolver::finish(const Draft &result, bool stages)
 {
     m_edited = nullptr;
     leave();
-    m_view.keys().drafts().replace(result);
+    m_key.keys().drafts().replace(result);
     if (hasConflict()) // they have written again meanwhile
         return open(result.key);
-    KeyPage &page = m_view.panel().page();
+    KeyPage &page = m_panel.page();
     stages ? page.stage() : page.startSave();
 }
 
 void ConflictResolver::leave()
 {
-    m_view.panel().showKey();
-    m_view.panel().page().backToEditor();
-    m_view.panel().focusValue();
+    m_panel.showKey();
+    m_panel.page().backToEditor();
+    m_panel.focusValue();
 }
 
 } // namespace etcdscope

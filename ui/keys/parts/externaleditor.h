@@ -12,13 +12,15 @@ namespace etcdscope {
 
 class ExternalEdit;
 class ExternalFile;
-class KeySpaceView;
+class KeyPage;
+class Link;
 class MessageBar;
 class OpenKey;
 class Session;
+class WriteTarget;
 struct ExternalRecord;
 
-/// Open in External Editor: the action, the consent, and the bar above a value that is open elsewhere. It
+/// Open in External Editor: the consent, and the bar above a value that is open elsewhere. It
 /// owns one ExternalEdit for each such key, and recovers those of a crash. The view owns it.
 class ExternalEditor final : public QObject
 {
@@ -27,17 +29,23 @@ class ExternalEditor final : public QObject
 
 public:
     /// All are borrowed.
-    ExternalEditor(KeySpaceView &view, Session &session, OpenKey &key);
+    ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, const WriteTarget &target,
+                   QObject *parent);
 
+    /// Hands the value of the open key to the editor.
+    void open();
     /// Reads all files. Returns how many have text that cannot be applied, and that close() would remove.
     [[nodiscard]] int collect();
     /// Reads all files a last time and removes them. Call it while the view is still whole.
     void close();
 
+signals:
+    /// For the status line.
+    void noted(const QString &text);
+
 private:
     struct Prepared;
 
-    void open();
     void confirm(Prepared prepared);
     void launch(const Prepared &prepared);
     bool startEditor(const QStringList &commandLine);
@@ -52,9 +60,11 @@ private:
     [[nodiscard]] QString owner() const;
     [[nodiscard]] static QString statusOf(const ExternalEdit &edit);
 
-    KeySpaceView &m_view;
     Session &m_session;
+    Link &m_link;
     OpenKey &m_key;
+    KeyPage &m_page;
+    const WriteTarget &m_target;
     MessageBar *m_status;
     MessageBar *m_failure;
     QList<ExternalEdit *> m_edits;

@@ -1,30 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/keymimedata.h"
+#include "ui/keys/clipboard/keymimedata.h"
 
 #include "core/edit/keyspace.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keys/clipboard/keycopier.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/rowcopying.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keyselection.h"
 #include "ui/workspace/transferrequest.h"
 
 namespace etcdscope {
 
-std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeySpaceView &view)
+std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
 {
     auto data = std::make_unique<KeyMimeData>();
-    data->source = &view;
-    SelectedKeys &selected = data->selection = view.selection();
-    if (selected.rows > RowCopying::maxRows) {
-        emit view.messageRequested(RowCopying::limitText());
+    data->source = &navigator;
+    SelectedKeys &selected = data->selection = navigator.selection();
+    if (selected.rows > KeyCopier::maxRows) {
+        emit navigator.noted(KeyCopier::limitText());
         return nullptr;
     }
-    QList<KeyTarget> rows = view.browser().selectedRows(RowCopying::maxRows);
+    QList<KeyTarget> rows = navigator.browser().selectedRows(KeyCopier::maxRows);
     if (selected.isOne()) // may be an open key that has no row
         rows = {selected.only};
     else if (rows.size() < 2)
-        rows = {view.currentTarget()};
+        rows = {navigator.currentTarget()};
     if (rows.first().kind == KeyTarget::Kind::None)
         return nullptr;
     SelectedKeys exact;
@@ -32,12 +31,12 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeySpaceView &view)
         data->names += row.bytes;
         if (row.isDirectory())
             data->folders += row.bytes;
-        for (const BulkPart &part : selectionOf(row, view.keys().index().separator()).parts)
+        for (const BulkPart &part : selectionOf(row, navigator.keys().index().separator()).parts)
             exact.parts.push_back(part);
     }
     // A range of rows would also take the keys that are created between them before the paste.
     if (selected.rows <= KeySelection::mostExact)
-        selected.parts = within(exact, view.keys().feed().ranges()).parts;
+        selected.parts = within(exact, navigator.keys().feed().ranges()).parts;
     KeyCopier::setNames(*data, data->names);
     data->setData(keysMimeType, "1");
     return data;

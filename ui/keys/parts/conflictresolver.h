@@ -5,12 +5,11 @@
 #include <QHash>
 #include <QObject>
 
-class QAction;
-
 namespace etcdscope {
 
-class ActionRegistry;
-class KeySpaceView;
+class KeyNavigator;
+class KeyPanel;
+class OpenKey;
 class ResolvePage;
 struct Draft;
 
@@ -23,13 +22,15 @@ class ConflictResolver final : public QObject
     Q_DISABLE_COPY_MOVE(ConflictResolver)
 
 public:
-    ConflictResolver(KeySpaceView &view, ActionRegistry &registry);
+    /// Both are borrowed.
+    ConflictResolver(const OpenKey &key, KeyNavigator &navigator, QObject *parent);
 
+    /// Of the open key.
+    [[nodiscard]] bool hasConflict() const;
     /// Shows the page once `key` is open and read, if its draft is in conflict.
     void open(const QByteArray &key);
 
 private:
-    [[nodiscard]] bool hasConflict() const;
     [[nodiscard]] ResolvePage &pageOf(const QByteArray &key);
     void present(ResolvePage &page);
     void followKey();
@@ -37,8 +38,9 @@ private:
     void finish(const Draft &result, bool stages);
     void leave();
 
-    KeySpaceView &m_view;
-    QAction *m_action;
+    const OpenKey &m_key;
+    KeyNavigator &m_navigator;
+    KeyPanel &m_panel;
     QHash<QByteArray, ResolvePage *> m_pages; // owned by the view's panel
     const ResolvePage *m_edited = nullptr;    // has changed a draft behind its editor
     QByteArray m_awaited;

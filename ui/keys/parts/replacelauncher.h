@@ -5,26 +5,29 @@
 
 namespace etcdscope {
 
-class ActionRegistry;
-class KeySpaceView;
+class KeyNavigator;
+class Link;
 class ReplacePage;
 
-/// The commands Replace in Value and Replace in Keys. The view owns this object.
-class ReplaceActions final : public QObject
+/// Opens Replace in Value, or Replace in Keys with the keys that are meant. The view owns this object.
+class ReplaceLauncher final : public QObject
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(ReplaceActions)
+    Q_DISABLE_COPY_MOVE(ReplaceLauncher)
 
 public:
-    ReplaceActions(KeySpaceView &view, ActionRegistry &registry);
+    /// Both are borrowed.
+    ReplaceLauncher(Link &link, KeyNavigator &navigator, QObject *parent);
 
-private:
     void replaceInValue();
     void replaceInKeys();
+
+private:
     void createPage();
     [[nodiscard]] bool takeScope();
 
-    KeySpaceView &m_view;
+    Link &m_link;
+    KeyNavigator &m_navigator;
     ReplacePage *m_page = nullptr; // created at its first use
     QByteArray m_opened;           // by Open Key; from there, the page returns with its scope
 };

@@ -9,17 +9,15 @@
 
 #include <optional>
 
-class QAction;
-
 namespace etcdscope {
 
-class ActionRegistry;
 class BulkRun;
-class KeySpaceView;
+class CommandPlaces;
+class KeyPanel;
 class KeyTabBar;
 class OpenKey;
 
-/// The commands of the key tabs: switching, closing and reopening them, and Undo Discard. Closing a tab never
+/// Switches, closes and reopens the key tabs, and undoes a discard. Closing a tab never
 /// discards its edit. Owned by the view.
 class KeyTabs final : public QObject
 {
@@ -28,26 +26,31 @@ class KeyTabs final : public QObject
 
 public:
     /// All are borrowed.
-    KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry);
+    KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QObject *parent);
 
     /// Opens the key in its tab, or in the preview tab. `listed` is the key as its row has it, see
     /// OpenKey::open().
     void open(const QByteArray &key, const std::optional<Entry> &listed = {});
+    /// Goes this many tabs to the right. Requires a tab.
+    void step(int offset);
+    void close(const QByteArrayList &keys);
+    [[nodiscard]] bool canReopen() const { return !m_closed.isEmpty(); }
+    void reopen();
+    [[nodiscard]] bool canUndoDiscard() const { return !m_discarded.isEmpty(); }
+    void undoDiscard();
 
 signals:
     /// The view shall show this key, and call open() for it.
     void showRequested(const QByteArray &key, bool focusesValue);
     void lastClosed();
+    /// The tabs, canReopen() or canUndoDiscard() may have changed.
+    void changed();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void addActions(KeySpaceView &view, ActionRegistry &registry);
-    void updateActions();
-    void step(int offset);
-    void close(const QByteArrayList &keys);
-    void undoDiscard();
+    void update();
     void followRename(const BulkRun &run);
 
     OpenKey &m_key;
@@ -55,10 +58,6 @@ private:
     QHash<QByteArray, std::optional<Entry>> m_entries; // of the tabs, as they were read last
     QByteArrayList m_closed;                           // the latest last
     QByteArrayList m_discarded;                        // the same
-    QList<QAction *> m_needTabs;
-    QList<QAction *> m_needCurrent;
-    QAction *m_reopen = nullptr;
-    QAction *m_undoDiscard = nullptr;
 };
 
 } // namespace etcdscope

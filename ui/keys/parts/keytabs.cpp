@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/keytabs.h"
+#include "ui/keys/parts/keytabs.h"
 
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
-#include "ui/keys/keyspaceview.h"
 #include "ui/keys/parts/keypanel.h"
-#include "ui/workspace/actionregistry.h"
 
 #include <QKeyEvent>
 #include <QMenu>
-
-#include <functional>
 
 namespace etcdscope {
 
@@ -24,17 +21,24 @@ constexpr int maxAutomaticTabs = 20;
 
 } // namespace
 
-KeyTabs::KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry)
-    : QObject(&view)
+KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QObject *parent)
+    : QObject(parent)
     , m_key(key)
-    , m_bar(view.panel().tabBar())
+    , m_bar(panel.tabBar())
 {
-    addActions(view, registry);
-    view.panel().installEventFilter(this);
+    m_bar.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&m_bar, &QWidget::customContextMenuRequested, this, [this, &actions](const QPoint &place) {
+        auto *const menu = new QMenu(m_bar.parentWidget());
+        menu->setObjectName(QStringLiteral("keyTabMenu"));
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(actions.actionsAt(CommandPlace::TabMenu));
+        menu->popup(m_bar.mapToGlobal(place));
+    });
+    panel.installEventFilter(this);
     connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
     connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
-    connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::updateActions);
-    connect(&m_bar, &KeyTabBar::released, this, [this, &page = view.panel().page()](const QByteArray &name) {
+    connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::update);
+    connect(&m_bar, &KeyTabBar::released, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
         m_entries.remove(name);
     });
@@ -44,7 +48,7 @@ KeyTabs::KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry)
     };
     connect(&key, &OpenKey::opened, this, remember);
     connect(&key, &OpenKey::factsChanged, this, remember);
-    connect(&key, &OpenKey::opened, this, &KeyTabs::updateActions);
+    connect(&key, &OpenKey::opened, this, &KeyTabs::update);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
         for (std::optional<Entry> &entry : m_entries)
             entry.reset(); // a restored backup can have other values at the same revisions
@@ -62,71 +66,26 @@ KeyTabs::KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry)
     };
     connect(drafts, &DraftStore::restored, this, addTab);
     connect(drafts, &DraftStore::replaced, this, addTab);
-    connect(drafts, &DraftStore::replaced, this, &KeyTabs::updateActions);
+    connect(drafts, &DraftStore::replaced, this, &KeyTabs::update);
     connect(drafts, &DraftStore::discarded, this, [this](const QByteArray &name) {
         m_discarded += name;
-        updateActions();
-    });
-    updateActions();
-}
-
-void KeyTabs::addActions(KeySpaceView &view, ActionRegistry &registry)
-{
-    MenuSection section = MenuSection::KeyTabs;
-    const auto add = [&](const char *id, const QString &text, const std::function<void()> &act,
-                         const QList<QKeySequence> &shortcuts = {}) {
-        QAction *const action = registry.add(&view, {.id = id,
-                                                     .text = text,
-                                                     .group = tr("Keys"),
-                                                     .effect = ActionRegistry::Effect::Reads,
-                                                     .shortcuts = shortcuts,
-                                                     .section = section});
-        connect(action, &QAction::triggered, this, act);
-        return action;
-    };
-    const auto closeOthers = [this] {
-        QByteArrayList others = m_bar.keys();
-        others.removeOne(m_key.key());
-        close(others);
-    };
-    const auto reopen = [this] {
-        const QByteArray key = m_closed.takeLast();
-        m_bar.pin(key);
-        emit showRequested(key, true);
-        updateActions();
-    };
-    m_needTabs += add("keys.nextTab", tr("&Next Key"), [this] { step(1); }, {Qt::CTRL | Qt::Key_PageDown});
-    m_needTabs +=
-        add("keys.previousTab", tr("&Previous Key"), [this] { step(-1); }, {Qt::CTRL | Qt::Key_PageUp});
-    m_needCurrent += add("keys.pinTab", tr("&Keep Key Open"), [this] { m_bar.pin(m_key.key()); });
-    m_needCurrent += add("keys.closeTab", tr("&Close Key"), [this] { close({m_key.key()}); });
-    m_needCurrent += add("keys.closeOtherTabs", tr("Close &Other Keys"), closeOthers);
-    m_needTabs += add("keys.closeAllTabs", tr("Close &All Keys"), [this] { close(m_bar.keys()); });
-    m_reopen = add("keys.reopenTab", tr("&Reopen Closed Key"), reopen, {Qt::CTRL | Qt::SHIFT | Qt::Key_T});
-    section = MenuSection::Undo;
-    m_undoDiscard = add("keys.undoDiscard", tr("Undo Discard"), [this] { undoDiscard(); });
-
-    m_bar.setContextMenuPolicy(Qt::CustomContextMenu);
-    connect(&m_bar, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
-        auto *const menu = new QMenu(m_bar.parentWidget());
-        menu->setObjectName(QStringLiteral("keyTabMenu"));
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->addActions(m_needCurrent + QList{m_needTabs.last(), m_reopen});
-        menu->popup(m_bar.mapToGlobal(place));
+        update();
     });
 }
 
-void KeyTabs::updateActions()
+void KeyTabs::update()
 {
     m_discarded.removeIf(
         [this](const QByteArray &key) { return !m_key.keys().drafts().canUndoDiscard(key); });
-    const QString none = tr("No key is open.");
-    for (QAction *const action : std::as_const(m_needTabs))
-        ActionRegistry::setUnavailableIf(action, {{m_bar.count() == 0, none}});
-    for (QAction *const action : std::as_const(m_needCurrent))
-        ActionRegistry::setUnavailableIf(action, {{m_key.state() == OpenKey::State::Nothing, none}});
-    ActionRegistry::setUnavailableIf(m_reopen, {{m_closed.isEmpty(), tr("No key was closed.")}});
-    ActionRegistry::setUnavailableIf(m_undoDiscard, {{m_discarded.isEmpty(), tr("No edit was discarded.")}});
+    emit changed();
+}
+
+void KeyTabs::reopen()
+{
+    const QByteArray key = m_closed.takeLast();
+    m_bar.pin(key);
+    emit showRequested(key, true);
+    update();
 }
 
 void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)

@@ -9,7 +9,7 @@
 namespace etcdscope {
 
 class KeyMimeData;
-class KeySpaceView;
+class KeyNavigator;
 struct TransferRequest;
 
 /// One paste or drop. It works out the new names and opens a preview, and never writes. Within a v3 tree the
@@ -21,8 +21,8 @@ class KeyPaste final
 
 public:
     /// The rows go into `target` if it is a folder, and beside it if it is a key or one of the rows. Without
-    /// a target they keep their names. `view` is borrowed; `data` is not kept.
-    KeyPaste(const KeyMimeData &data, KeySpaceView &view, const KeyTarget &target, bool isMove);
+    /// a target they keep their names. `navigator` is borrowed; `data` is not kept.
+    KeyPaste(const KeyMimeData &data, KeyNavigator &navigator, const KeyTarget &target, bool isMove);
 
     /// Why the rows cannot go there; empty if they can.
     [[nodiscard]] QString refusal() const;
@@ -32,13 +32,13 @@ public:
     void preview() const;
 
     /// Opens the delete sheet for TransferRequest::Kind::DeleteOriginals.
-    static void askToDeleteOriginals(KeySpaceView &source, const TransferRequest &request);
+    static void askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
 
 private:
     [[nodiscard]] bool staysInPlace() const;
 
-    QPointer<KeySpaceView> m_source;
-    KeySpaceView &m_view;
+    QPointer<KeyNavigator> m_source;
+    KeyNavigator &m_navigator;
     SelectedKeys m_selection;
     QByteArray m_parent; // of the rows in the source
     QByteArray m_folder;

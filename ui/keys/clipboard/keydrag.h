@@ -11,19 +11,19 @@ class QWidget;
 
 namespace etcdscope {
 
-class KeySpaceView;
+class KeyNavigator;
 class KeyTreeView;
 
 /// Drags rows out of a view's tree, and takes drops on it. A drop moves within the tree and copies from
-/// another; Ctrl forces a copy and Shift a move. It only opens a preview, see KeyPaste. The view owns this
-/// object.
+/// another; Ctrl forces a copy and Shift a move. It only opens a preview, see KeyPaste. The navigator owns
+/// this object.
 class KeyDrag final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyDrag)
 
 public:
-    explicit KeyDrag(KeySpaceView &view);
+    explicit KeyDrag(KeyNavigator &navigator);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -35,7 +35,7 @@ private:
     void scrollAtEdge();
     void leave();
 
-    KeySpaceView &m_view;
+    KeyNavigator &m_navigator;
     KeyTreeView &m_tree;
     QWidget *m_highlight = nullptr; // made at the first drag
     QPoint m_position;              // of the pointer, in the tree's viewport

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/externaleditor.h"
+#include "ui/keys/parts/externaleditor.h"
 
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
@@ -13,15 +13,10 @@
 #include "core/values/syntaxdetection.h"
 #include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keyeditor/external/externaledit.h"
-#include "ui/keyeditor/keyactions.h"
 #include "ui/keyeditor/keypage.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/parts/keypanel.h"
 #include "ui/text/decodingtext.h"
-#include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDir>
@@ -72,16 +67,18 @@ struct ExternalEditor::Prepared
     }
 };
 
-ExternalEditor::ExternalEditor(KeySpaceView &view, Session &session, OpenKey &key)
-    : QObject(&view)
-    , m_view(view)
+ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page,
+                               const WriteTarget &target, QObject *parent)
+    : QObject(parent)
     , m_session(session)
+    , m_link(link)
     , m_key(key)
-    , m_status(view.panel().page().addMessageBar(QStringLiteral("externalStatus")))
-    , m_failure(view.panel().page().addMessageBar(QStringLiteral("externalFailure")))
+    , m_page(page)
+    , m_target(target)
+    , m_status(page.addMessageBar(QStringLiteral("externalStatus")))
+    , m_failure(page.addMessageBar(QStringLiteral("externalFailure")))
 {
     m_status->setClosable(false);
-    connect(view.keyActions().openExternally, &QAction::triggered, this, &ExternalEditor::open);
     connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
     connect(&key, &OpenKey::opened, this, &ExternalEditor::update);
     connect(&key, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
@@ -103,7 +100,7 @@ ExternalEditor::ExternalEditor(KeySpaceView &view, Session &session, OpenKey &ke
 QString ExternalEditor::owner() const
 {
     const SessionSettings &settings = m_session.settings();
-    const auto &status = m_view.link().pulse().status();
+    const auto &status = m_link.pulse().status();
     if (settings.isTemporary || !status)
         return {};
     QStringList parts = QUrl::toStringList(settings.endpoints.urls(), QUrl::RemoveUserInfo);
@@ -111,7 +108,7 @@ QString ExternalEditor::owner() const
     if (settings.tunnel.isSet())
         parts << settings.tunnel.jumpHosts << settings.tunnel.farEnd();
     parts << settings.basePath << QString::number(status->clusterId) << printable(m_session.user())
-          << QString::number(int(m_view.link().api()));
+          << QString::number(int(m_link.api()));
     return parts.join(u'\n');
 }
 
@@ -125,7 +122,7 @@ void ExternalEditor::open()
 {
     m_failure->dismiss();
     m_key.keys().drafts().collect(m_key.key());
-    if (const ValueEditor &editor = m_view.panel().page().editor(); editor.isBlocked())
+    if (const ValueEditor &editor = m_page.editor(); editor.isBlocked())
         return m_failure->showMessage(Severity::Critical, editor.problem());
     const ExternalEditorSettings settings = externalEditorSettings();
     const ExternalEdit *const edit = editOf(m_key.key());
@@ -160,7 +157,7 @@ void ExternalEditor::confirm(Prepared prepared)
     const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
     if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
         return launch(prepared);
-    auto *const question = new QMessageBox(&m_view);
+    auto *const question = new QMessageBox(&m_page);
     question->setObjectName(QStringLiteral("externalConsent"));
     question->setAttribute(Qt::WA_DeleteOnClose);
     question->setIcon(QMessageBox::Warning);
@@ -169,7 +166,7 @@ void ExternalEditor::confirm(Prepared prepared)
         *question,
         (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
                            : tr("Write %1 from the production cluster %2 to a temporary file?"))
-            .arg(printable(prepared.record.draft.key.left(200)), m_view.writeTarget().text()),
+            .arg(printable(prepared.record.draft.key.left(200)), m_target.text()),
         tr("The file is not encrypted, and only you can read it. It is removed when you save or discard the "
            "edit. Your editor may keep its own copies."));
     QPushButton *const accept = question->addButton(tr("Open in External Editor"), QMessageBox::AcceptRole);
@@ -229,14 +226,13 @@ ExternalEdit *ExternalEditor::follow(const std::shared_ptr<ExternalFile> &file, 
 {
     auto *const edit = new ExternalEdit(m_key.keys(), file, record, this);
     m_edits += edit;
-    connect(edit, &ExternalEdit::aboutToApply, &m_view.panel().page(), &KeyPage::flush);
+    connect(edit, &ExternalEdit::aboutToApply, &m_page, &KeyPage::flush);
     connect(edit, &ExternalEdit::finished, this, [this, edit] { end(edit); });
     connect(edit, &ExternalEdit::problemChanged, this, [this, edit] {
         update();
         if (edit->problem() != ExternalEdit::Problem::None && edit != m_shown)
-            emit m_view.messageRequested(
-                tr("The external edit of %1 was not applied. Open the key for details.")
-                    .arg(printable(edit->key().left(200))));
+            emit noted(tr("The external edit of %1 was not applied. Open the key for details.")
+                           .arg(printable(edit->key().left(200))));
     });
     update();
     return edit;
@@ -263,7 +259,7 @@ void ExternalEditor::recover()
         this, [root, name = m_recoveredOwner] { return ExternalFile::recover(root, name); },
         [this](const QList<ExternalFile::Recovered> &found) {
             for (const ExternalFile::Recovered &one : found) {
-                emit m_view.messageRequested(
+                emit noted(
                     tr("Recovered the external edit of %1").arg(printable(one.record.draft.key.left(200))));
                 follow(one.file, one.record)->recover();
             }
@@ -323,9 +319,6 @@ QString ExternalEditor::statusOf(const ExternalEdit &edit)
 
 void ExternalEditor::update()
 {
-    ActionRegistry::setUnavailableIf(
-        m_view.keyActions().openExternally,
-        {{!m_key.features().changes, unchangeableText()}, {!m_key.hasValue(), tr("No value is open.")}});
     ExternalEdit *const edit = editOf(m_key.key());
     const bool isSame = std::exchange(m_shown, edit) == edit;
     if (!edit)
@@ -349,7 +342,7 @@ void ExternalEditor::addButtons(ExternalEdit *edit)
             if (edit->problem() != ExternalEdit::Problem::None)
                 return;
             end(edit);
-            if (!m_view.panel().page().editor().isBlocked())
+            if (!m_page.editor().isBlocked())
                 m_key.edit(m_key.value()); // drops a draft without changes
         });
     } else if (edit->problem() == ExternalEdit::Problem::Conflict) {

@@ -6,7 +6,9 @@
 
 namespace etcdscope {
 
-class KeySpaceView;
+class KeyBrowser;
+class KeyPage;
+class OpenKey;
 class ValueFinder;
 
 /// Hands the text of a value search to the editor when a hit opens, so that the match is selected and F3
@@ -17,13 +19,16 @@ class ValueHit final : public QObject
     Q_DISABLE_COPY_MOVE(ValueHit)
 
 public:
-    explicit ValueHit(KeySpaceView &view);
+    /// All are borrowed.
+    ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObject *parent);
 
 private:
     void restart();
     void update();
 
-    KeySpaceView &m_view;
+    KeyBrowser &m_browser;
+    const OpenKey &m_open;
+    KeyPage &m_page;
     QPointer<ValueFinder> m_finder; // that shows the hit
     QByteArray m_key;
     bool m_isPending = false; // returning to a key's tab keeps its cursor

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/clipboard/keycopier.h"
+#include "ui/keys/clipboard/keymimedata.h"
+#include "ui/keys/clipboard/keypaste.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+
+#include <QByteArrayList>
+#include <QClipboard>
+#include <QGuiApplication>
+
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Says why if there are none.
+QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
+{
+    if (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1)
+        return {context.target.bytes};
+    if (context.browser.selection().rows > KeyCopier::maxRows) {
+        context.say(KeyCopier::limitText());
+        return {};
+    }
+    QByteArrayList keys;
+    const QList<KeyTarget> rows = context.browser.selectedRows(KeyCopier::maxRows);
+    for (const KeyTarget &row : rows) {
+        if (row.isKey() || alsoFolders)
+            keys += row.bytes;
+    }
+    if (keys.isEmpty())
+        context.say(KeyCommands::tr("Nothing was copied: only folders are selected"));
+    return keys;
+}
+
+/// Completes a command of the submenu Copy As.
+KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand command)
+{
+    command.scope = KeyCommand::Scope::Lists;
+    command.section = MenuSection::CopyKeyAs;
+    command.run = [copy](const KeyContext &context) {
+        if (const QByteArrayList keys = keysToCopy(context, copy == &KeyCopier::copyKeys); !keys.isEmpty())
+            (context.copier.*copy)(keys);
+    };
+    return command;
+}
+
+void copyRows(const KeyContext &context, bool isCut)
+{
+    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(context.navigator);
+    if (!data)
+        return;
+    data->isCut = isCut;
+    context.say(isCut ? KeyCommands::tr("%Ln row(s) cut. Paste to move.", nullptr, int(data->names.size()))
+                      : KeyCopier::namesNote(data->names));
+    QGuiApplication::clipboard()->setMimeData(data.release());
+}
+
+void pasteRows(const KeyContext &context)
+{
+    if (const auto *const data = qobject_cast<const KeyMimeData *>(QGuiApplication::clipboard()->mimeData()))
+        KeyPaste(*data, context.navigator, context.target, data->isCut).preview();
+    else
+        context.say(KeyCommands::tr("Copy or cut keys in this window first."));
+}
+
+} // namespace
+
+QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
+{
+    const auto needsServer = [](const KeyContext &c) {
+        return c.features().changes ? needsStoredKey(c) : tr("Commands are not available for a snapshot.");
+    };
+    const auto needsEtcdctl = [needsServer](const KeyContext &c) {
+        if (c.keys().store().api() != Api::V3)
+            return tr("These commands only work with the v3 API.");
+        if (c.features().changes && !c.hasSeveral && c.target.bytes.contains('\0'))
+            return tr("The key has a NUL byte. Commands cannot contain it.");
+        return needsServer(c);
+    };
+    // A command that names a key needs no value, so the key may be deleted or only staged.
+    const auto needsName = [needsEtcdctl](KeyContext c) {
+        c.target.isGoing = c.target.isStaged = false;
+        return needsEtcdctl(c);
+    };
+    return {
+        {.id = "keys.copyKey",
+         .text = tr("&Copy Key"),
+         .shortcut = Qt::CTRL | Qt::Key_C,
+         .scope = Scope::Lists,
+         .section = MenuSection::CopyKey,
+         .places = {MenuBar, KeyMenus, CopyKey},
+         .whyNot = needsRow,
+         .run = [](const KeyContext &c) { copyRows(c, false); }},
+        {.id = "keys.cut",
+         .text = tr("Cut Key"),
+         .shortcut = QKeySequence::Cut,
+         .scope = Scope::Lists,
+         .effect = Effect::Writes,
+         .section = MenuSection::CopyKey,
+         .places = {RowMenu},
+         .whyNot = needsRow,
+         .run = [](const KeyContext &c) { copyRows(c, true); }},
+        {.id = "keys.paste",
+         .text = tr("Paste Keys"),
+         .shortcut = QKeySequence::Paste,
+         .scope = Scope::Lists,
+         .effect = Effect::Writes,
+         .section = MenuSection::CopyKey,
+         .places = {RowMenu},
+         .run = pasteRows},
+        copyAs(&KeyCopier::copyValues, {.id = "keys.copyValue",
+                                        .text = tr("&Value"),
+                                        .effect = Effect::Reads,
+                                        .places = {MenuBar, KeyMenus},
+                                        .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyKeys,
+               {.id = "keys.copyKeyAs", .text = tr("&Key"), .places = {KeyMenus}, .whyNot = needsRow}),
+        copyAs(&KeyCopier::copyGet, {.id = "keys.copyGet",
+                                     .text = tr("etcdctl &get Command"),
+                                     .places = {MenuBar, KeyMenus},
+                                     .whyNot = needsName}),
+        copyAs(&KeyCopier::copyPut, {.id = "keys.copyPut",
+                                     .text = tr("etcdctl &put Command"),
+                                     .effect = Effect::Reads,
+                                     .places = {MenuBar, KeyMenus},
+                                     .whyNot = needsEtcdctl}),
+        copyAs(&KeyCopier::copyRemove, {.id = "keys.copyDelete",
+                                        .text = tr("etcdctl &del Command"),
+                                        .places = {KeyMenus},
+                                        .whyNot = needsName}),
+        copyAs(&KeyCopier::copyJson, {.id = "keys.copyJson",
+                                      .text = tr("&JSON"),
+                                      .effect = Effect::Reads,
+                                      .places = {MenuBar, KeyMenus},
+                                      .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyYaml, {.id = "keys.copyYaml",
+                                      .text = tr("&YAML"),
+                                      .effect = Effect::Reads,
+                                      .places = {MenuBar, KeyMenusLast},
+                                      .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyManifests, {.id = "keys.copyManifest",
+                                           .text = tr("&Manifest"),
+                                           .terms = tr("Copy as Manifest, kubectl apply"),
+                                           .effect = Effect::Reads,
+                                           .places = {KeyMenusLast},
+                                           .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyCurl, {.id = "keys.copyCurl",
+                                      .text = tr("&curl put Command"),
+                                      .effect = Effect::Reads,
+                                      .places = {KeyMenusLast},
+                                      .whyNot = needsServer}),
+        copyAs(&KeyCopier::copyGo, {.id = "keys.copyGo",
+                                    .text = tr("G&o put Statement"),
+                                    .effect = Effect::Reads,
+                                    .places = {KeyMenusLast},
+                                    .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyPython, {.id = "keys.copyPython",
+                                        .text = tr("Py&thon put Statement"),
+                                        .effect = Effect::Reads,
+                                        .places = {KeyMenusLast},
+                                        .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyHex, {.id = "keys.copyHex",
+                                     .text = tr("&Hex"),
+                                     .effect = Effect::Reads,
+                                     .places = {KeyMenus},
+                                     .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyBase64, {.id = "keys.copyBase64",
+                                        .text = tr("&Base64"),
+                                        .effect = Effect::Reads,
+                                        .places = {KeyMenus},
+                                        .whyNot = needsStoredKey}),
+        copyAs(&KeyCopier::copyRevisions, {.id = "keys.copyRevision",
+                                           .text = features.history ? tr("&Revision") : tr("&Index"),
+                                           .effect = Effect::Reads,
+                                           .places = {KeyMenus},
+                                           .whyNot = needsStoredKey}),
+    };
+}
+
+} // namespace etcdscope

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keyplaces.h"
+#include "ui/keys/parts/replacelauncher.h"
+#include "ui/text/storetext.h"
+#include "ui/values/valueeditor.h"
+
+namespace etcdscope {
+
+QList<KeyCommand> KeyCommands::finding()
+{
+    return {
+        {.id = "keys.filter",
+         .text = tr("&Search Keys"),
+         .terms = tr("regular expression, fuzzy search, match case"),
+         .shortcut = Qt::CTRL | Qt::Key_F,
+         .section = MenuSection::Find,
+         .places = {MenuBar},
+         .run =
+             [](const KeyContext &c) {
+                 if (!c.panel.focusTableFilter())
+                     c.navigator.turnToList().focusFilter();
+             }},
+        {.id = "keys.searchValues",
+         .text = tr("Search &in Values"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Find,
+         .run =
+             [](const KeyContext &c) {
+                 c.navigator.turnToList().focusFilter();
+                 c.browser.search().searchValuesToo();
+             }},
+        {.id = "keys.goto",
+         .text = tr("&Go to Key…"),
+         .shortcut = Qt::CTRL | Qt::Key_L,
+         .effect = Effect::Reads,
+         .section = MenuSection::Find,
+         .places = {MenuBar},
+         .run =
+             [](const KeyContext &c) { c.navigator.turnToList().focusAddress(c.navigator.shown().bytes); }},
+        {.id = "keys.places",
+         .text = tr("Favorites and Recent &Keys…"),
+         .terms = tr("Favourites and Recent Keys"),
+         .shortcut = Qt::CTRL | Qt::Key_E,
+         .section = MenuSection::Find,
+         .places = {MenuBar, ListMenu},
+         .run = [](const KeyContext &c) { c.places.showMenu(); }},
+        {.id = "keys.favourite",
+         .text = tr("Fav&orite"),
+         .terms = tr("Favourite"),
+         .icon = Glyph::Star,
+         .shortcut = Qt::CTRL | Qt::Key_D,
+         .section = MenuSection::Find,
+         .places = {Favorite},
+         .toggle = Toggle::Off,
+         .whyNot = needsRow,
+         .run = [](const KeyContext &c) { c.places.setFavourite(c.isChecked); }},
+        {.id = "keys.find",
+         .text = tr("Find in &Value"),
+         .section = MenuSection::Find,
+         .places = {MenuBar, ValueMenu},
+         .whyNot = needsEditor,
+         .run = [](const KeyContext &c) { c.page.findInValue(); }},
+        {.id = "keys.findNext",
+         .text = tr("Find &Next in Value"),
+         .shortcut = Qt::Key_F3,
+         .section = MenuSection::Find,
+         .whyNot = needsEditor,
+         .run = [](const KeyContext &c) { c.page.editor().findNext(true); }},
+        {.id = "keys.findPrevious",
+         .text = tr("Find Pr&evious in Value"),
+         .shortcut = Qt::SHIFT | Qt::Key_F3,
+         .section = MenuSection::Find,
+         .whyNot = needsEditor,
+         .run = [](const KeyContext &c) { c.page.editor().findNext(false); }},
+        {.id = "keys.replace",
+         .text = tr("Replace in Value"),
+         .shortcut = Qt::CTRL | Qt::Key_R,
+         .section = MenuSection::Find,
+         .places = {MenuBar},
+         .whyNot =
+             [](const KeyContext &c) { return c.features().changes ? needsEditor(c) : unchangeableText(); },
+         .run = [](const KeyContext &c) { c.replace.replaceInValue(); }},
+        {.id = "keys.replaceInKeys",
+         .text = tr("Replace in Keys…"),
+         .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_F,
+         .effect = Effect::Reads,
+         .section = MenuSection::Find,
+         .places = {MenuBar, RowMenuOverDelete, ResultsMenu},
+         .isListed =
+             [](const KeyContext &c) {
+                 return c.features().changes && (c.target.isDirectory() || c.selection().rows > 1);
+             },
+         .whyNot = [](const KeyContext &c) { return c.features().changes ? QString() : unchangeableText(); },
+         .run = [](const KeyContext &c) { c.replace.replaceInKeys(); }},
+    };
+}
+
+} // namespace etcdscope

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "core/tables/slots.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/review/comparepage.h"
+#include "ui/text/destination.h"
+#include "ui/widgets/systemkeys.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/writetarget.h"
+
+namespace etcdscope {
+
+namespace {
+
+QString needsPast(const KeyContext &context)
+{
+    return context.features().history ? QString() : KeyCommands::tr("The v2 API has no history.");
+}
+
+/// The keys of all tabs: the context's own, then those of its API, then the others.
+QList<ComparePage::Source> comparableKeys(const KeyContext &context)
+{
+    OpenTabs *const tabs = OpenTabs::of(context.panel);
+    const QList<Session *> sessions = tabs ? tabs->sessions() : QList{&context.session};
+    QList<ComparePage::Source> sources;
+    QList<ComparePage::Source> ofOtherApi;
+    for (Session *const session : sessions) {
+        for (Link *const link : session->links()) {
+            QList<ComparePage::Source> &list = link->api() == context.link.api() ? sources : ofOtherApi;
+            const auto showStage = [tabs, session, link] {
+                if (tabs)
+                    tabs->lead(*session, {"changes", {}, link->api()});
+            };
+            list.insert(link == &context.link ? 0 : list.size(),
+                        {WriteTarget(*session, nullptr, link->api()).text(), &link->keys(), showStage});
+        }
+    }
+    return sources + ofOtherApi;
+}
+
+void startComparison(const KeyContext &context)
+{
+    QList<KeyTarget> rows = context.browser.selectedRows(2);
+    if (rows.size() < 2 || context.navigator.isOffList())
+        rows = {context.target};
+    context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
+    context.navigator.focusValue();
+}
+
+void showAsTable(const KeyContext &context)
+{
+    const QByteArray &key = context.target.bytes;
+    const QByteArray folder = key.first(directorySize(key, context.separator()));
+    if (!slotOf(key).isEmpty())
+        context.navigator.showTable(slotOf(key), true);
+    else if (!folder.isEmpty())
+        context.navigator.showTable(folder, false);
+    else
+        context.say(KeyCommands::tr("This key is not in a folder"));
+}
+
+} // namespace
+
+QList<KeyCommand> KeyCommands::inspecting()
+{
+    return {
+        {.id = "keys.history",
+         .text = tr("History"),
+         .terms = tr("versions, restore a value"),
+         .icon = Glyph::History,
+         .shortcut = systemkeys::history,
+         .effect = Effect::Reads,
+         .section = MenuSection::Time,
+         .places = {MenuBar, KeyMenus, FolderMenu, History},
+         .whyNot =
+             [](const KeyContext &c) {
+                 if (c.target.isStaged)
+                     return needsStoredRow(c);
+                 return c.target.isDirectory() ? needsPast(c) : needsRow(c);
+             },
+         .run =
+             [](const KeyContext &c) {
+                 if (c.target.isKey())
+                     c.navigator.showHistory(c.target.bytes);
+                 else
+                     c.lead({.workspace = "keys", .item = c.target.bytes, .revision = 0, .isFolder = true});
+             }},
+        {.id = "keys.travel",
+         .text = tr("Ti&me Travel"),
+         .terms = tr("keys at a revision, restore a folder"),
+         .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_H,
+         .effect = Effect::Reads,
+         .section = MenuSection::Time,
+         .places = {MenuBar, ListMenu},
+         .whyNot = needsPast,
+         .run =
+             [](const KeyContext &c) { c.lead({.workspace = "keys", .item = c.key.key(), .revision = 0}); }},
+        alsoForResults(ResultAction::Watch, {.id = "keys.watch",
+                                             .text = tr("&Watch"),
+                                             .terms = tr("Watch This"),
+                                             .effect = Effect::Reads,
+                                             .section = MenuSection::Time,
+                                             .places = {MenuBar, KeyMenus},
+                                             .whyNot =
+                                                 [](const KeyContext &c) {
+                                                     return c.features().changes
+                                                                ? needsRow(c)
+                                                                : tr("A snapshot cannot be watched.");
+                                                 },
+                                             .run =
+                                                 [](const KeyContext &c) {
+                                                     c.lead({.workspace = "watch",
+                                                             .item = c.target.bytes,
+                                                             .api = c.link.api(),
+                                                             .isFolder = c.target.isDirectory()});
+                                                 }}),
+        {.id = "keys.compare",
+         .text = tr("Compare With…"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Time,
+         .places = {MenuBar, KeyMenus},
+         .whyNot = needsStoredKey,
+         .run = startComparison},
+        {.id = "keys.table",
+         .text = tr("Show as Ta&ble"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Time,
+         .places = {MenuBar, KeyMenus, ShowTable},
+         .whyNot = needsRow,
+         .run = showAsTable},
+    };
+}
+
+} // namespace etcdscope

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/commands/keycontext.h"
+
+#include "core/edit/keyspace.h"
+#include "core/session/link.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/workspace/workspace.h"
+
+namespace etcdscope {
+
+KeyContext KeyContext::forChecking() const
+{
+    KeyContext context = *this;
+    context.target = navigator.announcedTarget();
+    context.hasSeveral = navigator.hasSeveral();
+    return context;
+}
+
+KeyContext KeyContext::forRunning(bool checked) const
+{
+    page.flush();
+    KeyContext context = forChecking();
+    context.target = navigator.currentTarget();
+    context.isChecked = checked;
+    return context;
+}
+
+KeySpace &KeyContext::keys() const
+{
+    return link.keys();
+}
+
+StoreFeatures KeyContext::features() const
+{
+    return keys().store().features();
+}
+
+char KeyContext::separator() const
+{
+    return keys().index().separator();
+}
+
+SelectedKeys KeyContext::selection() const
+{
+    return navigator.selection();
+}
+
+void KeyContext::say(const QString &text) const
+{
+    emit navigator.noted(text);
+}
+
+void KeyContext::lead(const Destination &destination) const
+{
+    Workspace::lead(&page, destination);
+}
+
+} // namespace etcdscope

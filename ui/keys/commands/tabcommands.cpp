@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/openkey.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keytabs.h"
+
+#include <QByteArrayList>
+
+namespace etcdscope {
+
+namespace {
+
+QString needsTab(const KeyContext &context)
+{
+    return context.panel.tabBar().count() > 0 ? QString() : KeyCommands::tr("No key is open.");
+}
+
+QString needsOpenKey(const KeyContext &context)
+{
+    return context.key.state() != OpenKey::State::Nothing ? QString() : KeyCommands::tr("No key is open.");
+}
+
+void closeOtherTabs(const KeyContext &context)
+{
+    QByteArrayList others = context.panel.tabBar().keys();
+    others.removeOne(context.key.key());
+    context.tabs.close(others);
+}
+
+} // namespace
+
+QList<KeyCommand> KeyCommands::tabbing()
+{
+    return {
+        {.id = "keys.nextTab",
+         .text = tr("&Next Key"),
+         .shortcut = Qt::CTRL | Qt::Key_PageDown,
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .whyNot = needsTab,
+         .run = [](const KeyContext &c) { c.tabs.step(1); }},
+        {.id = "keys.previousTab",
+         .text = tr("&Previous Key"),
+         .shortcut = Qt::CTRL | Qt::Key_PageUp,
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .whyNot = needsTab,
+         .run = [](const KeyContext &c) { c.tabs.step(-1); }},
+        {.id = "keys.pinTab",
+         .text = tr("&Keep Key Open"),
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .places = {TabMenu},
+         .whyNot = needsOpenKey,
+         .run = [](const KeyContext &c) { c.panel.tabBar().pin(c.key.key()); }},
+        {.id = "keys.closeTab",
+         .text = tr("&Close Key"),
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .places = {TabMenu},
+         .whyNot = needsOpenKey,
+         .run = [](const KeyContext &c) { c.tabs.close({c.key.key()}); }},
+        {.id = "keys.closeOtherTabs",
+         .text = tr("Close &Other Keys"),
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .places = {TabMenu},
+         .whyNot = needsOpenKey,
+         .run = closeOtherTabs},
+        {.id = "keys.closeAllTabs",
+         .text = tr("Close &All Keys"),
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .places = {TabMenu},
+         .whyNot = needsTab,
+         .run = [](const KeyContext &c) { c.tabs.close(c.panel.tabBar().keys()); }},
+        {.id = "keys.reopenTab",
+         .text = tr("&Reopen Closed Key"),
+         .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_T,
+         .effect = Effect::Reads,
+         .section = MenuSection::KeyTabs,
+         .places = {TabMenu},
+         .whyNot =
+             [](const KeyContext &c) { return c.tabs.canReopen() ? QString() : tr("No key was closed."); },
+         .run = [](const KeyContext &c) { c.tabs.reopen(); }},
+        {.id = "keys.undoDiscard",
+         .text = tr("Undo Discard"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Undo,
+         .places = {MenuBar},
+         .whyNot =
+             [](const KeyContext &c) {
+                 return c.tabs.canUndoDiscard() ? QString() : tr("No edit was discarded.");
+             },
+         .run = [](const KeyContext &c) { c.tabs.undoDiscard(); }},
+    };
+}
+
+} // namespace etcdscope

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/link.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/text/destination.h"
+#include "ui/workspace/transferrequest.h"
+
+#include <memory>
+
+namespace etcdscope {
+
+namespace {
+
+void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
+{
+    const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &context.keys()});
+    const SelectedKeys selected =
+        kind == TransferRequest::Kind::Import ? SelectedKeys() : context.selection();
+    if (selected.only.isDirectory()) {
+        request->prefix = selected.only.bytes;
+    } else if (!selected.parts.empty()) {
+        request->prefix = selected.commonParent(context.separator());
+        request->selection = selected.ranges();
+    }
+    context.lead({.workspace = "transfer", .item = {}, .api = context.link.api(), .transfer = request});
+}
+
+} // namespace
+
+QList<KeyCommand> KeyCommands::transferring()
+{
+    using Kind = TransferRequest::Kind;
+    return {
+        {.id = "keys.loadFile",
+         .text = tr("&Load Value from File…"),
+         .section = MenuSection::ValueFile,
+         .places = {MenuBar, ValueMenu},
+         .whyNot = [](const KeyContext &c) { return c.page.refusals().load; },
+         .run = [](const KeyContext &c) { c.page.loadFile(); }},
+        {.id = "keys.saveFile",
+         .text = tr("Save Value to &File…"),
+         .section = MenuSection::ValueFile,
+         .places = {MenuBar, KeyMenus, SaveFile},
+         .whyNot = needsEditor,
+         .run = [](const KeyContext &c) { c.page.saveFile(); }},
+        alsoForResults(ResultAction::Export, {.id = "keys.export",
+                                              .text = tr("E&xport…"),
+                                              .icon = Glyph::Download,
+                                              .effect = Effect::Reads,
+                                              .section = MenuSection::Transfer,
+                                              .places = {MenuBar, KeyMenus, ListMenu, FolderMenu, Export},
+                                              .run =
+                                                  [](const KeyContext &c) {
+                                                      if (!c.panel.exportTableMatches())
+                                                          startTransfer(c, Kind::Export);
+                                                  }}),
+        {.id = "keys.import",
+         .text = tr("Import…"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Transfer,
+         .places = {MenuBar, ListMenu},
+         .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
+        alsoForResults(ResultAction::CopyTo,
+                       {.id = "keys.copyTo",
+                        .text = tr("Copy To…"),
+                        .terms = tr("migrate from v2 to v3"),
+                        .effect = Effect::Reads,
+                        .section = MenuSection::Transfer,
+                        .places = {MenuBar, KeyMenus},
+                        .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
+        alsoForResults(ResultAction::Compare,
+                       {.id = "keys.differences",
+                        .text = tr("Compare Folder With…"),
+                        .terms = tr("differences, compare clusters"),
+                        .effect = Effect::Reads,
+                        .section = MenuSection::Transfer,
+                        .places = {MenuBar, KeyMenus},
+                        .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),
+    };
+}
+
+} // namespace etcdscope

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/session/session.h"
+#include "core/tables/slots.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/commands/keycommand.h"
+#include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/values/valueeditor.h"
+#include "ui/values/valueviewer.h"
+
+namespace etcdscope {
+
+namespace {
+
+QString needsFolder(const KeyContext &context)
+{
+    return context.target.isDirectory() ? QString() : KeyCommands::tr("Select a folder first.");
+}
+
+QString needsLoading(const KeyContext &context)
+{
+    const LiveFeed::State state = context.keys().feed().state();
+    const bool isLoading = state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing;
+    return isLoading ? QString() : KeyCommands::tr("No keys are loading.");
+}
+
+} // namespace
+
+QList<KeyCommand> KeyCommands::viewing()
+{
+    QList<KeyCommand> commands{
+        {.id = "keys.typedTables",
+         .text = tr("T&yped Tables"),
+         .terms = tr("slots, txaioetcd"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Panels,
+         .places = {ListMenu},
+         .whyNot =
+             [](const KeyContext &c) {
+                 return c.features().binaryKeysAndValues ? QString() : tr("The v2 API has no binary keys.");
+             },
+         .run =
+             [](const KeyContext &c) {
+                 c.navigator.showTable(slotsOf(c.keys().index()).value(0, bigEndian(1, 2)), true);
+             }},
+        {.id = "keys.schema",
+         .text = tr("Schema and Key Pattern…"),
+         .terms = tr("protobuf, FlatBuffers, format of values"),
+         .section = MenuSection::Panels,
+         .whyNot = needsEditor,
+         .run = [](const KeyContext &c) { c.page.editFormat(); }},
+        {.id = "keys.values",
+         .text = tr("Show Values in &List"),
+         .terms = tr("Values in the List"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Panels,
+         .places = {MenuBar, ShowValues},
+         .toggle = Toggle::OnAndRemembered},
+        {.id = "keys.fitNames",
+         .text = tr("Fit Key Column"),
+         .terms = tr("Fit the Key Column"),
+         .section = MenuSection::Panels,
+         .places = {FitNames},
+         .toggle = Toggle::OnAndRemembered},
+        {.id = "keys.expandBelow",
+         .text = tr("&Expand All"),
+         .terms = tr("Expand All Below"),
+         .scope = Scope::Lists,
+         .section = MenuSection::Folders,
+         .places = {KeyMenus, ListMenu},
+         .whyNot = needsFolder,
+         .run =
+             [](const KeyContext &c) {
+                 if (!c.browser.tree().expandAllBelow())
+                     c.say(tr("Too many keys to expand all"));
+             }},
+        {.id = "keys.collapseBelow",
+         .text = tr("C&ollapse All"),
+         .terms = tr("Collapse All Below"),
+         .scope = Scope::Lists,
+         .section = MenuSection::Folders,
+         .places = {KeyMenus, ListMenu},
+         .whyNot = needsFolder,
+         .run = [](const KeyContext &c) { c.browser.tree().collapseAllBelow(); }},
+        {.id = "keys.readAgain",
+         .text = tr("Reload Ke&ys"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Reading,
+         .places = {KeyMenus, ListMenu},
+         .run =
+             [](const KeyContext &c) {
+                 c.session.refresh();
+                 c.key.reload();
+             }},
+        {.id = "keys.stopReading",
+         .text = tr("S&top Loading"),
+         .shortcut = Qt::Key_Escape,
+         .scope = Scope::Lists,
+         .section = MenuSection::Reading,
+         .whyNot = needsLoading,
+         .run = [](const KeyContext &c) { c.keys().feed().cancelReading(); }},
+        {.id = "keys.readOnDemand",
+         .text = tr("Load &Folders on Demand"),
+         .terms = tr("Load Folders When Opened"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Reading,
+         .places = {KeyMenus, ListMenu, LoadOnDemand},
+         .toggle = Toggle::Off,
+         .isChecked = [](const KeyContext &c) { return c.session.settings().loadMode == LoadMode::OnDemand; },
+         .run =
+             [](const KeyContext &c) {
+                 c.session.setLoadMode(c.isChecked ? LoadMode::OnDemand : LoadMode::Everything);
+             }},
+        {.id = "keys.showHidden",
+         .text = tr("Show Hidden &Keys"),
+         .effect = Effect::Reads,
+         .section = MenuSection::Reading,
+         .places = {KeyMenus, ListMenu},
+         .toggle = Toggle::Off,
+         .isListed = [](const KeyContext &c) { return c.features().hiddenKeys; },
+         .whyNot =
+             [](const KeyContext &c) {
+                 return c.features().hiddenKeys ? QString() : tr("The v3 API has no hidden keys.");
+             },
+         .run = [](const KeyContext &c) { c.browser.showHidden(c.isChecked); }},
+    };
+    int digit = Qt::Key_1;
+    for (const ValueViewer &viewer : valueViewers()) {
+        commands += KeyCommand{.id = "keys.view" + viewer.id,
+                               .text = viewer.title,
+                               .shortcut = digit <= Qt::Key_9 ? QKeySequence(Qt::ALT | Qt::Key(digit))
+                                                              : QKeySequence(),
+                               .section = MenuSection::Viewers,
+                               .run = [id = viewer.id](const KeyContext &c) {
+                                   c.navigator.turnToPanel().page().editor().chooseViewer(id);
+                               }};
+        ++digit;
+    }
+    return commands;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,349 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/keynavigator.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/keys/rowdetails.h"
+#include "core/models/keytreemodel.h"
+#include "ui/keybulk/bulktext.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keyeditor/newkeypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keytabs.h"
+#include "ui/keytree/directoryopener.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs,
+                           ListAndPage &parts, QObject *parent)
+    : QObject(parent)
+    , m_key(key)
+    , m_keys(key.keys())
+    , m_browser(browser)
+    , m_panel(panel)
+    , m_tabs(tabs)
+    , m_parts(parts)
+{
+    connect(&browser, &KeyBrowser::targetChanged, this, &KeyNavigator::show);
+    connect(&browser, &KeyBrowser::selectionSettled, this, &KeyNavigator::selectionSettled);
+    connect(&browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &name) {
+        openKey(name);
+        focusValue();
+    });
+    connect(&browser, &KeyBrowser::keyTyped, this, &KeyNavigator::openTyped);
+    connect(&browser, &KeyBrowser::newKeyRequested, this,
+            [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
+    connect(&browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
+    connect(&parts, &ListAndPage::coversListChanged, this, &KeyNavigator::announceCurrent);
+    connect(&panel, &KeyPanel::left, this, &KeyNavigator::focusList);
+    connect(&panel, &KeyPanel::sheetLeft, this, [this] {
+        show(currentTarget());
+        selectionSettled();
+        focusList();
+    });
+    connect(&panel, &KeyPanel::renaming, this, [this](const QByteArray &newName) { m_renamed = newName; });
+    connect(&panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &name) { startNewKey(name); });
+    connect(&panel, &KeyPanel::tableRequested, this, &KeyNavigator::showTable);
+    connect(&panel, &KeyPanel::openRequested, this, [this](const QByteArray &name) {
+        goToKey(name);
+        if (!m_parts.isAncestorOf(
+                m_parts.window()->focusWidget())) // it went with the button that was pressed
+            focusList();
+    });
+    connect(&key, &OpenKey::opened, this, &KeyNavigator::openFolderInstead, Qt::QueuedConnection);
+    connectTabs();
+    followKeys();
+}
+
+void KeyNavigator::connectTabs()
+{
+    connect(&m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
+        m_isOffList = m_browser.search().isActive(); // revealing the key would end the search
+        m_isOffList ? openKey(key) : goToKey(key);
+        m_parts.turnToPage();
+        if (focusesValue) // passing a Secret's tab is no request to see its values
+            m_panel.page().focusValue(false);
+    });
+    connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
+        m_isOffList = false;
+        focusList();
+        show({});
+        announceCurrent();
+        if (auto *const list = qobject_cast<QAbstractItemView *>(m_browser.focusWidget())) {
+            list->clearSelection(); // so that a click on the same row opens the key again
+            const auto reopen = [this] {
+                if (m_shown.kind == KeyTarget::Kind::None)
+                    show(currentTarget());
+            };
+            connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this, reopen,
+                    Qt::SingleShotConnection);
+        }
+    });
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, const QWidget *now) {
+        if (m_isOffList && m_browser.isAncestorOf(now))
+            show(m_browser.currentTarget());
+    });
+}
+
+void KeyNavigator::followKeys()
+{
+    m_targetUpdate.setSingleShot(true);
+    m_targetUpdate.setInterval(std::chrono::milliseconds(100));
+    connect(&m_targetUpdate, &QTimer::timeout, this, [this] {
+        if (!m_maybeFolder.isEmpty())
+            openFolderInstead();
+        selectRenamed();
+        const KeyTarget target = currentTarget();
+        if (target != m_announced)
+            announce(target);
+        if (target.isDirectory() && m_key.state() == OpenKey::State::Nothing)
+            m_panel.updateDirectory(target);
+    });
+    const auto scheduleUpdate = [this] {
+        if (!m_targetUpdate.isActive())
+            m_targetUpdate.start();
+    };
+    connect(&m_keys.feed(), &LiveFeed::applied, this, scheduleUpdate);
+    connect(&m_keys.feed(), &LiveFeed::progressed, this, scheduleUpdate);
+    connect(&m_keys.stage(), &Stage::changed, this, scheduleUpdate);
+    connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, [this] {
+        if (const BulkRun *run = m_keys.bulk().current())
+            connect(run, &Job::finished, this, [this, run] {
+                emit noted(doneText(*run));
+                m_targetUpdate.start();
+            });
+    });
+}
+
+// --- which keys are meant ---
+
+bool KeyNavigator::isOffList() const
+{
+    return m_isOffList || m_browser.isElsewhere();
+}
+
+bool KeyNavigator::actsOnPanel() const
+{
+    return isOffList() || m_parts.coversList();
+}
+
+KeyTarget KeyNavigator::currentTarget() const
+{
+    return actsOnPanel() ? m_shown : m_browser.currentTarget();
+}
+
+SelectedKeys KeyNavigator::selection() const
+{
+    const SelectedKeys rows =
+        actsOnPanel() ? selectionOf(m_shown, m_keys.index().separator()) : m_browser.selection();
+    return within(rows, m_keys.feed().ranges());
+}
+
+void KeyNavigator::announce(const KeyTarget &target)
+{
+    m_announced = target;
+    emit announced(target);
+}
+
+void KeyNavigator::selectionSettled()
+{
+    const qint64 rows = actsOnPanel() ? 1 : m_browser.selection().rows;
+    const bool hadSeveral = std::exchange(m_selectedRows, rows) > 1;
+    if (hadSeveral != hasSeveral())
+        emit announced(m_announced);
+    if (rows > 1) {
+        m_panel.page().flush();
+        m_panel.showSeveral(rows);
+    } else if (hadSeveral && m_panel.showsSeveral()) {
+        show(currentTarget());
+    }
+}
+
+/// A result that is open in place of the results takes all commands. A key or folder beside the matches of a
+/// text keeps Watch and Delete, which its page offers too.
+bool KeyNavigator::meansResults(ResultAction action) const
+{
+    if (!m_browser.search().isActive() || m_parts.coversList())
+        return false;
+    return (action != ResultAction::Watch && action != ResultAction::Delete) || m_browser.isWide() ||
+           m_shown.kind == KeyTarget::Kind::None;
+}
+
+void KeyNavigator::actOnResults(ResultAction action)
+{
+    const ResultScope scope = m_browser.resultBar().scope();
+    if (const QString refusal = m_browser.resultBar().refusalOf(action); !refusal.isEmpty())
+        emit noted(refusal);
+    else if (action == ResultAction::Delete)
+        turnToPanel().showDelete(searchedKeys(scope, m_keys), scope.query);
+    else
+        Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
+}
+
+// --- going somewhere ---
+
+void KeyNavigator::show(const KeyTarget &target)
+{
+    m_isOffList = false;
+    m_shown = target;
+    announce(target);
+    if (target.isKey())
+        return openKey(target.bytes);
+    m_panel.page().flush();
+    m_key.close();
+    target.isDirectory() ? m_panel.showDirectory(target) : m_panel.showNothing();
+}
+
+void KeyNavigator::openKey(const QByteArray &key)
+{
+    m_shown = {.kind = KeyTarget::Kind::Key, .bytes = key};
+    announceCurrent();
+    m_panel.page().flush();
+    const RowDetails *const details = m_browser.tree().keys().details();
+    const ValuePreviews::Preview *const preview = details ? details->value(key) : nullptr;
+    m_tabs.open(key, preview ? preview->entry : std::nullopt);
+    m_panel.showKey();
+}
+
+void KeyNavigator::goToKey(const QByteArray &key)
+{
+    m_browser.reveal(key);
+    if (isDirectory(key))
+        show({.kind = KeyTarget::Kind::Directory, .bytes = key, .isExplicit = true});
+    else
+        openKey(key);
+}
+
+void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
+{
+    const QByteArray folder = directoryNamed(key, m_keys.index().separator());
+    if (!exactly && !isDirectory(folder) && !m_keys.index().find(key) && m_browser.openFolder(folder)) {
+        show(currentTarget()); // also when it was current already
+        focusList();
+        return;
+    }
+    m_maybeFolder = exactly ? QByteArray() : key;
+    goToKey(key);
+    focusValue();
+}
+
+/// Somebody may go to a folder without the separator at its end, or before it is loaded.
+void KeyNavigator::openFolderInstead()
+{
+    const QByteArray &key = m_key.key();
+    if (m_key.state() != OpenKey::State::Absent || m_key.hasValue())
+        return;
+    const QByteArray folder = directoryNamed(key, m_keys.index().separator());
+    if (!m_keys.index().findDirectory(folder))
+        return;
+    if (isDirectory(folder)) {
+        goToKey(folder);
+    } else if (key == m_maybeFolder) {
+        m_maybeFolder.clear();
+        m_browser.openFolder(folder);
+        show(currentTarget());
+        focusList();
+    }
+}
+
+bool KeyNavigator::isDirectory(const QByteArray &key) const
+{
+    return m_keys.store().features().explicitDirectories && key.endsWith(m_keys.index().separator());
+}
+
+void KeyNavigator::resumeEdit(const QByteArray &key)
+{
+    m_parts.turnToPage();
+    if (key.isEmpty())
+        return m_panel.resumeNewKey();
+    goToKey(key);
+    focusValue();
+}
+
+void KeyNavigator::showHistory(const QByteArray &key)
+{
+    openKey(key);
+    turnToPanel().showHistory();
+}
+
+void KeyNavigator::showTable(const QByteArray &prefix, bool isSlot)
+{
+    if (m_browser.openFolder(prefix)) {
+        show(currentTarget());
+    } else if (isSlot) { // an empty one has no row in the tree
+        m_browser.reveal(prefix);
+        show({});
+        m_panel.showSlot(prefix);
+    } else {
+        m_browser.reveal(prefix);
+        show({.kind = KeyTarget::Kind::Directory, .bytes = prefix, .isExplicit = isDirectory(prefix)});
+    }
+    focusValue();
+}
+
+void KeyNavigator::startNewKey(const QByteArray &beginning, bool isDirectory)
+{
+    m_browser.stopAwaiting();
+    turnToPanel().showNewKey(beginning, isDirectory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
+}
+
+/// Who has renamed a folder goes on with it. Its new row comes with the changes of the cluster.
+void KeyNavigator::selectRenamed()
+{
+    if (m_renamed.isEmpty())
+        return;
+    KeyTreeModel &model = m_browser.tree().keys();
+    QModelIndex row = model.indexOf(m_renamed);
+    if (!row.isValid())
+        row = model.indexOfDirectory(m_renamed);
+    if (m_panel.showsRun() && (!row.isValid() || m_keys.bulk().isBusy()))
+        return; // not yet
+    m_renamed.clear();
+    if (!m_panel.showsRun() || !row.isValid())
+        return; // the user has gone elsewhere
+    m_browser.opener().open(row.parent().data(KeyTreeModel::KeyBytesRole).toByteArray(), false);
+    m_browser.tree().setCurrentIndex(row);
+    m_browser.tree().scrollTo(row);
+}
+
+KeyBrowser &KeyNavigator::turnToList()
+{
+    m_parts.turnToList();
+    return m_browser;
+}
+
+KeyPanel &KeyNavigator::turnToPanel()
+{
+    m_panel.page().flush();
+    m_parts.turnToPage();
+    return m_panel;
+}
+
+void KeyNavigator::focusList()
+{
+    turnToList().focusList();
+}
+
+void KeyNavigator::focusValue()
+{
+    m_parts.turnToPage();
+    if (m_panel.tabBar().isActive()) // the user has come to work on this key
+        m_panel.tabBar().pin(m_key.key());
+    m_panel.focusValue();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/replacelauncher.h"
+
+#include "core/edit/keyspace.h"
+#include "core/session/link.h"
+#include "ui/keybulk/replace/replacepage.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/values/valueeditor.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/workspace/workspace.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+ReplaceLauncher::ReplaceLauncher(Link &link, KeyNavigator &navigator, QObject *parent)
+    : QObject(parent)
+    , m_link(link)
+    , m_navigator(navigator)
+{
+}
+
+void ReplaceLauncher::replaceInValue()
+{
+    if (m_page && m_page->isVisible())
+        return m_page->focusSearch();
+    KeyPanel &panel = m_navigator.turnToPanel();
+    panel.showKey();
+    panel.page().findInValue();
+    panel.page().editor().findAndReplace();
+}
+
+void ReplaceLauncher::replaceInKeys()
+{
+    if (!m_page)
+        createPage();
+    const QByteArray opened = std::exchange(m_opened, {});
+    const bool returns = !opened.isEmpty() && !m_navigator.browser().search().isActive() &&
+                         m_navigator.selection().only.bytes == opened;
+    if (!m_page->isVisible() && !returns && !takeScope())
+        return;
+    m_navigator.turnToPanel().showPage(m_page);
+    ListAndPage::setFullWidth(*m_page);
+    m_page->focusSearch();
+}
+
+void ReplaceLauncher::createPage()
+{
+    m_page = new ReplacePage(m_link, &m_navigator.panel());
+    m_page->hide();
+    connect(m_page, &ReplacePage::cancelled, &m_navigator.panel(), &KeyPanel::leavePage);
+    connect(m_page, &ReplacePage::staged, this, [this] {
+        m_navigator.panel().leavePage();
+        Workspace::lead(m_page, {"changes", {}, m_link.keys().store().api()});
+    });
+    connect(m_page, &ReplacePage::openRequested, this, [this](const QByteArray &key) {
+        m_opened = key;
+        m_navigator.goToKey(key);
+        m_navigator.panel().focusValue();
+    });
+}
+
+/// Gives the page the search results, the selected rows, or the current folder. Returns false, and says why,
+/// if the results cannot be used.
+bool ReplaceLauncher::takeScope()
+{
+    const ResultScope results =
+        m_navigator.browser().search().isActive() ? m_navigator.browser().resultBar().scope() : ResultScope();
+    if (!results.refusal.isEmpty()) {
+        emit m_navigator.noted(results.refusal);
+        return false;
+    }
+    const SelectedKeys selected =
+        results.query.isEmpty() ? m_navigator.selection() : searchedKeys(results, m_link.keys());
+    if (results.query.isEmpty() && selected.rows <= 1) {
+        const KeyTarget target = m_navigator.currentTarget();
+        m_page->setScope(
+            target.isKey() ? parentOf(target.bytes, m_link.keys().index().separator()) : target.bytes, {});
+        return true;
+    }
+    std::vector<KeyRange> ranges;
+    ranges.reserve(selected.parts.size());
+    for (const BulkPart &part : selected.parts)
+        ranges.push_back(part.range);
+    m_page->setScope(results.prefix, ReplaceScope{KeyRanges(std::move(ranges)), results.query});
+    return true;
+}
+
+} // namespace etcdscope

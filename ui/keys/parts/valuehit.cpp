@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/valuehit.h"
+
+#include "core/edit/openkey.h"
+#include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/values/valueeditor.h"
+#include "ui/values/valuefinder.h"
+
+namespace etcdscope {
+
+ValueHit::ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObject *parent)
+    : QObject(parent)
+    , m_browser(browser)
+    , m_open(key)
+    , m_page(page)
+{
+    // Queued, so that the page has its editor and its value.
+    connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::restart, Qt::QueuedConnection);
+    connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::restart, Qt::QueuedConnection);
+    connect(&key, &OpenKey::opened, this, &ValueHit::update, Qt::QueuedConnection);
+}
+
+void ValueHit::restart()
+{
+    m_key.clear();
+    m_isPending = true;
+    update();
+}
+
+void ValueHit::update()
+{
+    if (!m_key.isEmpty() && m_key == m_open.key()) // a reload must not move the cursor
+        return;
+    if (m_finder)
+        m_finder->endHit();
+    m_key.clear();
+    if (!m_isPending || !m_browser.isOnValueHit() || m_browser.currentTarget().bytes != m_open.key() ||
+        m_open.state() == OpenKey::State::Reading)
+        return;
+    m_isPending = false;
+    m_key = m_open.key();
+    m_finder = &m_page.editor().finder();
+    const KeyPattern pattern = m_browser.search().query().text().pattern;
+    m_finder->showHit({.text = pattern.text,
+                       .matchCase = pattern.matchCase,
+                       .isRegex = pattern.kind == KeyPattern::Kind::RegularExpression});
+}
+
+} // namespace etcdscope
