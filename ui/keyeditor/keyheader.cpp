@@ -82,6 +82,11 @@ void KeyHeader::setKey(const QByteArray &key)
     m_key->setKey(key);
 }
 
+QString KeyHeader::spokenKey() const
+{
+    return m_key->accessibleName();
+}
+
 const QByteArray &KeyHeader::key() const
 {
     return m_key->key();
@@ -151,6 +156,11 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
 QString KeyHeader::facts() const
 {
     return m_facts->text();
+}
+
+void KeyHeader::setFactsVisible(bool isVisible)
+{
+    m_facts->parentWidget()->setVisible(isVisible);
 }
 
 void KeyHeader::addBesideFacts(QWidget *link)

@@ -28,6 +28,8 @@ public:
 
     void setKey(const QByteArray &key);
     [[nodiscard]] const QByteArray &key() const;
+    /// The key as a screen reader says it.
+    [[nodiscard]] QString spokenKey() const;
     /// Without facts `words` stand in their place: why there are none.
     void setFacts(const std::optional<Entry> &entry, const QString &words = {});
     /// Which facts there are; those of a store with everything at first.
@@ -36,6 +38,8 @@ public:
     void useClockOf(const LiveFeed &feed);
 
     [[nodiscard]] QString facts() const;
+    /// Shows or hides the second row.
+    void setFactsVisible(bool isVisible);
     /// Takes a link for the end of the second row.
     void addBesideFacts(QWidget *link);
     /// Adds a button behind the name. `action` is borrowed.

@@ -32,9 +32,7 @@
 #include "ui/values/valuefiles.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/announce.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
@@ -555,7 +553,7 @@ void KeyPage::updateFooter()
     const bool editing = m_body->currentIndex() == EditorPage;
     m_footer->setVisible(editing);
     // The diff names the revision and the sizes itself, and needs the room.
-    m_header->findChild<FactsLabel *>()->parentWidget()->setVisible(m_body->currentIndex() != SavePage);
+    m_header->setFactsVisible(m_body->currentIndex() != SavePage);
     m_footer->updateNote();
     updateRefusals();
 }

@@ -77,7 +77,7 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
     column->setSpacing(0);
     column->addWidget(m_head);
     column->addWidget(m_second);
-    column->addWidget(new AppLinks(keys, this));
+    column->addWidget(m_links = new AppLinks(keys, this));
     column->addWidget(m_table, 1);
     column->addWidget(m_app, 1);
     if (keys.store().features().explicitDirectories) {
@@ -127,7 +127,7 @@ void FolderPage::present(const TableScope &scope, bool isExplicit)
         m_directory->buttons().setVisible(isExplicit);
     }
     m_table->open(scope);
-    findChild<AppLinks *>()->setKey(scope.prefix);
+    m_links->setKey(scope.prefix);
     m_app->open(scope.prefix);
     chooseView();
 }

@@ -14,6 +14,7 @@ class QKeyEvent;
 namespace etcdscope {
 
 class ActionRegistry;
+class AppLinks;
 class AppPanel;
 class CommandPlaces;
 class DirectoryPage;
@@ -70,6 +71,7 @@ private:
     QAction *m_recognize;
     FrameRow *m_second;
     FactsLabel *m_facts;
+    AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
     bool m_isExplicit = false;
