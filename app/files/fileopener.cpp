@@ -294,7 +294,7 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
         cluster && !view->session().snapshot() && view->session().monitor()) {
         TimelineRecorder *const recorder = view->observers().recorder();
         view->showWorkspace("cluster");
-        cluster->showItem({.workspace = "cluster", .item = "timeline"});
+        cluster->showItem(ToCluster{ToCluster::Task::Timeline});
         refusal = add(recorder->logs());
     } else if (auto *const inFront = qobject_cast<LogTab *>(m_window.currentTab())) {
         refusal = add(inFront->logs());
@@ -382,8 +382,7 @@ bool FileOpener::handTo(SessionView &view) const
         watch->replay(m_file.path, 0);
     } else {
         const TransferRequest request{.kind = TransferRequest::Kind::Import, .file = m_file.path};
-        workspace->showItem(
-            {.workspace = id, .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+        workspace->showItem(ToTransfer{std::make_shared<TransferRequest>(request)});
     }
     return true;
 }

@@ -127,7 +127,7 @@ void PlaygroundLauncher::welcome(SessionView &view)
     view.restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(limitsKey)}});
     const auto openTour = [&view] {
         if (Workspace *const keys = view.workspace("keys"); keys && view.showWorkspace("keys")) {
-            keys->showItem({.workspace = "keys", .item = welcomeKey});
+            keys->showItem(ToKey{welcomeKey});
             view.messages().dismiss(topic);
         }
     };

@@ -200,9 +200,7 @@ TourStop transferStop(const QString &folder)
     const auto fillPages =
         [path = QDir(folder).filePath(QStringLiteral("features.csv"))](Workspace &workspace, Link &link) {
             const auto present = [&workspace](const TransferRequest &request) {
-                workspace.showItem({.workspace = "transfer",
-                                    .item = {},
-                                    .transfer = std::make_shared<TransferRequest>(request)});
+                workspace.showItem(ToTransfer{std::make_shared<TransferRequest>(request)});
             };
             if (QFile sheet(path);
                 sheet.open(QIODevice::WriteOnly) && sheet.write(sampleSheet) > 0 && sheet.flush())

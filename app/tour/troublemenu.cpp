@@ -257,8 +257,7 @@ void TroubleMenu::startRunaway()
                             .buttons = {{tr("Show Usage"), QStringLiteral("playground.showUsage"),
                                          [view = &m_view] {
                                              if (view->showWorkspace("usage"))
-                                                 view->workspace("usage")->showItem(
-                                                     {.workspace = "usage", .item = {}});
+                                                 view->workspace("usage")->showItem(ToUsage());
                                          }},
                                         {tr("Stop Writer"), QStringLiteral("playground.stopWriter"),
                                          [action = m_stopRunaway] { action->trigger(); }}}});

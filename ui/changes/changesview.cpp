@@ -120,7 +120,7 @@ void ChangesView::addActions(ActionRegistry &registry)
                     {QKeySequence(Qt::Key_Delete)}),
         .open = add(list, "open", tr("&Open in Keys"),
                     [this, list] {
-                        Workspace::lead(this, {"keys", list->current(), m_keys.store().api()});
+                        Workspace::lead(this, ToKey{list->current(), m_keys.store().api()});
                     }),
         .undoLast = add(m_sides, "undoLast", tr("Undo La&st"),
                         [this] { undoStaging(m_keys.stage(), m_keys.drafts()); }),
@@ -199,7 +199,7 @@ void ChangesView::connectParts()
     connect(&m_keys.apply(), &StageApply::finished, m_stage, &StagePanel::selectFirstObstacle);
     connect(m_sheets, &SheetStack::sheetLeft, this, &ChangesView::focusFirst);
     connect(m_undoer, &Undoer::reviewRequested, this, [this](const QString &text) {
-        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
+        Workspace::lead(this, ToStage{.api = m_keys.store().api()});
         m_sheets->message().showMessage(Severity::Note, text);
     });
 

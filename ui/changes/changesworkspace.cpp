@@ -60,7 +60,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     m_quiet.setInterval(100);
     connect(undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
     connect(m_offer, &QAction::triggered, this,
-            [this] { m_offered.undoes != 0 ? void(actUnseen(m_offered)) : redoLast(); });
+            [this] { m_offered.run != 0 ? void(actUnseen(m_offered)) : redoLast(); });
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
     connect(m_spaces, &ApiSwitch::currentIndexChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
@@ -106,7 +106,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
     connect(&keys.journal(), &Journal::added, this, [this, api = keys.store().api()](quint64 id) {
         m_lastStaged = nullptr;
         m_written.api = api;
-        m_written.undoes = id;
+        m_written.run = id;
         if (m_quiet.isActive())
             return;
         m_quiet.start();
@@ -127,7 +127,7 @@ void ChangesWorkspace::offerUndo()
     if (keys.isBeingWritten())
         return;
     m_quiet.stop();
-    const JournalRun *const run = keys.journal().find(m_written.undoes);
+    const JournalRun *const run = keys.journal().find(m_written.run);
     if (!run || run->size() == 0 || run->summary().hasUnknown || run->tag.kind == RunTag::Kind::BrokenLock)
         return emit offerRequested({}, nullptr);
     m_offered = m_written;
@@ -216,8 +216,10 @@ void ChangesWorkspace::bringToFront(const QWidget &part)
 
 void ChangesWorkspace::showItem(const Destination &destination)
 {
-    turnTo(viewOf(destination.api));
-    openView().showStage(destination.item);
+    if (const auto *const to = std::get_if<ToStage>(&destination)) {
+        turnTo(viewOf(to->api));
+        openView().showStage(to->key);
+    }
 }
 
 void ChangesWorkspace::showJob(const Job &job)
@@ -228,9 +230,10 @@ void ChangesWorkspace::showJob(const Job &job)
 
 bool ChangesWorkspace::actUnseen(const Destination &destination)
 {
-    if (destination.undoes != 0)
-        viewOf(destination.api).undoer().undo(destination.undoes);
-    return destination.undoes != 0;
+    const auto *const to = std::get_if<ToUndo>(&destination);
+    if (to)
+        viewOf(to->api).undoer().undo(to->run);
+    return to != nullptr;
 }
 
 qint64 ChangesWorkspace::badge() const

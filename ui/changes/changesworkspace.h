@@ -58,8 +58,8 @@ private:
     QList<ChangesView *> m_views;
     ChangesView *m_lastStaged = nullptr; // null if something was written since
     QAction *m_offer;
-    Destination m_offered;
-    Destination m_written;
+    ToUndo m_offered;
+    ToUndo m_written;
     QTimer m_quiet; // until a run has ended
 };
 

@@ -85,9 +85,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
         const JournalRun *const run = m_keys.journal().find(current());
         if (index.column() == PositionColumn && run && run->summary().position.isValid() &&
             m_keys.store().features().history)
-            Workspace::lead(
-                this,
-                {.workspace = "keys", .item = run->at(0).key, .revision = run->summary().position.value});
+            Workspace::lead(this, ToPast{.item = run->at(0).key, .revision = run->summary().position.value});
     });
 }
 

@@ -115,8 +115,7 @@ void SettleSheet::resolve()
                              .isNew = !write.expected,
                              .value = write.value});
     emit cancelled();
-    Workspace::lead(
-        this, {.workspace = "keys", .item = write.key, .api = m_keys.store().api(), .wantsResolve = true});
+    Workspace::lead(this, ToKey{write.key, m_keys.store().api(), ToKey::Show::Conflicts});
 }
 
 } // namespace etcdscope

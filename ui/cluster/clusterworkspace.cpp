@@ -173,20 +173,23 @@ void ClusterWorkspace::showJob(const Job &job)
 
 void ClusterWorkspace::showItem(const Destination &destination)
 {
-    if (destination.item == "timeline")
+    using Task = ToCluster::Task;
+    const auto *const to = std::get_if<ToCluster>(&destination);
+    if (!to)
+        return;
+    if (to->task == Task::Timeline)
         return showPage(m_timeline->page());
-    QAction *const action = destination.item == "compact"      ? m_actions.compact
-                            : destination.item == "defragment" ? m_actions.defragment
-                            : destination.item == "recover"    ? m_actions.recover
-                            : destination.item == "quorum"     ? m_actions.recoverQuorum
-                                                               : nullptr;
+    QAction *const action = to->task == Task::Compact      ? m_actions.compact
+                            : to->task == Task::Defragment ? m_actions.defragment
+                            : to->task == Task::Recover    ? m_actions.recover
+                                                           : m_actions.recoverQuorum;
     if (!action)
         return;
     updateActions();
     trigger(action);
     if (auto *const sheet = qobject_cast<PlanSheet *>(m_sheets->sheet());
-        sheet && action->isEnabled() && destination.revision > 0)
-        sheet->keepSince(destination.revision.value_or(0));
+        sheet && action->isEnabled() && to->keepSince > 0)
+        sheet->keepSince(to->keepSince);
 }
 
 bool ClusterWorkspace::isV3() const

@@ -84,8 +84,7 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, SessionObservers &observe
     connect(m_showCommands, &QAction::triggered, this, &SnapshotWorkspace::showCommands);
     connect(m_back, &QAction::triggered, this, [this] { showPage(m_pages->widget(0)); });
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
-    connect(m_showUsage, &QAction::triggered, this,
-            [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
+    connect(m_showUsage, &QAction::triggered, this, [this] { emit itemRequested(ToUsage()); });
     connect(m_saveReport, &QAction::triggered, this,
             [this, &session, &observers] { saveReport(session, observers, {}, this); });
     m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
@@ -375,10 +374,11 @@ void SnapshotWorkspace::showJob(const Job &job)
 
 void SnapshotWorkspace::showItem(const Destination &destination)
 {
-    if (!m_memberPage || !destination.item.startsWith("entry/"))
+    const auto *const to = std::get_if<ToWalEntry>(&destination);
+    if (!m_memberPage || !to)
         return;
     showPage(m_memberPage);
-    m_memberPage->showRow(destination.item.sliced(6).toLongLong());
+    m_memberPage->showRow(to->row);
 }
 
 bool SnapshotWorkspace::isInFront(const QWidget &part) const

@@ -165,7 +165,7 @@ void MemberFilesPage::showList()
 
 void MemberFilesPage::showRevision(qint64 revision)
 {
-    Workspace::lead(this, {.workspace = "keys", .item = {}, .revision = revision});
+    Workspace::lead(this, ToPast{.revision = revision});
 }
 
 void MemberFilesPage::focusInEvent(QFocusEvent *)

@@ -105,8 +105,7 @@ void RequestPane::makeActions(ActionRegistry &registry)
     m_tickNone = registry.add(
         m_table, {.id = "requests.tickNone", .text = tr("Select &None"), .group = tr("Requests")});
     connect(m_history, &QAction::triggered, this, [this] {
-        Workspace::lead(this,
-                        {.workspace = "keys", .item = m_key.value_or(QByteArray()), .wantsHistory = true});
+        Workspace::lead(this, ToKey{.key = m_key.value_or(QByteArray()), .show = ToKey::Show::History});
     });
     connect(m_tickAll, &QAction::triggered, this, [this] { m_keys->tickAll(true); });
     connect(m_tickNone, &QAction::triggered, this, [this] { m_keys->tickAll(false); });

@@ -121,8 +121,8 @@ void AppLinks::refresh()
 
 void AppLinks::openLink(const QByteArray &key)
 {
-    Workspace::lead(
-        this, {.workspace = "keys", .item = key, .api = m_keys.store().api(), .isFolder = key.endsWith('/')});
+    const Api api = m_keys.store().api();
+    Workspace::lead(this, key.endsWith('/') ? Destination(ToFolder{key, api}) : ToKey{key, api});
 }
 
 } // namespace etcdscope

@@ -16,7 +16,9 @@ ChangeNote::ChangeNote(OpenKey &key, QWidget *parent)
     connect(&key, &OpenKey::opened, this, &ChangeNote::follow);
     connect(&key.keys().stage(), &Stage::changed, this, &ChangeNote::follow);
     connect(this, &NoteLine::linkClicked, this, [this] {
-        Workspace::lead(this, {"changes", m_key.key(), m_key.keys().store().api(), m_deletion});
+        const Api api = m_key.keys().store().api();
+        Workspace::lead(this,
+                        m_deletion != 0 ? Destination(ToUndo{m_deletion, api}) : ToStage{m_key.key(), api});
     });
 }
 

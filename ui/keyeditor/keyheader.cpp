@@ -50,9 +50,8 @@ KeyHeader::KeyHeader(char separator, QWidget *parent)
         button->setAutoRaise(true);
         button->setFocusPolicy(Qt::StrongFocus);
     }
-    connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
-        Workspace::lead(this, {.workspace = "keys", .item = key(), .revision = revision});
-    });
+    connect(m_facts, &FactsLabel::linkClicked, this,
+            [this](qint64 revision) { Workspace::lead(this, ToPast{.item = key(), .revision = revision}); });
     m_facts->setObjectName(QStringLiteral("keyFacts"));
 
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);

@@ -156,7 +156,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions
     connect(&target, &WriteTarget::changed, this, &KeyPage::showNotice);
     connect(m_notice, &EmptyView::activated, this, [this] {
         if (m_key.state() == OpenKey::State::Absent && m_hasLog)
-            Workspace::lead(this, {.workspace = "keys", .item = m_key.key(), .wantsHistory = true});
+            Workspace::lead(this, ToKey{.key = m_key.key(), .show = ToKey::Show::History});
         else if (m_key.state() == OpenKey::State::Absent || mayWriteUnread())
             emit createRequested(m_key.key());
         else

@@ -13,9 +13,7 @@ LeaseNote::LeaseNote(Leases &leases, QWidget *parent)
     , m_leases(leases)
 {
     setContentsMargins(16, 4, 12, 4);
-    connect(this, &NoteLine::linkClicked, this, [this] {
-        Workspace::lead(this, {"leases", QByteArray::number(m_id)});
-    });
+    connect(this, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLease{m_id}); });
 }
 
 void LeaseNote::setLease(qint64 id)

@@ -50,9 +50,7 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     rows->addLayout(row);
     rows->addWidget(m_scope);
     addRow(rows);
-    connect(m_show, &QPushButton::clicked, this, [this] {
-        Workspace::lead(this, {"leases", QByteArray::number(lease())});
-    });
+    connect(m_show, &QPushButton::clicked, this, [this] { Workspace::lead(this, ToLease{lease()}); });
     connect(&m_board, &LeaseBoard::changed, this, &LeasePanel::tick);
     check();
 }

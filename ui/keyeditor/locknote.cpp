@@ -12,7 +12,7 @@ LockNote::LockNote(const LockObserver *locks, QWidget *parent)
     , m_locks(locks)
 {
     setContentsMargins(16, 4, 12, 4);
-    connect(this, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, {"locks", m_id}); });
+    connect(this, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLock{m_id}); });
 }
 
 void LockNote::setEntry(const std::optional<Entry> &entry)

@@ -66,10 +66,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     connect(m_ownerLink, &QPushButton::clicked, this, &ObjectPanel::goToOwner);
     connect(m_owned, &QPushButton::clicked, this, [this] {
         if (m_object)
-            Workspace::lead(this, {.workspace = "keys",
-                                   .item = {},
-                                   .api = m_key.keys().store().api(),
-                                   .query = std::make_shared<QueryText>(ownedObjectsQuery(*m_object))});
+            Workspace::lead(this, ToResults{ownedObjectsQuery(*m_object), m_key.keys().store().api()});
     });
     connect(m_ownedBySecret, &QPushButton::clicked, m_owned, &QPushButton::click);
     connect(&key, &OpenKey::opened, this, &ObjectPanel::followKey);
@@ -242,7 +239,7 @@ void ObjectPanel::goToOwner()
 void ObjectPanel::open(const QByteArray &key)
 {
     if (!key.isEmpty())
-        Workspace::lead(this, {"keys", key, m_key.keys().store().api()});
+        Workspace::lead(this, ToKey{key, m_key.keys().store().api()});
 }
 
 } // namespace etcdscope

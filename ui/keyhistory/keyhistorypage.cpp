@@ -84,12 +84,9 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, const Snapshot
                                       ? tr("entry %1").arg(formatNumber(m_log->stepOf(*offered())->index))
                                       : positionText(m_key.features(), offered()->revision)));
           }))
-    , m_travel(newButton(tr("Keys at This Revision"), "historyTravel",
-                         [this] {
-                             Workspace::lead(
-                                 this,
-                                 {.workspace = "keys", .item = m_key.key(), .revision = chosen()->revision});
-                         }))
+    , m_travel(newButton(
+          tr("Keys at This Revision"), "historyTravel",
+          [this] { Workspace::lead(this, ToPast{.item = m_key.key(), .revision = chosen()->revision}); }))
     , m_stage(newButton(tr("Stage"), "historyStage", [this] { restore(true); }))
     , m_restore(newButton(tr("Restore…"), "historyRestore", [this] { restore(false); }))
 {
@@ -162,9 +159,8 @@ void KeyHistoryPage::buildLayout()
         m_request = new NoteLine(Glyph::History, QStringLiteral("historyRequest"), this);
         m_request->setContentsMargins(m_note->contentsMargins());
         layout->insertWidget(layout->indexOf(m_note), m_request);
-        connect(m_request, &NoteLine::linkClicked, this, [this] {
-            Workspace::lead(this, {"cluster", "entry/" + QByteArray::number(m_log->stepOf(*chosen())->row)});
-        });
+        connect(m_request, &NoteLine::linkClicked, this,
+                [this] { Workspace::lead(this, ToWalEntry{m_log->stepOf(*chosen())->row}); });
         m_recovered = new RecoveredKeysBar(QStringLiteral("historyRecovered"), files->clusterId, this);
         layout->addWidget(m_recovered);
     } else {
@@ -545,7 +541,7 @@ void KeyHistoryPage::restore(bool stages)
         write.expected = m_key.current();
         write.isVerbatim = true;
         m_key.keys().stage().put({write});
-        return Workspace::lead(this, {"changes", {}, m_key.keys().store().api()});
+        return Workspace::lead(this, ToStage{.api = m_key.keys().store().api()});
     }
     const QByteArray value = *chosen()->value;
     if (!m_key.keys().drafts().restore({.key = m_key.key(),

@@ -231,7 +231,7 @@ void RestorePanel::stage()
         emit noted(tr("Staged %1. Skipped %2 with another staged change.")
                        .arg(keysText(changes.size()), keysText(leftOut)));
     else
-        Workspace::lead(this, {"changes", {}, m_present.store().api()});
+        Workspace::lead(this, ToStage{.api = m_present.store().api()});
 }
 
 void RestorePanel::resizeEvent(QResizeEvent *)

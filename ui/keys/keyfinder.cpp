@@ -40,10 +40,7 @@ QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
         const int rank = matchRank(kept.name, typed);
         if (typed.isEmpty() || rank > 3)
             continue;
-        const Destination destination{.workspace = "keys",
-                                      .item = {},
-                                      .api = m_keys.store().api(),
-                                      .query = std::make_shared<QueryText>(kept.text)};
+        const Destination destination = ToResults{kept.text, m_keys.store().api()};
         queries.append(
             {.name = kept.name, .place = tr("Saved query"), .rank = rank, .open = [this, destination] {
                  Workspace::lead(static_cast<QWidget *>(parent()), destination);

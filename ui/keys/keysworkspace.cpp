@@ -100,42 +100,54 @@ void KeysWorkspace::bringToFront(const QWidget &part)
 
 void KeysWorkspace::showItem(const Destination &destination)
 {
-    for (Link *link : m_session.links()) {
-        if (link->api() == destination.api)
-            openKeySpace(link->keys());
-    }
-    if (destination.transfer)
-        return KeyPaste::askToDeleteOriginals(openView().navigator(), *destination.transfer);
-    if (destination.revision)
-        return travel(destination);
-    if (destination.query)
-        return openView().showQuery(*destination.query);
-    if (destination.isFolder && !destination.item.isEmpty()) // as Go to Key does
-        return emit openView().browser().keyTyped(destination.item, false);
-    const DraftStore &drafts = openView().keys().drafts();
-    const bool isEdited =
-        destination.item.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(destination.item);
-    if (isEdited && !destination.wantsHistory && !destination.wantsResolve)
-        return openView().navigator().resumeEdit(destination.item);
-    goToKey(destination.item);
-    destination.wantsHistory ? openView().navigator().showHistory(destination.item) : focusFirst();
-    if (destination.wantsResolve)
-        openView().conflicts().open(destination.item);
+    if (const auto *const key = std::get_if<ToKey>(&destination))
+        showKey(*key);
+    else if (const auto *const past = std::get_if<ToPast>(&destination))
+        travel(*past);
+    else if (const auto *const results = std::get_if<ToResults>(&destination))
+        openApi(results->api).showQuery(results->query);
+    else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
+        KeyPaste::askToDeleteOriginals(openApi(originals->api).navigator(), *originals->request);
+    else if (const auto *const folder = std::get_if<ToFolder>(&destination))
+        folder->prefix.isEmpty() ? showKey({.api = folder->api})
+                                 : openApi(folder->api).navigator().openTyped(folder->prefix, false);
 }
 
-void KeysWorkspace::travel(const Destination &destination)
+KeySpaceView &KeysWorkspace::openApi(Api api)
 {
-    KeySpace &keys = openView().keys();
+    for (Link *link : m_session.links()) {
+        if (link->api() == api)
+            openKeySpace(link->keys());
+    }
+    return openView();
+}
+
+void KeysWorkspace::showKey(const ToKey &to)
+{
+    KeySpaceView &view = openApi(to.api);
+    const DraftStore &drafts = view.keys().drafts();
+    const bool isEdited = to.key.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(to.key);
+    if (isEdited && to.show == ToKey::Show::Value)
+        return view.navigator().resumeEdit(to.key);
+    view.goToKey(to.key);
+    to.show == ToKey::Show::History ? view.navigator().showHistory(to.key) : focusFirst();
+    if (to.show == ToKey::Show::Conflicts)
+        view.conflicts().open(to.key);
+}
+
+void KeysWorkspace::travel(const ToPast &destination)
+{
+    KeySpace &keys = openApi(destination.api).keys();
     if (!keys.store().features().history)
         return;
     PastTree::Place place = PastTree::placeIn(openView().browser());
     place.key = destination.isFolder ? QByteArray() : destination.item;
-    if (destination.query) {
-        place.search = *destination.query;
+    if (!destination.query.isEmpty()) {
+        place.search = destination.query;
         place.isRun = true;
     }
     m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
-                                *destination.revision, place, this);
+                                destination.revision, place, this);
     connect(m_past, &TimeTravelPage::left, this, [this] {
         if (m_past)
             takeQueryOfPast();
@@ -264,8 +276,7 @@ void KeysWorkspace::restoreNamespace()
         request.prefix = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
         request.revision = m_past->revision();
     }
-    emit itemRequested(
-        {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    emit itemRequested(ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 
 // --- several ---

@@ -67,7 +67,9 @@ public:
     [[nodiscard]] const OpenKey &current() const;
 
 private:
-    void travel(const Destination &destination);
+    KeySpaceView &openApi(Api api);
+    void showKey(const ToKey &to);
+    void travel(const ToPast &destination);
     void takeQueryOfPast();
     void returnToNow();
     void addJoined();

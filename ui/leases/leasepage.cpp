@@ -54,7 +54,7 @@ LeasePage::LeasePage(Link &link, const LeaseActions &actions)
     connect(&m_keys->list(), &GroupedList::chosen, this, &LeasePage::changed, Qt::QueuedConnection);
     connect(&m_keys->list(), &GroupedList::activated, actions.showKey, &QAction::trigger);
     connect(m_trouble, &NoteLine::linkClicked, actions.attach, &QAction::trigger);
-    connect(m_lock, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, {"locks", lockId()}); });
+    connect(m_lock, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLock{lockId()}); });
 }
 
 const LeaseContents &LeasePage::contents() const

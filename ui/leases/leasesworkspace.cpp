@@ -87,9 +87,7 @@ void LeasesWorkspace::buildActions()
         .detach = addCommand("detach", tr("&Detach Key"), Writes,
                              [this] { setLease(m_page->currentKey(), LeaseChoice::detach()); }),
         .showKey = addCommand("showKey", tr("S&how Key"), Reads,
-                              [this] {
-                                  emit itemRequested({"keys", m_page->currentKey()});
-                              }),
+                              [this] { emit itemRequested(ToKey{m_page->currentKey()}); }),
         .copy = addCommand("copy", tr("Copy &ID"), Local,
                            [this] {
                                QGuiApplication::clipboard()->setText(leaseText(currentId()));

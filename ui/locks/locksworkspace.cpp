@@ -90,14 +90,13 @@ void LocksWorkspace::buildActions()
         .remove = addCommand("break", tr("&Break Lock…"), Writes, [this] { askToBreak(); },
                              {QKeySequence(Qt::Key_Delete)}),
         .copyCompare = addCommand("copyCompare", tr("Copy as T&xn Condition"), Local, copyCompare),
-        .showKey = addCommand(
-            "showKey", tr("Show &Key"), Reads,
-            [this] {
-                emit itemRequested({"keys", m_page->current()->key, linkOf(list().current())->api()});
-            }),
-        .showLease = addCommand("showLease", tr("Show &Lease"), Reads, [this] {
-            emit itemRequested({"leases", QByteArray::number(m_page->current()->lease)});
-        })};
+        .showKey =
+            addCommand("showKey", tr("Show &Key"), Reads,
+                       [this] {
+                           emit itemRequested(ToKey{m_page->current()->key, linkOf(list().current())->api()});
+                       }),
+        .showLease = addCommand("showLease", tr("Show &Lease"), Reads,
+                                [this] { emit itemRequested(ToLease{m_page->current()->lease}); })};
     m_actions.showKey->setIcon(glyphIcon(Glyph::Keys));
 
     const auto onEach = [this](void (LockObserver::*act)()) {

@@ -230,8 +230,7 @@ void LogPanel::buildTable()
         const Operation &operation = m_log.operation(m_filtered->mapToSource(cell).row());
         if (cell.column() == OperationLogModel::Revision && operation.revision > 0 &&
             !operation.method.startsWith("v2"))
-            Workspace::lead(this,
-                            {.workspace = "keys", .item = operation.key, .revision = operation.revision});
+            Workspace::lead(this, ToPast{.item = operation.key, .revision = operation.revision});
     });
     connect(m_filtered, &QAbstractItemModel::modelReset, this, [this] {
         updateDetails();

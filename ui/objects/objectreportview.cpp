@@ -78,11 +78,8 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     connect(m_page, &AdvicePage::keyRequested, this, [this](const QByteArray &key) { open(key); });
     connect(m_page, &AdvicePage::revisionRequested, this, [this](qint64 revision) {
         const QByteArray &key = m_page->advice().key;
-        Workspace::lead(this, {.workspace = "keys",
-                               .item = key,
-                               .api = m_api,
-                               .revision = revision,
-                               .isFolder = key.endsWith('/')});
+        Workspace::lead(
+            this, ToPast{.item = key, .api = m_api, .revision = revision, .isFolder = key.endsWith('/')});
     });
 }
 
@@ -144,7 +141,7 @@ ObjectAdvice ObjectReportView::adviceOf(const QByteArray &row) const
 
 void ObjectReportView::open(const QByteArray &key, bool wantsHistory)
 {
-    Workspace::lead(this, {.workspace = "keys", .item = key, .api = m_api, .wantsHistory = wantsHistory});
+    Workspace::lead(this, ToKey{key, m_api, wantsHistory ? ToKey::Show::History : ToKey::Show::Value});
 }
 
 void ObjectReportView::focusList()

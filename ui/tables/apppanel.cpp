@@ -100,9 +100,8 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
         if (m_reader)
             m_reader->retry();
     });
-    connect(m_staged, &NoteLine::linkClicked, this, [this] {
-        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
-    });
+    connect(m_staged, &NoteLine::linkClicked, this,
+            [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
 }
 
 AppPanel::~AppPanel()

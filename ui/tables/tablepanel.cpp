@@ -166,8 +166,8 @@ void TablePanel::connectParts()
     });
     connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
     connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
-        const auto query = std::make_shared<QueryText>(m_table.contents()->outcome.shownQuery().text());
-        Workspace::lead(this, {.workspace = "keys", .item = {}, .api = m_keys.store().api(), .query = query});
+        const QueryText query = m_table.contents()->outcome.shownQuery().text();
+        Workspace::lead(this, ToResults{query, m_keys.store().api()});
     });
     connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
     for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
@@ -178,9 +178,8 @@ void TablePanel::connectParts()
     });
     connect(&m_actions->stager(), &RowStager::indexesChanged, this, &TablePanel::sayIndexes);
     connect(m_indexNote, &NoteLine::linkClicked, this, &TablePanel::followIndex);
-    connect(m_staged, &NoteLine::linkClicked, this, [this] {
-        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
-    });
+    connect(m_staged, &NoteLine::linkClicked, this,
+            [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
     connect(m_actions->subfolders, &QAction::triggered, this, &TablePanel::includeSubfolders);
     connect(m_actions->open, &QAction::triggered, this, [this] {
         const Entry entry = m_model->rowAt(m_view->currentIndex())->entry;
@@ -252,8 +251,7 @@ bool TablePanel::exportMatches()
     }
     if (request->selection.isEmpty() && request->query.isEmpty())
         return refuse(tr("No row matches."));
-    Workspace::lead(this,
-                    {.workspace = "transfer", .item = {}, .api = m_keys.store().api(), .transfer = request});
+    Workspace::lead(this, ToTransfer{request, m_keys.store().api()});
     return true;
 }
 

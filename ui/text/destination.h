@@ -1,33 +1,135 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/query/querytext.h"
 #include "core/store/api.h"
 
 #include <QByteArray>
 
 #include <memory>
-#include <optional>
+#include <variant>
 
 namespace etcdscope {
 
-struct QueryText;
 struct TransferRequest;
 
-/// Something that another workspace of the same session can show.
-struct Destination
+// Each kind of destination names the page that shows it, as WorkspaceSpec::id does.
+
+struct ToKey
 {
-    QByteArray workspace; ///< as WorkspaceSpec::id
-    QByteArray item;      ///< a key, a lease in decimal, or the id of a lock
+    enum class Show { Value, History, Conflicts };
+
+    static constexpr const char *page = "keys";
+    QByteArray key = {}; ///< empty = the New Key form, if it has a draft
     Api api = Api::V3;
-    quint64 undoes = 0; ///< for Changes: the run of the journal to take back; 0 = none
-    /// For Keys: shows all keys as they were at this revision, with `item` selected; 0 = just before the last
-    /// change.
-    std::optional<qint64> revision = {};
-    bool isFolder = false;     ///< for Keys and Watch: `item` is a prefix, and only its keys are meant
-    bool wantsHistory = false; ///< for Keys: shows the versions of `item`
-    std::shared_ptr<const TransferRequest> transfer = {}; ///< for Transfer
-    std::shared_ptr<const QueryText> query = {};          ///< for Keys and Watch: only the keys that match
-    bool wantsResolve = false; ///< for Keys: opens Resolve Conflicts for the draft of `item`
+    Show show = Show::Value;
 };
+
+struct ToFolder
+{
+    static constexpr const char *page = "keys";
+    QByteArray prefix = {};
+    Api api = Api::V3;
+};
+
+struct ToResults
+{
+    static constexpr const char *page = "keys";
+    QueryText query = {};
+    Api api = Api::V3;
+};
+
+/// The keys as they were at a revision.
+struct ToPast
+{
+    static constexpr const char *page = "keys";
+    QByteArray item = {}; ///< the key to select, or the folder to which the view is confined
+    Api api = Api::V3;
+    qint64 revision = 0; ///< 0 = just before the last change
+    bool isFolder = false;
+    QueryText query = {};
+};
+
+/// The second half of a move: the question whether to delete the keys that were copied.
+struct ToOriginals
+{
+    static constexpr const char *page = "keys";
+    std::shared_ptr<const TransferRequest> request = {};
+    Api api = Api::V3;
+};
+
+struct ToWatch
+{
+    static constexpr const char *page = "watch";
+    QByteArray item = {}; ///< a key or a prefix
+    Api api = Api::V3;
+    bool isFolder = false;
+    QueryText query = {};
+};
+
+struct ToLease
+{
+    static constexpr const char *page = "leases";
+    qint64 id = 0;
+};
+
+struct ToLock
+{
+    static constexpr const char *page = "locks";
+    QByteArray id = {};
+};
+
+struct ToStage
+{
+    static constexpr const char *page = "changes";
+    QByteArray key = {}; ///< whose change is selected
+    Api api = Api::V3;
+};
+
+struct ToUndo
+{
+    static constexpr const char *page = "changes";
+    quint64 run = 0; ///< of the journal
+    Api api = Api::V3;
+};
+
+struct ToCluster
+{
+    enum class Task { Timeline, Compact, Defragment, Recover, RecoverQuorum };
+
+    static constexpr const char *page = "cluster";
+    Task task = Task::Timeline;
+    qint64 keepSince = 0; ///< the revision that a compaction proposes; 0 = the default
+};
+
+/// A row of the WAL of a data directory.
+struct ToWalEntry
+{
+    static constexpr const char *page = "cluster";
+    qint64 row = 0;
+};
+
+struct ToUsage
+{
+    static constexpr const char *page = "usage";
+    QByteArray item = {}; ///< a key or a prefix
+    bool isFolder = false;
+};
+
+struct ToTransfer
+{
+    static constexpr const char *page = "transfer";
+    std::shared_ptr<const TransferRequest> request = {};
+    Api api = Api::V3;
+};
+
+/// Something that a page of the same session can show. A page ignores the kinds that it does not know.
+using Destination = std::variant<ToKey, ToFolder, ToResults, ToPast, ToOriginals, ToWatch, ToLease, ToLock,
+                                 ToStage, ToUndo, ToCluster, ToWalEntry, ToUsage, ToTransfer>;
+
+[[nodiscard]] inline QByteArray pageOf(const Destination &destination)
+{
+    return std::visit([](const auto &to) { return to.page; }, destination);
+}
 
 } // namespace etcdscope

@@ -388,17 +388,15 @@ void TimelinePage::openSelection()
                                   .prefix = event->key,
                                   .revision = m_revision,
                                   .isBeforeDeletion = true};
-    Workspace::lead(
-        this, {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    Workspace::lead(this, ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 
 void TimelinePage::showKeysAt(qint64 revision)
 {
     const TimelineEvent *const event = m_list->selected();
-    Workspace::lead(this, {.workspace = "keys",
-                           .item = event ? event->key : QByteArray(),
-                           .revision = revision,
-                           .isFolder = event && event->isFolder});
+    Workspace::lead(this, ToPast{.item = event ? event->key : QByteArray(),
+                                 .revision = revision,
+                                 .isFolder = event && event->isFolder});
 }
 
 void TimelinePage::showEvent(QShowEvent *)

@@ -78,9 +78,7 @@ void CopyPage::takeOpenedSnapshot()
                                   .prefix = m_source->prefix(),
                                   .selection = isWhole ? KeyRanges() : chosen.ranges,
                                   .query = chosen.query};
-    OpenPlaces::lead(
-        *m_destination->place(),
-        {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    OpenPlaces::lead(*m_destination->place(), ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 
 bool CopyPage::hasQueryForSnapshot() const

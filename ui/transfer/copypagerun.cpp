@@ -127,8 +127,7 @@ void CopyPage::addUndoButton(const CopyRun &run)
     KeySpace &keys = *m_destination->keys();
     if (!keys.journal().find(run.job().run))
         return;
-    const Destination undo{
-        .workspace = "changes", .item = {}, .api = keys.store().api(), .undoes = run.job().run};
+    const Destination undo = ToUndo{run.job().run, keys.store().api()};
     connect(message().addButton(tr("Undo…"), QStringLiteral("copyUndo")), &QPushButton::clicked, this,
             [this, undo] { Workspace::lead(this, undo); });
 }
@@ -150,7 +149,7 @@ void CopyPage::offerToDeleteOriginals(const CopyRun &run)
                                                           .copied = run.copied()});
     const auto askInSource = [this, request, source = QPointer<KeySpace>(m_source->keys())] {
         if (const std::optional<Place> place = m_places.find(source))
-            OpenPlaces::lead(*place, {.workspace = "keys", .item = {}, .transfer = request});
+            OpenPlaces::lead(*place, ToOriginals{request});
         else
             message().showMessage(
                 Severity::Warning,

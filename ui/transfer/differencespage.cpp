@@ -215,9 +215,8 @@ void DifferencesPage::compareCurrent()
     QList<ComparePage::Source> sources;
     for (const Place &place : {*m_source->place(), *m_destination->place()}) {
         if (sources.isEmpty() || sources.first().keys != place.keys)
-            sources += ComparePage::Source{m_places.nameOf(place), place.keys, [place] {
-                                               OpenPlaces::lead(place, {"changes", {}});
-                                           }};
+            sources += ComparePage::Source{m_places.nameOf(place), place.keys,
+                                           [place] { OpenPlaces::lead(place, ToStage()); }};
     }
     const SharedPair pair = m_list->current();
     m_sideBySide->present(sources, pair->isReversed ? pair->name : pair->source.key,

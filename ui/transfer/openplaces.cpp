@@ -59,7 +59,11 @@ void OpenPlaces::lead(const Place &place, Destination destination)
             tabs && tabs->indexOf(part) >= 0)
             tabs->setCurrentWidget(part);
     }
-    destination.api = place.keys->store().api();
+    const auto setApi = [&place](auto &to) {
+        if constexpr (requires { to.api; })
+            to.api = place.keys->store().api();
+    };
+    std::visit(setApi, destination);
     Workspace::lead(place.workspace, destination);
 }
 

@@ -220,7 +220,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
                     tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
                        nullptr, int(leftOut)));
         else
-            OpenPlaces::lead(*open, {"changes", {}});
+            OpenPlaces::lead(*open, ToStage());
     });
 }
 

@@ -143,17 +143,16 @@ void TransferWorkspace::focusFirst()
 
 bool TransferWorkspace::actUnseen(const Destination &destination)
 {
-    if (!destination.transfer || destination.transfer->kind != TransferRequest::Kind::CopyTo)
+    const auto *const to = std::get_if<ToTransfer>(&destination);
+    if (!to || to->request->kind != TransferRequest::Kind::CopyTo)
         return false;
-    TransferRequest request = *destination.transfer;
+    TransferRequest request = *to->request;
     request.kind = TransferRequest::Kind::CopyHere;
-    const auto copyTo = [this, here = Destination{.workspace = "transfer",
-                                                  .item = {},
-                                                  .transfer = std::make_shared<TransferRequest>(request)}](
-                            const KeySpace *keys) {
-        if (const std::optional<Place> place = m_places->find(keys))
-            OpenPlaces::lead(*place, here);
-    };
+    const auto copyTo =
+        [this, here = ToTransfer{std::make_shared<TransferRequest>(request)}](const KeySpace *keys) {
+            if (const std::optional<Place> place = m_places->find(keys))
+                OpenPlaces::lead(*place, here);
+        };
     QList<Place> places = m_places->all();
     places.removeIf([](const Place &place) { return !place.keys->store().features().changes; });
     if (places.isEmpty())
@@ -177,7 +176,10 @@ bool TransferWorkspace::actUnseen(const Destination &destination)
 void TransferWorkspace::showItem(const Destination &destination)
 {
     using Kind = TransferRequest::Kind;
-    const TransferRequest &request = *destination.transfer;
+    const auto *const to = std::get_if<ToTransfer>(&destination);
+    if (!to)
+        return;
+    const TransferRequest &request = *to->request;
     QWidget *const page = turnTo(request.kind == Kind::Export             ? Export
                                  : request.kind == Kind::Compare          ? Differences
                                  : request.kind == Kind::RestoreNamespace ? Namespace
@@ -189,8 +191,8 @@ void TransferWorkspace::showItem(const Destination &destination)
     else if (page == m_namespace)
         m_namespace->present(request);
     else
-        m_copy->present(request, (m_session.firstLink()->api() == destination.api ? m_session.firstLink()
-                                                                                  : m_session.links().back())
+        m_copy->present(request, (m_session.firstLink()->api() == to->api ? m_session.firstLink()
+                                                                          : m_session.links().back())
                                      ->keys());
     focusFirst();
 }

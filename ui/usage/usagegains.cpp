@@ -64,11 +64,11 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     connect(&target, &WriteTarget::changed, this, &UsageGains::refresh);
     connect(m_compact, &QPushButton::clicked, this, [this] {
         if (const auto report = m_usage.whole())
-            Workspace::lead(this,
-                            {.workspace = "cluster", .item = "compact", .revision = chosenRevision(*report)});
+            Workspace::lead(this, ToCluster{.task = ToCluster::Task::Compact,
+                                            .keepSince = chosenRevision(*report).value_or(0)});
     });
     connect(m_defragment, &QPushButton::clicked, this,
-            [this] { Workspace::lead(this, {.workspace = "cluster", .item = "defragment"}); });
+            [this] { Workspace::lead(this, ToCluster{ToCluster::Task::Defragment}); });
 }
 
 void UsageGains::setNarrow(bool isNarrow)

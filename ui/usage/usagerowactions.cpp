@@ -106,27 +106,23 @@ std::optional<Destination> UsageRowActions::destination(Target target) const
     const bool isGone = node.row->figures.keys == 0 && node.row->figures.deletedKeys > 0;
     if (target == Target::Keys && isGone)
         target = Target::History;
-    Destination to{.workspace = target == Target::Watch ? "watch" : "keys", .item = {}};
-    if (node.isKey()) {
-        to.item = node.row->name;
-        to.wantsHistory = target == Target::History;
-        return to;
-    }
-    to.isFolder = true;
-    if (target == Target::History)
-        to.revision = 0;
+    if (node.isKey() && target == Target::Watch)
+        return ToWatch{node.row->name};
+    if (node.isKey())
+        return ToKey{.key = node.row->name,
+                     .show = target == Target::History ? ToKey::Show::History : ToKey::Show::Value};
     std::optional<QueryText> query = node.parent ? queryOfRow(report, *node.row) : report.request.filter;
-    if (node.isFolder()) {
-        to.item = node.row->name;
-        // Only the search of Keys cannot be confined to a folder.
-        if (target != Target::Keys || (!query && report.request.isPlain()))
-            query = report.request.filter;
-    }
+    // Only the search of Keys cannot be confined to a folder.
+    if (node.isFolder() && (target != Target::Keys || (!query && report.request.isPlain())))
+        query = report.request.filter;
     if (!query)
         return std::nullopt;
-    if (!query->isEmpty())
-        to.query = std::make_shared<const QueryText>(*query);
-    return to;
+    const QByteArray folder = node.isFolder() ? node.row->name : QByteArray();
+    if (target == Target::Watch)
+        return ToWatch{.item = folder, .isFolder = true, .query = *query};
+    if (target == Target::History)
+        return ToPast{.item = folder, .isFolder = true, .query = *query};
+    return query->isEmpty() ? Destination(ToFolder{folder}) : ToResults{*query};
 }
 
 void UsageRowActions::lead(Target target)

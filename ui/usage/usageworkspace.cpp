@@ -157,7 +157,8 @@ void UsageWorkspace::showItem(const Destination &destination)
 {
     if (!m_usage->isMeasured() && m_usage->changedSizes() && !isSurveying())
         refreshIfQuick();
-    selectRow(destination.item, destination.isFolder);
+    if (const auto *const to = std::get_if<ToUsage>(&destination))
+        selectRow(to->item, to->isFolder);
 }
 
 void UsageWorkspace::selectRow(const QByteArray &name, bool isFolder)

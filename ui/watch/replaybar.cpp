@@ -90,9 +90,7 @@ void ReplayBar::stage()
             sentences += tr("The recording has gaps, so changes may be missing.");
         m_message.showMessage(sentences.size() > 1 ? Warning : Note, sentences.join(u' '));
         connect(m_message.addButton(tr("Review"), QStringLiteral("replayReview")), &QPushButton::clicked,
-                this, [this, &keys] {
-                    Workspace::lead(this, {"changes", {}, keys.store().api()});
-                });
+                this, [this, &keys] { Workspace::lead(this, ToStage{.api = keys.store().api()}); });
     });
     setReplay(m_replay);
 }

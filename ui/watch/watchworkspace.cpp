@@ -145,11 +145,11 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
         .open = add(this, "open", tr("&Open Recording…"), [this] { askForFile(false); }),
         .clear = add(this, "clear", tr("C&lear"), [this] { m_events->clear(); }),
         .copy = add(table, "copy", tr("&Copy"), [this] { m_events->copy(); }, {QKeySequence::Copy}),
-        .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent({}); }),
-        .history = add(table, "history", tr("&History"),
-                       [this] { leadToEvent({.workspace = {}, .item = {}, .wantsHistory = true}); }),
+        .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent(ToKey::Show::Value); }),
+        .history = add(table, "history", tr("&History"), [this] { leadToEvent(ToKey::Show::History); }),
         .travel = add(table, "travel", tr("Keys &at This Revision"), [this] {
-            leadToEvent({.workspace = {}, .item = {}, .revision = m_events->chosen()->revision});
+            const auto &event = *m_events->chosen();
+            emit itemRequested(ToPast{event.key, event.isOfV2 ? Api::V2 : Api::V3, event.revision});
         })};
     add(this, "filter", tr("&Find"), [this] { m_events->focusFilter(); }, {QKeySequence::Find});
     m_actions.create->setIcon(glyphIcon(Glyph::Add));
@@ -245,19 +245,21 @@ Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 
 void WatchWorkspace::showItem(const Destination &destination)
 {
-    const QueryText query = destination.query ? *destination.query : QueryText();
+    const auto *const to = std::get_if<ToWatch>(&destination);
+    if (!to)
+        return;
+    const QueryText &query = to->query;
     if (const Query parsed(query); parsed.mistake())
         return m_sheets->message().showMessage(Severity::Warning, queryMistakeSentence(parsed));
-    const QByteArray item =
-        destination.item.isEmpty() && destination.api == Api::V2 ? QByteArray("/") : destination.item;
-    const KeyRange range = destination.isFolder ? KeyRange::prefix(item) : KeyRange::single(item);
+    const QByteArray item = to->item.isEmpty() && to->api == Api::V2 ? QByteArray("/") : to->item;
+    const KeyRange range = to->isFolder ? KeyRange::prefix(item) : KeyRange::single(item);
     for (Link *const link : m_session.links()) {
-        if (link->api() != destination.api)
+        if (link->api() != to->api)
             continue;
         // A user may see a folder and only be allowed to read some of it.
         const KeyRanges loaded = link->keys().feed().ranges();
         for (const KeyRange &part :
-             destination.isFolder && !loaded.covers(range) ? loaded.within(range) : KeyRanges(range))
+             to->isFolder && !loaded.covers(range) ? loaded.within(range) : KeyRanges(range))
             watch(*link, {.range = part, .query = query});
     }
     focusFirst();
@@ -411,12 +413,9 @@ void WatchWorkspace::follow()
                            {event && event->isOfV2, tr("The v2 API has no history.")}});
 }
 
-void WatchWorkspace::leadToEvent(Destination destination)
+void WatchWorkspace::leadToEvent(ToKey::Show show)
 {
-    destination.workspace = "keys";
-    destination.item = m_events->chosen()->key;
-    destination.api = m_events->chosen()->isOfV2 ? Api::V2 : Api::V3;
-    emit itemRequested(destination);
+    emit itemRequested(ToKey{m_events->chosen()->key, m_events->chosen()->isOfV2 ? Api::V2 : Api::V3, show});
 }
 
 void WatchWorkspace::focusFirst()

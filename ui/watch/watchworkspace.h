@@ -74,7 +74,7 @@ private:
     void removeCurrent();
     void showSources();
     void follow();
-    void leadToEvent(Destination destination);
+    void leadToEvent(ToKey::Show show);
     [[nodiscard]] EventSource *sourceOf(const QByteArray &row) const;
     [[nodiscard]] EventSource *current() const;
 

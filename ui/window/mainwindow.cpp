@@ -295,9 +295,9 @@ void MainWindow::followOpenTabs()
                 for (SessionView *const view : sessions()) {
                     if (&view->session() != &session)
                         continue;
-                    view->showWorkspace(to.workspace);
+                    view->showWorkspace(pageOf(to));
                     bringToFront(view);
-                    if (Workspace *const workspace = view->workspace(to.workspace))
+                    if (Workspace *const workspace = view->workspace(pageOf(to)))
                         workspace->showItem(to);
                 }
             });

@@ -195,7 +195,8 @@ void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
                               .buttons = {{.text = tr("Recover from Lost Quorum…"),
                                            .objectName = QStringLiteral("session.recoverQuorum"),
                                            .clicked = [this] {
-                                               m_alerting->showItem({.workspace = {}, .item = "quorum"});
+                                               m_alerting->showItem(
+                                                   ToCluster{ToCluster::Task::RecoverQuorum});
                                            }}}});
         const Alert &elsewhere = m_alerting->alertElsewhere();
         for (size_t i = 0; i < m_entries.size(); ++i) {
@@ -229,7 +230,7 @@ void SessionView::showFindings()
     const QByteArray id = m_alerting->alert().workspace;
     if (Workspace *const other = workspace(id)) {
         reveal(other);
-        return other->showItem({.workspace = id, .item = {}});
+        return other->showItem(ToUsage());
     }
     reveal(m_alerting);
     m_alerting->showFindings();

@@ -405,7 +405,7 @@ void SessionView::followSession()
     connect(&m_session->jobs(), &JobList::changed, this, &SessionView::scheduleUpdate);
     connect(m_unsaved, &UnsavedEdits::noted, m_status, &StatusLine::showNote);
     connect(m_unsaved, &UnsavedEdits::editChosen, this, [this](const Destination &destination) {
-        Workspace::lead(workspace(destination.workspace), destination);
+        Workspace::lead(workspace(pageOf(destination)), destination);
     });
     connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
     connect(m_status, &StatusLine::jobClicked, this, [this](const Job &job) {
@@ -449,7 +449,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
         followAlerts(*alerting, int(&entry - m_entries.data()));
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
-        if (Workspace *other = this->workspace(destination.workspace);
+        if (Workspace *other = this->workspace(pageOf(destination));
             other && !other->actUnseen(destination)) {
             reveal(other);
             other->showItem(destination);

@@ -69,9 +69,7 @@ void UnsavedEdits::showList()
             text.replace(u'&', QLatin1String("&&"));
             if (links.size() > 1 && link->api() == Api::V2)
                 text += QLatin1String("\tv2");
-            menu->addAction(text, this, [this, key, api = link->api()] {
-                emit editChosen({"keys", key, api});
-            });
+            menu->addAction(text, this, [this, key, api = link->api()] { emit editChosen(ToKey{key, api}); });
         };
         const DraftStore &drafts = link->keys().drafts();
         QByteArrayList keys = drafts.keys();

@@ -166,7 +166,10 @@ void ListWorkspace::showItem(const Destination &destination)
 {
     if (m_sheets->sheet())
         m_sheets->sheet()->putAside();
-    selectSoon(destination.item);
+    if (const auto *const lease = std::get_if<ToLease>(&destination))
+        selectSoon(QByteArray::number(lease->id));
+    else if (const auto *const lock = std::get_if<ToLock>(&destination))
+        selectSoon(lock->id);
     focusFirst();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/recovery.h"
+#include "ui/text/destination.h"
 
 #include <QList>
 #include <QObject>
@@ -12,7 +13,6 @@ class QWidget;
 namespace etcdscope {
 
 class Session;
-struct Destination;
 
 /// The tabs of a window, as the parts of one tab may know them. The window owns it.
 class OpenTabs final : public QObject

@@ -332,7 +332,7 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
     if (changes.isEmpty())
         return;
     OpenTabs &tabs = *OpenTabs::of(*this);
-    tabs.lead(cluster, {.workspace = "changes", .item = changes.first()->write.key});
+    tabs.lead(cluster, ToStage{changes.first()->write.key});
     if (!cautions.isEmpty())
         emit tabs.warningFound(said);
 }

@@ -18,14 +18,14 @@ class KeySpace;
 /// Marks keys on the clipboard or in a drag.
 inline constexpr QLatin1String keysMimeType("application/x-etcdscope-keys");
 
-/// Keys that the user wants to export, copy or compare; see Destination::transfer.
+/// Keys that the user wants to export, copy or compare; see ToTransfer.
 struct TransferRequest
 {
     enum class Kind {
         Export,
         Import,   ///< from a file into `keys`
         CopyTo,   ///< the user has still to say into which key space
-        CopyHere, ///< into the key space of Destination::api
+        CopyHere, ///< into the key space of ToTransfer::api
         Compare,
         Restore,          ///< into `keys`, from a snapshot that the user has still to choose
         RestoreNamespace, ///< as manifests; `prefix` is any key or folder of it, or of none

@@ -48,7 +48,7 @@ class TestLogHistory : public QObject
 
     void showHistory(const QByteArray &key)
     {
-        Workspace::lead(view()->workspace("keys"), {.workspace = "keys", .item = key, .wantsHistory = true});
+        Workspace::lead(view()->workspace("keys"), ToKey{.key = key, .show = ToKey::Show::History});
         ETCDSCOPE_SOON(textOf("historyNote").contains(u"The WAL has no timestamps"));
     }
 

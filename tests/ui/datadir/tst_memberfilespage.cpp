@@ -194,8 +194,7 @@ private slots:
         run.action("requests.keyHistory")->trigger();
         ETCDSCOPE_SOON(run.window().currentSession()->workspace("keys")->isVisible());
 
-        Workspace::lead(run.window().currentSession()->workspace("keys"),
-                        {.workspace = "cluster", .item = "entry/0"});
+        Workspace::lead(run.window().currentSession()->workspace("keys"), ToWalEntry{0});
         ETCDSCOPE_SOON(tableOf(run) && tableOf(run)->currentIndex().row() == 0);
     }
 

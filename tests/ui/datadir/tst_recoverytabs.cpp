@@ -100,9 +100,7 @@ class TestRecoveryTabs : public QObject
 
     void transfer(const TransferRequest &request) const
     {
-        Workspace::lead(
-            view()->workspace("keys"),
-            {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+        Workspace::lead(view()->workspace("keys"), ToTransfer{std::make_shared<TransferRequest>(request)});
     }
 
     [[nodiscard]] static QByteArray contentOf(const QString &path)

@@ -132,8 +132,7 @@ private:
 
     void visitChanges()
     {
-        Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = folder, .revision = 3, .isFolder = true});
+        Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .revision = 3, .isFolder = true});
         QVERIFY(w->select("restoreTable", "data.password: ••••••••") && covers("pastRows"));
         keys().stage().put({Write::save(entry(db), stored(db, "hunter4"))});
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "data.password: •••••••• →") &&

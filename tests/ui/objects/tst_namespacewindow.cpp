@@ -407,7 +407,7 @@ private slots:
         const qint64 whole = newest();
         deleteStaging();
         Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = "/registry/namespaces/staging", .revision = whole});
+                        ToPast{.item = "/registry/namespaces/staging", .revision = whole});
         QVERIFY(tells("travelTitle", "as they were") && w->trigger("keys.restoreNamespace"));
         QVERIFY(tells("namespaceCount", "7 of 13") && tells("namespaceRevision", QByteArray::number(whole)));
     }

@@ -112,7 +112,7 @@ private slots:
         QVERIFY(plant(m_server, {{"/registry/pods/shop/web", "oops"}}) && checks("1 problem"));
         const QSignalSpy led(w->view->workspace("cluster"), &Workspace::itemRequested);
         QVERIFY(w->click("adviceHistoryButton") && led.size() == 1);
-        QVERIFY(led.first().first().value<Destination>().wantsHistory);
+        QVERIFY(std::get<ToKey>(led.first().first().value<Destination>()).show == ToKey::Show::History);
 
         QVERIFY(plant(m_server, healthyShop()));
         w->view->reveal(w->view->workspace("cluster"));

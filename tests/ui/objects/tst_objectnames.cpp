@@ -80,8 +80,7 @@ private slots:
     {
         open({watchWorkspace()});
         QVERIFY(w->view->showWorkspace("watch"));
-        w->view->findChild<WatchWorkspace *>()->showItem(
-            {.workspace = "watch", .item = "/", .isFolder = true});
+        w->view->findChild<WatchWorkspace *>()->showItem(ToWatch{.item = "/", .isFolder = true});
         QVERIFY(w->select("watchList", "watching"));
         store("/tenant-a/pods/lab/web", testing::protobufObject("Pod", "lab", "web"));
         store("/app/jobs/mail/7", "text");

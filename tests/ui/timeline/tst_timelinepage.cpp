@@ -196,7 +196,7 @@ private slots:
                         .member = u"new"_s});
         std::vector<qint64> asked;
         connect(w->view->workspace("cluster"), &Workspace::itemRequested, this,
-                [&asked](const Destination &to) { asked.push_back(to.revision.value_or(0)); });
+                [&asked](const Destination &to) { asked.push_back(std::get<ToPast>(to).revision); });
         QVERIFY(w->select("timelineEvents", "new") && w->click("timeline.keysButton") &&
                 !w->part("timelinePage"));
 
@@ -240,12 +240,12 @@ private slots:
                         .key = "/gone/",
                         .isFolder = true,
                         .count = 1});
-        Destination asked;
+        ToPast asked;
         connect(w->view->workspace("cluster"), &Workspace::itemRequested, this,
-                [&asked](const Destination &to) { asked = to; });
+                [&asked](const Destination &to) { asked = std::get<ToPast>(to); });
         QVERIFY(w->select("timelineEvents", "/gone/") && w->says("timeline.keysButton", "Keys Before This"));
         QVERIFY(w->click("timeline.keysButton"));
-        QCOMPARE(asked.revision.value_or(0), before);
+        QCOMPARE(asked.revision, before);
         QVERIFY(asked.isFolder && asked.item == "/gone/");
     }
 

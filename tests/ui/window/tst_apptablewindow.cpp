@@ -121,7 +121,7 @@ private slots:
         ETCDSCOPE_SOON(has("pg2|replica|false|running|1|200|"));
         QVERIFY(!model().index(1, 5).flags().testFlag(Qt::ItemIsEditable));
 
-        Workspace::lead(w->view->workspace("keys"), {.workspace = "keys", .item = {}, .revision = revision});
+        Workspace::lead(w->view->workspace("keys"), ToPast{.revision = revision});
         const auto past = [this] { return w->window.findChild<PastTree *>(); };
         ETCDSCOPE_SOON(past() && past()->keys().feed().isComplete());
         QVERIFY(past()->browser().openFolder("/service/orders/members/"));

@@ -220,10 +220,7 @@ private slots:
 
     void aWatchFollowsAQuery()
     {
-        showWatch().showItem({.workspace = "watch",
-                              .item = "/",
-                              .isFolder = true,
-                              .query = std::make_shared<QueryText>(QueryText{{u"s = up"_s}})});
+        showWatch().showItem(ToWatch{.item = "/", .isFolder = true, .query = QueryText{{u"s = up"_s}}});
         QVERIFY(w->select("watchList", "watching"));
         write();
         ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8" &&

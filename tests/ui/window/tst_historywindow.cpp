@@ -117,7 +117,7 @@ private slots:
         open();
         writeOthers(distance);
         Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = "/many/", .revision = 13, .isFolder = true});
+                        ToPast{.item = "/many/", .revision = 13, .isFolder = true});
         ETCDSCOPE_SOON(w->says("restoreTitle", "of 3 changed key") && past() &&
                        past()->keys().feed().isComplete());
         QByteArray listed;

@@ -153,7 +153,7 @@ private:
     void travelTo(qint64 revision)
     {
         Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = "/a/", .revision = revision, .isFolder = true});
+                        ToPast{.item = "/a/", .revision = revision, .isFolder = true});
     }
     /// All values are the same on both sides.
     void prepareBothSides()

@@ -118,7 +118,7 @@ class TestNoTrace : public QObject
         int commands = 0;
         for (const Link *const link : w.view->session().links()) {
             w.view->showWorkspace("keys");
-            keys->showItem({.workspace = "keys", .item = "/app/port", .api = link->api()});
+            keys->showItem(ToKey{"/app/port", link->api()});
             QTRY_VERIFY_WITH_TIMEOUT(keys->current().hasValue(), 30'000);
             const QList<QAction *> all = w.window.actions().actions();
             for (const QPointer<QAction> &action : QList<QPointer<QAction>>(all.begin(), all.end())) {

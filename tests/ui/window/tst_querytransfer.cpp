@@ -47,9 +47,7 @@ class TestQueryTransfer : public QObject, TransferFixture
             ranges.push_back(KeyRange::single(key));
         const TransferRequest asked{
             .kind = kind, .keys = &keys(), .prefix = prefix, .selection = KeyRanges(ranges), .query = query};
-        Workspace::lead(
-            w->view->workspace("transfer"),
-            {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(asked)});
+        Workspace::lead(w->view->workspace("transfer"), ToTransfer{std::make_shared<TransferRequest>(asked)});
     }
 
     /// The names in the export, if its head announces as many.

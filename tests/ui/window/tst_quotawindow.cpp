@@ -81,7 +81,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("planCulprit", "/app/hot") &&
                        w->says("planEffect", "This should free enough"));
         QVERIFY(w->click("planCulpritLink") && isInFront("usage"));
-        lead({.workspace = "cluster", .item = "recover"});
+        lead(ToCluster{ToCluster::Task::Recover});
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }
@@ -104,7 +104,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
         QVERIFY(w->trigger("view.usage"));
         ETCDSCOPE_SOON(shows(u"/blobs/"_s));
-        lead({.workspace = "cluster", .item = "recover"});
+        lead(ToCluster{ToCluster::Task::Recover});
         ETCDSCOPE_SOON(w->says("planCulprit", "/blobs/") && w->says("planDanger", "does not free enough"));
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runState", "still too full"));
@@ -112,7 +112,7 @@ private slots:
         const qint64 deleted = member().status.value_or(MemberStatus()).position.value + 1;
         server.etcdctl({"del", "--prefix", "/blobs/"});
         ETCDSCOPE_SOON(member().status.value_or(MemberStatus()).position.value == deleted);
-        lead({.workspace = "cluster", .item = "recover"});
+        lead(ToCluster{ToCluster::Task::Recover});
         ETCDSCOPE_SOON(!w->says("planCulprit", "Analyzing") && w->says("planEffect", "enough") &&
                        !w->says("planDanger", "does not free enough"));
     }
@@ -124,22 +124,22 @@ private slots:
         for (int i = 0; i < 4; ++i)
             server.etcdctl({"put", "/large"}, QByteArray(1'450'000, 'x'));
         open(server);
-        lead({.workspace = "cluster", .item = "defragment"});
+        lead(ToCluster{ToCluster::Task::Defragment});
         QVERIFY(w->says("planTitle", "Defragment"));
-        lead({.workspace = "cluster", .item = "compact", .revision = 4});
+        lead(ToCluster{.task = ToCluster::Task::Compact, .keepSince = 4});
         QCOMPARE(w->part<QLineEdit>("planNumber")->text(), u"4"_s);
         QVERIFY(w->says("planDanger", "before revision 4") && !w->says("planEffect", "frees"));
 
         QVERIFY(w->trigger("maintenance.space") && isInFront("usage"));
         ETCDSCOPE_SOON(w->view->observers().usage()->whole());
-        lead({.workspace = "cluster", .item = "compact", .revision = 5});
+        lead(ToCluster{.task = ToCluster::Task::Compact, .keepSince = 5});
         QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
         QVERIFY(w->click("planCancel"));
         ETCDSCOPE_SOON(w->hasNote("near the request limit"));
         QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "Healthy"));
         ETCDSCOPE_SOON(isInFront("keys") || takeStep(u"Open Key"_s));
 
-        lead({.workspace = "cluster", .item = "recover"});
+        lead(ToCluster{ToCluster::Task::Recover});
         QVERIFY(w->says("clusterMessage", "no NOSPACE alarm"));
     }
 

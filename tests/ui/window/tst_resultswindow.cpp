@@ -313,7 +313,7 @@ private slots:
         QList<TransferRequest> requests;
         const QObject listener;
         connect(w->view->workspace("keys"), &Workspace::itemRequested, &listener,
-                [&](const Destination &to) { requests += *to.transfer; });
+                [&](const Destination &to) { requests += *std::get<ToTransfer>(to).request; });
         QVERIFY(w->trigger("view.keys") && w->click("resultCopyTo"));
         QVERIFY(w->trigger("view.keys") && w->trigger("keys.copyTo"));
         QVERIFY(w->trigger("view.keys") && w->click("resultMore") && w->pick("Compare…"));
@@ -378,10 +378,7 @@ private slots:
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
         addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
                                          opening.services()));
-        w->view->workspace("keys")->showItem(
-            {.workspace = "keys",
-             .item = {},
-             .query = std::make_shared<QueryText>(QueryText{.pattern = {u"port >= 10"_s}})});
+        w->view->workspace("keys")->showItem(ToResults{QueryText{.pattern = {u"port >= 10"_s}}});
         ETCDSCOPE_SOON(column(u"port"_s) == "10 11");
         QVERIFY(!w->part("resultDelete") && !w->part("resultWatch") && !isEnabled("keys.delete"));
         QVERIFY(w->says("resultCopyTo", "Restore To") && w->click("resultExport"));

@@ -169,8 +169,7 @@ private slots:
         action("maintenance.space")->trigger();
         ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"Exact at r 6"_s));
 
-        Workspace::lead(view()->workspace("cluster"),
-                        {.workspace = "keys", .item = "/app/colour", .revision = 2});
+        Workspace::lead(view()->workspace("cluster"), ToPast{.item = "/app/colour", .revision = 2});
         ETCDSCOPE_SOON(part("timeTravelPage") && shows(u"red"_s));
         QVERIFY(!member.hasPendingConnections() && !peer.hasPendingConnections() &&
                 view()->log().rowCount() == 0);

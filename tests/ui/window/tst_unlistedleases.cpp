@@ -151,8 +151,7 @@ private slots:
         const qint64 lease = leaseWithKeys(*server, 600, {"/a/k"});
         ctl("put /a/k permanent");
         open();
-        Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = "/a/", .revision = 2, .isFolder = true});
+        Workspace::lead(w->view->workspace("keys"), ToPast{.item = "/a/", .revision = 2, .isFolder = true});
         ETCDSCOPE_SOON(w->view->findChild<PastTree *>());
         ETCDSCOPE_SOON(cellOf(*w->view->findChild<PastTree *>(), "/a/k", KeyTreeModel::LeaseRole) == lease);
     }

@@ -92,15 +92,18 @@ class TestUsageBreakdown : public QObject
         const auto *const line = w->part<QueryLine>("usageFilterLine");
         return line && line->text().contains(text);
     }
-    /// Carries out an action on a row, and returns where it has led.
-    [[nodiscard]] Destination lead(const UsageNode &row, const char *action) const
+    /// Carries out an action on a row, and returns where it has led, if that is of the kind `To`.
+    template<class To> [[nodiscard]] std::optional<To> lead(const UsageNode &row, const char *action) const
     {
-        Destination led;
+        std::optional<To> led;
         const QObject context;
         connect(w->view->workspace("usage"), &Workspace::itemRequested, &context,
-                [&led](const Destination &to) { led = to; });
+                [&led](const Destination &to) {
+                    if (const auto *const wanted = std::get_if<To>(&to))
+                        led = *wanted;
+                });
         table()->showRow(row);
-        return w->trigger(action) ? led : Destination();
+        return w->trigger(action) ? led : std::nullopt;
     }
 
     std::unique_ptr<EtcdServer> m_server;
@@ -256,7 +259,7 @@ private slots:
 
         breakdown.restoreState(byTeam);
         ETCDSCOPE_SOON(rows() == "red blue");
-        Workspace::lead(&breakdown, {.workspace = "usage", .item = "/app/users/", .isFolder = true});
+        Workspace::lead(&breakdown, ToUsage{.item = "/app/users/", .isFolder = true});
         ETCDSCOPE_SOON(selected() == "/app/users/");
     }
 
@@ -280,14 +283,15 @@ private slots:
     void rowsLeadToTheirKeys()
     {
         open();
-        QVERIFY(lead(node("/app/state/hot"), "usage.history").wantsHistory);
+        const auto history = lead<ToKey>(node("/app/state/hot"), "usage.history");
+        QVERIFY(history && history->show == ToKey::Show::History);
         QVERIFY(!table() && w->view->showWorkspace("usage"));
-        const Destination watch = lead(node("/app/users/"), "usage.watch");
-        QVERIFY(watch.workspace == "watch" && watch.item == "/app/users/" && watch.isFolder && !watch.query);
+        const auto watch = lead<ToWatch>(node("/app/users/"), "usage.watch");
+        QVERIFY(watch && watch->item == "/app/users/" && watch->isFolder && watch->query.isEmpty());
         QVERIFY(w->view->showWorkspace("usage"));
-        const Destination keys = lead(node("/app/users/"), "usage.open");
-        QVERIFY(keys.workspace == "keys" && keys.query && keys.query->pattern.text.contains(u"users"));
-        QVERIFY(w->view->showWorkspace("usage") && lead(node("/app/users/"), "usage.history").revision);
+        const auto keys = lead<ToResults>(node("/app/users/"), "usage.open");
+        QVERIFY(keys && keys->query.pattern.text.contains(u"users"));
+        QVERIFY(w->view->showWorkspace("usage") && lead<ToPast>(node("/app/users/"), "usage.history"));
         ETCDSCOPE_SOON(w->part("timeTravelPage"));
     }
 
@@ -308,8 +312,8 @@ private slots:
         QVERIFY(shows(UsageColumn::Deleted) && !shows(UsageColumn::Writes) && !shows(UsageColumn::Trend));
         QVERIFY(!w->part("usage.watchButton")->isEnabled());
         QCOMPARE(cell("/app/users/ann", UsageColumn::Deleted), u"59 KiB"_s);
-        const Destination deleted = lead(node("/app/users/ann"), "usage.open");
-        QVERIFY(deleted.item == "/app/users/ann" && deleted.wantsHistory);
+        const auto deleted = lead<ToKey>(node("/app/users/ann"), "usage.open");
+        QVERIFY(deleted && deleted->key == "/app/users/ann" && deleted->show == ToKey::Show::History);
     }
 };
 

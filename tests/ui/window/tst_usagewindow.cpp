@@ -113,7 +113,7 @@ private slots:
         // A warning that leads here does not show the old culprit.
         writeHotKey(25);
         ETCDSCOPE_SOON(w->says("usageAge", "DB size is now"));
-        w->view->workspace("usage")->showItem({.workspace = "usage", .item = {}});
+        w->view->workspace("usage")->showItem(ToUsage());
         ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(85 * valueSize)));
     }
 

@@ -155,8 +155,7 @@ private slots:
         put("/a/db", yamlSecret("hunter2"));
         put("/a/db", yamlSecret("hunter3"));
         open();
-        Workspace::lead(w->view->workspace("keys"),
-                        {.workspace = "keys", .item = "/a/", .revision = 2, .isFolder = true});
+        Workspace::lead(w->view->workspace("keys"), ToPast{.item = "/a/", .revision = 2, .isFolder = true});
         QVERIFY(w->select("restoreTable", "stringData.password: ••••••••"));
         verifyCovered("pastRows", "pastShowValues");
         QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password: •••••••• →"));

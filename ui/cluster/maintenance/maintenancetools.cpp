@@ -60,8 +60,7 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Se
     actions.defragment = add("defragment", tr("&Defragment…"), Writes, [this] { askToRun(Defragment); });
     actions.defragmentMember = add("defragmentMember", tr("De&fragment Member…"), Writes,
                                    [this] { askToRun(Defragment, m_selected); });
-    actions.space = add("space", tr("Sho&w Usage"), Reads,
-                        [this] { Workspace::lead(&m_sheets, {.workspace = "usage", .item = {}}); });
+    actions.space = add("space", tr("Sho&w Usage"), Reads, [this] { Workspace::lead(&m_sheets, ToUsage()); });
     actions.alarms = add("alarms", tr("&Alarms"), Reads, [this] { showAlarms(); });
     actions.recover = add("recover", tr("Clear &NOSPACE Alarm…"), Writes, [this] { askToRun(Recover); });
     actions.raiseAlarm = add("raiseAlarm", tr("&Raise Alarm…"), Writes, [this] { askToRaise(); });

@@ -67,8 +67,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
                  true);
         m_culprit = new NoteLine(Glyph::Usage, QStringLiteral("planCulprit"), this);
         add(m_culprit);
-        connect(m_culprit, &NoteLine::linkClicked, this,
-                [this] { Workspace::lead(this, {.workspace = "usage", .item = {}}); });
+        connect(m_culprit, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToUsage()); });
         m_number = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
     } else {
         setWords(tr("Defragment %1?").arg(target.text()), tr("Defragment"));

@@ -56,10 +56,7 @@ void SnapshotPage::tellOfV2(KeySpace &keys)
     connect(&keys.feed(), &LiveFeed::stateChanged, note, show);
     connect(note, &NoteLine::linkClicked, this, [this, &keys] {
         const TransferRequest request{.kind = TransferRequest::Kind::Export, .keys = &keys};
-        Workspace::lead(this, {.workspace = "transfer",
-                               .item = {},
-                               .api = Api::V2,
-                               .transfer = std::make_shared<TransferRequest>(request)});
+        Workspace::lead(this, ToTransfer{std::make_shared<TransferRequest>(request), Api::V2});
     });
 }
 

@@ -27,11 +27,8 @@ QueryText watchedQuery(const ResultScope &scope)
 Destination resultDestination(ResultAction action, const ResultScope &scope, KeySpace &keys, qint64 revision)
 {
     if (action == ResultAction::Watch)
-        return {.workspace = "watch",
-                .item = scope.prefix,
-                .api = keys.store().api(),
-                .isFolder = true,
-                .query = std::make_shared<QueryText>(watchedQuery(scope))};
+        return ToWatch{
+            .item = scope.prefix, .api = keys.store().api(), .isFolder = true, .query = watchedQuery(scope)};
     using Kind = TransferRequest::Kind;
     std::vector<KeyRange> selected;
     for (const QByteArray &key : scope.selected)
@@ -46,7 +43,7 @@ Destination resultDestination(ResultAction action, const ResultScope &scope, Key
     request->selection = KeyRanges(std::move(selected));
     request->query = scope.query;
     request->revision = revision;
-    return {.workspace = "transfer", .item = {}, .api = keys.store().api(), .transfer = request};
+    return ToTransfer{request, keys.store().api()};
 }
 
 SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys)

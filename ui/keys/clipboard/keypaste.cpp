@@ -81,10 +81,8 @@ void KeyPaste::preview() const
                                   .selection = m_selection.ranges(),
                                   .pastedAs = to,
                                   .isMove = m_isMove};
-    Workspace::lead(&m_navigator.panel(), {.workspace = "transfer",
-                                           .item = {},
-                                           .api = m_navigator.keys().store().api(),
-                                           .transfer = std::make_shared<TransferRequest>(request)});
+    Workspace::lead(&m_navigator.panel(),
+                    ToTransfer{std::make_shared<TransferRequest>(request), m_navigator.keys().store().api()});
 }
 
 void KeyPaste::askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request)

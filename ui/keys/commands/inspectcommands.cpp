@@ -36,7 +36,7 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
             QList<ComparePage::Source> &list = link->api() == context.link.api() ? sources : ofOtherApi;
             const auto showStage = [tabs, session, link] {
                 if (tabs)
-                    tabs->lead(*session, {"changes", {}, link->api()});
+                    tabs->lead(*session, ToStage{.api = link->api()});
             };
             list.insert(link == &context.link ? 0 : list.size(),
                         {WriteTarget(*session, nullptr, link->api()).text(), &link->keys(), showStage});
@@ -90,7 +90,7 @@ QList<KeyCommand> KeyCommands::inspecting()
                  if (c.target.isKey())
                      c.navigator.showHistory(c.target.bytes);
                  else
-                     c.lead({.workspace = "keys", .item = c.target.bytes, .revision = 0, .isFolder = true});
+                     c.lead(ToPast{.item = c.target.bytes, .isFolder = true});
              }},
         {.id = "keys.travel",
          .text = tr("Ti&me Travel"),
@@ -100,8 +100,7 @@ QList<KeyCommand> KeyCommands::inspecting()
          .section = MenuSection::Time,
          .places = {MenuBar, ListMenu},
          .whyNot = needsPast,
-         .run =
-             [](const KeyContext &c) { c.lead({.workspace = "keys", .item = c.key.key(), .revision = 0}); }},
+         .run = [](const KeyContext &c) { c.lead(ToPast{.item = c.key.key()}); }},
         alsoForResults(ResultAction::Watch, {.id = "keys.watch",
                                              .text = tr("&Watch"),
                                              .terms = tr("Watch This"),
@@ -116,10 +115,9 @@ QList<KeyCommand> KeyCommands::inspecting()
                                                  },
                                              .run =
                                                  [](const KeyContext &c) {
-                                                     c.lead({.workspace = "watch",
-                                                             .item = c.target.bytes,
-                                                             .api = c.link.api(),
-                                                             .isFolder = c.target.isDirectory()});
+                                                     c.lead(ToWatch{.item = c.target.bytes,
+                                                                    .api = c.link.api(),
+                                                                    .isFolder = c.target.isDirectory()});
                                                  }}),
         {.id = "keys.compare",
          .text = tr("Compare With…"),

@@ -4,6 +4,7 @@
 #include "core/store/keystore.h"
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
+#include "ui/text/destination.h"
 
 #include <QString>
 
@@ -23,7 +24,6 @@ class Link;
 class OpenKey;
 class ReplaceLauncher;
 class Session;
-struct Destination;
 
 /// What a command acts on, and the parts of one view that it acts with. All references are borrowed. A
 /// command gets a context for one call, and must not keep it.

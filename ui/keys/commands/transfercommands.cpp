@@ -24,7 +24,7 @@ void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
         request->prefix = selected.commonParent(context.separator());
         request->selection = selected.ranges();
     }
-    context.lead({.workspace = "transfer", .item = {}, .api = context.link.api(), .transfer = request});
+    context.lead(ToTransfer{request, context.link.api()});
 }
 
 } // namespace

@@ -98,8 +98,7 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
     });
     chooseView();
     connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
-        Workspace::lead(
-            this, {.workspace = "keys", .item = m_title->key(), .revision = revision, .isFolder = true});
+        Workspace::lead(this, ToPast{.item = m_title->key(), .revision = revision, .isFolder = true});
     });
 }
 

@@ -399,7 +399,7 @@ void KeyPanel::showRun()
         m_run = new BulkRunView(m_keys.bulk(), m_target, this);
         m_stack->addWidget(m_run);
         connect(m_run, &BulkRunView::undoRequested, this, [this](quint64 run) {
-            Workspace::lead(this, {"changes", {}, m_keys.store().api(), run});
+            Workspace::lead(this, ToUndo{run, m_keys.store().api()});
         });
         connect(m_run, &BulkRunView::left, this, &KeyPanel::sheetLeft);
     }

@@ -56,7 +56,7 @@ void ReplaceLauncher::createPage()
     connect(m_page, &ReplacePage::cancelled, &m_navigator.panel(), &KeyPanel::leavePage);
     connect(m_page, &ReplacePage::staged, this, [this] {
         m_navigator.panel().leavePage();
-        Workspace::lead(m_page, {"changes", {}, m_link.keys().store().api()});
+        Workspace::lead(m_page, ToStage{.api = m_link.keys().store().api()});
     });
     connect(m_page, &ReplacePage::openRequested, this, [this](const QByteArray &key) {
         m_opened = key;

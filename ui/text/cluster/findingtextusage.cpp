@@ -33,17 +33,17 @@ std::optional<Destination> FindingText::destination() const
 {
     switch (step) {
     case Step::ShowUsage:
-        return Destination{.workspace = "usage", .item = {}};
+        return ToUsage();
     case Step::Compact:
-        return Destination{.workspace = "cluster", .item = "compact"};
+        return ToCluster{ToCluster::Task::Compact};
     case Step::Defragment:
-        return Destination{.workspace = "cluster", .item = "defragment"};
+        return ToCluster{ToCluster::Task::Defragment};
     case Step::Recover:
-        return Destination{.workspace = "cluster", .item = "recover"};
+        return ToCluster{ToCluster::Task::Recover};
     case Step::Watch:
-        return Destination{.workspace = "watch", .item = finding.key, .isFolder = finding.isFolder};
+        return ToWatch{.item = finding.key, .isFolder = finding.isFolder};
     case Step::OpenKey:
-        return Destination{.workspace = "keys", .item = finding.key};
+        return ToKey{finding.key};
     default:
         return std::nullopt;
     }

@@ -73,7 +73,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
                                tr("Secret values were copied masked. Save the file to get them."));
     });
     connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
-        Workspace::lead(this, {.workspace = "keys", .item = key, .revision = at});
+        Workspace::lead(this, ToPast{.item = key, .revision = at});
     });
     connect(&ApiServerPrefixes::of(keys), &ApiServerPrefixes::changed, this, &NamespacePage::takePrefixes);
     connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::takeEncryptionKeys);
@@ -340,8 +340,7 @@ void NamespacePage::leadToSnapshot()
                                   .keys = place.keys,
                                   .prefix = m_reader->prefixes().value(0) + namespaceObjectFolder +
                                             m_reader->name()};
-    OpenPlaces::lead(
-        place, {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    OpenPlaces::lead(place, ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 
 void NamespacePage::showEvent(QShowEvent *event)
