@@ -80,10 +80,11 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
     CheckedWrites checked = CheckedWrites::of(std::move(removals));
     checked.isRevocation = true;
     checked.isPart = seen.entries.size() < seen.keys.size();
-    auto reading = afterCheck<LeaseContents>(
-        checkWrites(keys.store(), {}, std::move(checked)), &board, [&board, &keys, id = seen.id] {
-            return readContents(board.leases(), keys.store(), id, LeaseBoard::mostLastKeys);
-        });
+    auto reading = afterCheck<LeaseContents>(checkWrites(keys.store(), keys.guard(), {}, std::move(checked)),
+                                             &board, [&board, &keys, id = seen.id] {
+                                                 return readContents(board.leases(), keys.store(), id,
+                                                                     LeaseBoard::mostLastKeys);
+                                             });
     return chained<qint64>(
         std::move(reading), &board, [&board, &keys, seenKeys = seen.keys](const Result<LeaseContents> &now) {
             if (!now) {

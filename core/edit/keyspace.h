@@ -4,6 +4,7 @@
 #include "core/base/joblist.h"
 #include "core/edit/bulk/bulkrunner.h"
 #include "core/edit/draft.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
 #include "core/edit/stage/stage.h"
@@ -39,6 +40,7 @@ public:
     [[nodiscard]] const LiveFeed &feed() const { return m_feed; }
     [[nodiscard]] DraftStore &drafts() { return m_drafts; }
     [[nodiscard]] Journal &journal() { return m_journal; }
+    [[nodiscard]] WriteGuard &guard() { return m_guard; }
     [[nodiscard]] KeyWriter &writer() { return m_writer; }
     [[nodiscard]] BulkRunner &bulk() { return m_bulk; }
     [[nodiscard]] Stage &stage() { return m_stage; }
@@ -90,6 +92,7 @@ private:
     LiveFeed m_feed;
     DraftStore m_drafts;
     Journal m_journal;
+    WriteGuard m_guard;
     KeyWriter m_writer;
     BulkRunner m_bulk;
     Stage m_stage;

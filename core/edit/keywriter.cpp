@@ -36,10 +36,11 @@ WriteOutcome summaryOf(const WriteRun &run, const QByteArray &key)
 
 } // namespace
 
-KeyWriter::KeyWriter(KeyStore &store, Journal &journal, QObject *parent)
+KeyWriter::KeyWriter(KeyStore &store, Journal &journal, WriteGuard &guard, QObject *parent)
     : QObject(parent)
     , m_store(store)
     , m_journal(journal)
+    , m_guard(guard)
 {
 }
 
@@ -72,8 +73,9 @@ quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes)
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
         // The time of the lease would run while the guard asks.
         m_runs.back().granting =
-            afterCheck<LeaseState>(checkWrites(m_store, tag, CheckedWrites::of(writes).in(m_journal, tag)),
-                                   this, [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
+            afterCheck<LeaseState>(
+                checkWrites(m_store, m_guard, tag, CheckedWrites::of(writes).in(m_journal, tag)), this,
+                [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
                 .then(this, [this, tag, id, key, writes](const Result<LeaseState> &lease) {
                     if (lease)
                         commit(tag, writes, lease->id);
@@ -102,7 +104,7 @@ void KeyWriter::commit(const RunTag &tag, std::vector<Write> writes, qint64 newL
         groups.push_back({std::move(write)});
     }
     auto work = std::make_unique<WriteRun>(
-        m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
+        m_store, m_journal, m_guard, std::make_unique<WriteList>(std::move(groups)),
         writes.size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone, nullptr, tag);
     WriteRun *const run = work.get();
     connect(run, &Job::finished, this, [this, tag, run, key, newLease] {

@@ -15,6 +15,8 @@
 
 namespace etcdscope {
 
+class WriteGuard;
+
 /// Writes single keys for the panels of a window. Each write has a WriteRun of its own, which belongs to this
 /// object. So closing a panel never cancels a write.
 class KeyWriter final : public QObject
@@ -23,7 +25,7 @@ class KeyWriter final : public QObject
     Q_DISABLE_COPY_MOVE(KeyWriter)
 
 public:
-    KeyWriter(KeyStore &store, Journal &journal, QObject *parent = nullptr);
+    KeyWriter(KeyStore &store, Journal &journal, WriteGuard &guard, QObject *parent = nullptr);
     ~KeyWriter() override;
 
     /// Gives writes a time to live in a store that has leases instead: TimeToLive::of() first grants a lease
@@ -74,6 +76,7 @@ private:
 
     KeyStore &m_store;
     Journal &m_journal;
+    WriteGuard &m_guard;
     Leases *m_leases = nullptr;
     std::vector<Run> m_runs;
 };

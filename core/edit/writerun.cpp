@@ -53,11 +53,12 @@ struct WriteRun::Flight
     qint64 bytesInFlight = 0; // of all flights at that moment
 };
 
-WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes,
+WriteRun::WriteRun(KeyStore &store, Journal &journal, WriteGuard &guard, std::unique_ptr<const Writes> writes,
                    Persistence persistence, QObject *parent, const RunTag &tag)
     : Job(Type::Bulk, State::Ready, parent)
     , m_store(store)
     , m_journal(journal)
+    , m_guard(guard)
     , m_writes(std::move(writes))
     , m_persistence(persistence)
     , m_tag(tag.id != 0 ? tag : journal.newRun())
@@ -111,8 +112,9 @@ void WriteRun::checkAndKeep()
     const auto pending = [this](quint32 group) {
         return outcomeOf(group) == Outcome::Pending ? m_writes->at(group) : std::vector<Write>();
     };
-    m_keeping = checkWrites(
-        m_store, m_tag, CheckedWrites{m_writes->size(), pending, m_writes->hasValues()}.in(m_journal, m_tag));
+    m_keeping =
+        checkWrites(m_store, m_guard, m_tag,
+                    CheckedWrites{m_writes->size(), pending, m_writes->hasValues()}.in(m_journal, m_tag));
     if (!m_keeping.isActive())
         return keep();
     m_keeping.then(this, [this, keep](const Result<void> &checked) {

@@ -20,6 +20,7 @@
 namespace etcdscope {
 
 class UploadWindow;
+class WriteGuard;
 struct WriteBatch;
 
 /// Commits any number of writes. All of them go in one transaction if it has room for them, otherwise in
@@ -63,8 +64,8 @@ public:
     static constexpr size_t mostExceptions = 1'000; ///< in exceptions(); count() has no such limit
 
     /// `tag` names the run in the journal. Without one, the run takes a new one.
-    WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes, Persistence persistence,
-             QObject *parent = nullptr, const RunTag &tag = {});
+    WriteRun(KeyStore &store, Journal &journal, WriteGuard &guard, std::unique_ptr<const Writes> writes,
+             Persistence persistence, QObject *parent = nullptr, const RunTag &tag = {});
     ~WriteRun() override;
 
     /// Sends a transaction only after the one before has ended. Call it before start().
@@ -175,6 +176,7 @@ private:
     void rest(State state);
 
     Journal &m_journal;
+    WriteGuard &m_guard;
     const std::shared_ptr<const Writes> m_writes;
     const Persistence m_persistence;
     const RunTag m_tag;

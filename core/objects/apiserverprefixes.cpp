@@ -2,7 +2,6 @@
 #include "core/objects/apiserverprefixes.h"
 
 #include "core/base/result.h"
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
@@ -154,8 +153,7 @@ void ApiServerPrefixes::take(const Result<QByteArrayList> &found, bool isFinal)
     m_error.reset();
     if (!isFinal)
         m_keySet.reset();
-    if (WriteGuard *const guard = WriteGuard::of(m_keys.store()))
-        guard->setFoundPrefixes(m_prefixes);
+    m_keys.guard().setFoundPrefixes(m_prefixes);
     if (isNews)
         emit changed();
 }

@@ -229,10 +229,10 @@ TransactionFacts factsOf(const Transaction &transaction)
     return facts;
 }
 
-Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, const Transaction &transaction,
-                                  bool keepsFormer)
+Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, WriteGuard &guard,
+                                  const Transaction &transaction, bool keepsFormer)
 {
-    return afterCheck<TransactionResult>(checkTransaction(store, transaction), &journal,
+    return afterCheck<TransactionResult>(checkTransaction(store, guard, transaction), &journal,
                                          [&store, &journal, transaction, keepsFormer] {
                                              return keepAndCommit(store, journal, transaction, keepsFormer);
                                          });

@@ -8,6 +8,7 @@
 namespace etcdscope {
 
 class Journal;
+class WriteGuard;
 
 /// What a person should know before running a transaction.
 struct TransactionFacts
@@ -29,7 +30,7 @@ constexpr qint64 mostKeysReadByHand = 200;
 /// kept on disk, the keys of both branches are also read and put there first. If the answer is lost, nothing
 /// can tell what happened: the journal gets a run with these keys as unknown, or without entries. Cancelling
 /// the call has the same effect on the cluster.
-[[nodiscard]] Call<TransactionResult> runByHand(KeyStore &store, Journal &journal,
+[[nodiscard]] Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, WriteGuard &guard,
                                                 const Transaction &transaction, bool keepsFormer);
 
 /// The keys that a condition is about.

@@ -77,11 +77,11 @@ Call<void> examineKeys(KeyStore &store, const std::vector<Write> &writes,
     return forEachCall((writes.size() + keysInRead - 1) / keysInRead, 1, &store, read);
 }
 
-Call<void> examineRange(KeyStore &store, const KeyRange &range,
+Call<void> examineRange(KeyStore &store, WriteGuard &guard, const KeyRange &range,
                         const std::shared_ptr<WriteExaminer> &examiner)
 {
     const Promise<void> promise;
-    auto *const reader = new RangeReader(store, {range}, {}, false, WriteGuard::of(store));
+    auto *const reader = new RangeReader(store, {range}, {}, false, &guard);
     const auto stop = [reader = QPointer(reader)] { delete reader.data(); };
     promise.onCancel(stop);
     QObject::connect(reader, &RangeReader::received, reader,
@@ -107,17 +107,18 @@ Call<void> examineRange(KeyStore &store, const KeyRange &range,
 
 } // namespace
 
-Call<void> checkTransaction(KeyStore &store, const Transaction &transaction)
+Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transaction &transaction)
 {
-    if (!WriteGuard::of(store) || !transaction.mutates())
+    if (!guard.hasQuestion() || !transaction.mutates())
         return {};
     TouchedKeys touched;
     touched.add(transaction);
-    const auto examiner = std::make_shared<WriteExaminer>(*WriteGuard::of(store));
+    const auto examiner = std::make_shared<WriteExaminer>(guard);
     std::vector<std::function<Call<void>()>> reads{
         [&store, writes = touched.writes, examiner] { return examineKeys(store, writes, examiner); }};
     for (const KeyRange &range : touched.deletedRanges)
-        reads.emplace_back([&store, range, examiner] { return examineRange(store, range, examiner); });
+        reads.emplace_back(
+            [&store, &guard, range, examiner] { return examineRange(store, guard, range, examiner); });
     return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
         if (read)
             return examiner->finish(store, 0);

@@ -5,9 +5,11 @@
 
 namespace etcdscope {
 
+class WriteGuard;
+
 /// As checkWrites(), for a transaction. It reads the keys that the transaction may write, and judges all
-/// branches, because nobody knows which will run. The call is not active if the store has no guard, or if the
-/// transaction only reads.
-[[nodiscard]] Call<void> checkTransaction(KeyStore &store, const Transaction &transaction);
+/// branches, because nobody knows which will run. The call is not active if the guard has no question, or if
+/// the transaction only reads.
+[[nodiscard]] Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transaction &transaction);
 
 } // namespace etcdscope

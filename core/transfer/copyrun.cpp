@@ -263,7 +263,7 @@ void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
             .groups = quint32(taken->size()),
             .at = [this, taken](quint32 i) { return std::vector{m_job.choices.writeOf((*taken)[i])}; },
             .isPart = m_afterPart.passed < m_job.total};
-        m_step = afterCheck<void>(checkWrites(m_to.store(), {m_job.run}, writes), this,
+        m_step = afterCheck<void>(checkWrites(m_to.store(), m_to.guard(), {m_job.run}, writes), this,
                                   [this, taken] { return grantLeases(*taken); });
         m_step.then(this, [this, taken, fail](const Result<void> &granted) {
             granted ? write(*taken) : fail(granted.error());
@@ -323,7 +323,7 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
         if (m_to.leases() && std::exchange(write.timeToLive, TimeToLive::none()).seconds > 0)
             write.lease = LeaseChoice::attach(m_leases[{pair.source.lease.stored(), pair.seconds}].id);
     }
-    m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(),
+    m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(), m_to.guard(),
                                           std::make_unique<WriteList>(std::move(groups)),
                                           WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
     connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);

@@ -3,6 +3,7 @@
 // The former values go to the disk first.
 #include "core/base/heartbeat.h"
 #include "core/edit/bulk/bulkrunner.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/bench/keptwork.h"
@@ -16,6 +17,7 @@ struct Deletion
 {
     KeptWork work;
     Journal &journal = work.journal;
+    WriteGuard guard;
     std::unique_ptr<BulkRunner> runner;
     std::unique_ptr<BulkPreview> preview;
     QElapsedTimer clock;
@@ -25,7 +27,7 @@ struct Deletion
 
     void start(KeyStore &store, const QByteArray &prefix)
     {
-        runner = std::make_unique<BulkRunner>(store, journal);
+        runner = std::make_unique<BulkRunner>(store, journal, guard);
         preview = runner->preview(BulkScope({BulkPart::directory(prefix, '/')}), BulkKind::Delete);
         QObject::connect(preview.get(), &BulkPreview::finished, preview.get(), [this] { previewed(); });
         clock.start();

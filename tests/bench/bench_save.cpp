@@ -2,6 +2,7 @@
 // What the write-ahead log adds to one save: saves with a journal on disk, in turn with saves with one in
 // memory.
 #include "core/base/chained.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/keywriter.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/bench/keptwork.h"
@@ -20,6 +21,7 @@ struct Saves
 
     KeptWork work;
     Journal inMemory;
+    WriteGuard guard;
     std::array<std::unique_ptr<KeyWriter>, 2> writers; // on disk, in memory
     std::array<std::vector<double>, 2> times;          // milliseconds
     Entry seen{.key = "bench/save-" + QByteArray::number(QCoreApplication::applicationPid())};
@@ -27,8 +29,8 @@ struct Saves
 
     void start(KeyStore &store)
     {
-        writers = {std::make_unique<KeyWriter>(store, work.journal),
-                   std::make_unique<KeyWriter>(store, inMemory)};
+        writers = {std::make_unique<KeyWriter>(store, work.journal, guard),
+                   std::make_unique<KeyWriter>(store, inMemory, guard)};
         save(1);
     }
 

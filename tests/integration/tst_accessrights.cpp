@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user with rights on some keys only, on an etcd with authentication.
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
@@ -244,7 +245,8 @@ void TestAccessRights::whoMayOnlyWriteWritesUnread()
     StoreFixture waiter;
     m_store = std::make_unique<V3KeyStore>(channel);
     Journal journal;
-    KeyWriter writer(*m_store, journal);
+    WriteGuard guard;
+    KeyWriter writer(*m_store, journal, guard);
     const auto outcomeOf = [&](Call<WriteOutcome> call) {
         const auto answer = waiter.wait(std::move(call));
         return answer && answer->ok() ? **answer : WriteOutcome{.kind = WriteOutcome::Kind::Unknown};

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writeguard.h"
 #include "core/store/leases.h"
 #include "tests/integration/bulkfixture.h"
 #include "tests/support/journalentries.h"
@@ -39,6 +40,7 @@ private:
     EtcdServer m_server;
     BulkFixture f;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<BulkRunner> m_runner;
 };
 
@@ -52,7 +54,7 @@ void TestBulkCopy::init()
 {
     m_server.etcdctl({"del", "", "--prefix"});
     m_journal = std::make_unique<Journal>();
-    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal);
+    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal, m_guard);
 }
 
 void TestBulkCopy::aSmallDirectoryIsRenamedAtOnceWithItsLeases()
@@ -179,7 +181,7 @@ void TestBulkCopy::valuesThatAreNotKeptAreReadAgain()
 {
     QVERIFY(f.fill("/old/", 500));
     Journal small(50'000);
-    BulkRunner runner(f.store(), small);
+    BulkRunner runner(f.store(), small, m_guard);
     const auto preview = f.preview(runner, {BulkPart::directory("/old/", '/')}, BulkKind::Rename);
     QVERIFY(!preview->fitsJournal());
     m_server.etcdctl({"put", "/old/000100", "changed"});

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/onworker.h"
+#include "core/edit/guard/writeguard.h"
 #include "tests/integration/bulkfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/timing.h"
@@ -35,6 +36,7 @@ private:
     EtcdServer m_server;
     BulkFixture f;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<BulkRunner> m_runner;
 };
 
@@ -48,7 +50,7 @@ void TestBulkDelete::init()
 {
     m_server.etcdctl({"del", "", "--prefix"});
     m_journal = std::make_unique<Journal>();
-    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal);
+    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal, m_guard);
 }
 
 void TestBulkDelete::previewIsExactAndOfOneRevision()
@@ -104,7 +106,7 @@ void TestBulkDelete::keysBetweenThoseOfAFilterSurvive()
 {
     QVERIFY(f.fill("/app/", 3'000));
     m_journal = std::make_unique<Journal>(10'000); // the filter needs the values even so
-    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal);
+    m_runner = std::make_unique<BulkRunner>(f.store(), *m_journal, m_guard);
     const auto preview = m_runner->preview(BulkScope({BulkPart::directory("/app/", '/')}), BulkKind::Delete);
     preview->setFilter([this](const std::shared_ptr<const EntryBatch> &batch) {
         return onWorker<std::vector<bool>>(this, [batch] {
@@ -278,7 +280,7 @@ void TestBulkDelete::whatDoesNotFitTheJournalIsSaidBefore()
 {
     QVERIFY(f.fill("/app/", 500));
     Journal small(50'000);
-    BulkRunner runner(f.store(), small);
+    BulkRunner runner(f.store(), small, m_guard);
     const auto preview = f.preview(runner, {BulkPart::directory("/app/", '/')}, BulkKind::Delete);
     QVERIFY(preview);
     QVERIFY(!preview->fitsJournal());
@@ -324,7 +326,7 @@ void TestBulkDelete::whatCameAfterABackupWasRestoredSurvives()
     QVERIFY(server.saveBackup());
     for (int i = 0; i < 5; ++i)
         server.etcdctl({"put", "/other", QByteArray::number(i)});
-    BulkRunner runner(fixture.store(), *m_journal);
+    BulkRunner runner(fixture.store(), *m_journal, m_guard);
     const auto preview = fixture.preview(runner, {BulkPart::directory("/app/", '/')}, BulkKind::Delete);
     QVERIFY(preview);
     QVERIFY(server.restoreBackup());

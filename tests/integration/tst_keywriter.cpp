@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/written.h"
@@ -35,6 +36,7 @@ private:
     EtcdServer m_server;
     StoreFixture m_fixture;
     Journal m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<KeyWriter> m_writer;
 };
 
@@ -42,7 +44,7 @@ void TestKeyWriter::initTestCase()
 {
     QVERIFY(m_server.start());
     QVERIFY(m_fixture.open(m_server.url()));
-    m_writer = std::make_unique<KeyWriter>(m_fixture.store(), m_journal);
+    m_writer = std::make_unique<KeyWriter>(m_fixture.store(), m_journal, m_guard);
 }
 
 void TestKeyWriter::init()
@@ -129,7 +131,7 @@ void TestKeyWriter::lostAnswerIsSettledByReading()
     StoreFixture fixture;
     QVERIFY(fixture.open(QUrl(QStringLiteral("http://127.0.0.1:%1").arg(relay.port()))));
     Journal journal;
-    KeyWriter writer(fixture.store(), journal);
+    KeyWriter writer(fixture.store(), journal, m_guard);
     const QByteArray value = "only in the write";
     relay.loseAnswersTo(value);
     auto call = written(writer, Write::create("lost", value));
@@ -149,7 +151,7 @@ void TestKeyWriter::lostRequestIsReportedUnknownOrDone()
     StoreFixture fixture;
     QVERIFY(fixture.open(QUrl(QStringLiteral("http://127.0.0.1:%1").arg(relay.port()))));
     Journal journal;
-    KeyWriter writer(fixture.store(), journal);
+    KeyWriter writer(fixture.store(), journal, m_guard);
     relay.setPaused(true); // neither request nor answer passes
     auto call = written(writer, Write::save(base, "new"));
     QTRY_VERIFY(relay.openConnections() > 0);

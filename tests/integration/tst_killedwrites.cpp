@@ -330,7 +330,7 @@ private:
             run.resume();
             QVERIFY(waitFor([&] { return run.state() == CopyRun::State::Finished; }));
         } else if (act == u"transaction") {
-            QVERIFY(awaited(runByHand(keys.store(), keys.journal(),
+            QVERIFY(awaited(runByHand(keys.store(), keys.journal(), keys.guard(),
                                       {.conditions = {Condition::absent("/k/1000")},
                                        .success = {PutStep{.key = "/k/1000", .value = "then"},
                                                    RemoveStep{.range = KeyRange::prefix("/l/")}},

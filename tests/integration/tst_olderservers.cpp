@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clustermonitor.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
 #include "core/history/keyhistory.h"
@@ -54,7 +55,8 @@ class TestOlderServers : public QObject
     void write(const Write &change) const
     {
         Journal journal;
-        KeyWriter writer(*m_services.keys, journal);
+        WriteGuard guard;
+        KeyWriter writer(*m_services.keys, journal, guard);
         writer.useLeases(m_services.leases.get());
         QVERIFY(awaited(writer.outcomeOf(writer.start(change))));
     }

@@ -3,6 +3,7 @@
 // What a person writes to the v2 API of a real server: times to live, directories, keys in order, many at
 // once.
 #include "core/edit/bulk/bulkrunner.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/renewal.h"
 #include "core/net/networkaccess.h"
@@ -74,6 +75,7 @@ private:
     std::shared_ptr<v2::Client> m_client;
     std::unique_ptr<V2KeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<KeyWriter> m_writer;
 };
 
@@ -88,7 +90,7 @@ void TestV2Writing::initTestCase()
                                             *EndpointSet::parse({QString::fromLatin1(m_server.endpoint())}));
     m_store = std::make_unique<V2KeyStore>(m_client);
     m_journal = std::make_unique<Journal>();
-    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal);
+    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal, m_guard);
 }
 
 void TestV2Writing::cleanupTestCase()
@@ -271,7 +273,7 @@ void TestV2Writing::aDirectoryIsDeletedKeyByKey()
 {
     for (const char *key : {"/bulk/a", "/bulk/b", "/bulk/in/c", "/bulk/kept/_hidden"})
         QVERIFY(!make(key, "value").key.isEmpty());
-    BulkRunner runner(*m_store, *m_journal);
+    BulkRunner runner(*m_store, *m_journal, m_guard);
     const auto preview = runner.preview(BulkScope({BulkPart::directory("/bulk/", '/')}), BulkKind::Delete);
     QSignalSpy finished(preview.get(), &BulkPreview::finished);
     preview->start();
@@ -294,7 +296,7 @@ void TestV2Writing::aDirectoryGoesInOneStep()
 {
     for (const char *key : {"/whole/a", "/whole/in/b", "/whole/kept/_hidden", "/whole-2/c"})
         QVERIFY(!make(key, "value").key.isEmpty());
-    BulkRunner runner(*m_store, *m_journal);
+    BulkRunner runner(*m_store, *m_journal, m_guard);
     const auto preview = runner.preview(BulkScope({BulkPart::directory("/whole/", '/')}), BulkKind::Delete);
     QSignalSpy finished(preview.get(), &BulkPreview::finished);
     preview->start();
@@ -315,7 +317,7 @@ void TestV2Writing::aDirectoryThatWasChosenInPartKeepsTheRest()
 {
     for (const char *key : {"/part/a", "/part/b/in", "/part/c", "/part/d/in"})
         QVERIFY(!make(key, "value").key.isEmpty());
-    BulkRunner runner(*m_store, *m_journal);
+    BulkRunner runner(*m_store, *m_journal, m_guard);
     const BulkPart chosen{KeyRange::span("/part/", "/part/c"), "/part/"};
     const auto preview = runner.preview(BulkScope({chosen}), BulkKind::Delete);
     QSignalSpy finished(preview.get(), &BulkPreview::finished);

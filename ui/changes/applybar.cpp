@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/applybar.h"
 
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/storedobject.h"
 #include "ui/changes/changetext.h"
@@ -246,8 +245,8 @@ void ApplyBar::start(StageApply::Manner manner, bool isWarned)
     m_sheets.closeSheet();
     m_sheets.message().dismiss();
     m_keys.apply().start(manner);
-    if (WriteGuard *const guard = WriteGuard::of(m_keys.store()); guard && isWarned)
-        guard->noteWarned(m_keys.apply().runId());
+    if (isWarned)
+        m_keys.guard().noteWarned(m_keys.apply().runId());
 }
 
 void ApplyBar::showEvent(QShowEvent *)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/keypage.h"
 
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
@@ -475,8 +474,8 @@ void KeyPage::confirmSave(bool isWarned)
 {
     m_body->setCurrentIndex(EditorPage);
     const quint64 run = refusesEdit() ? 0 : m_key.save();
-    if (WriteGuard *const guard = WriteGuard::of(m_key.keys().store()); guard && isWarned && run != 0)
-        guard->noteWarned(run);
+    if (isWarned && run != 0)
+        m_key.keys().guard().noteWarned(run);
     focusValue();
 }
 

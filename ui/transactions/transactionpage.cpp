@@ -291,9 +291,9 @@ void TransactionPage::run(Transaction transaction, const QString &text, bool kee
     if (!m_keys.store().features().transactions && !transaction.conditions.empty())
         transaction.failure = {ReadStep{rangeOf(transaction.conditions.front())}}; // to show why it failed
     clearAnswer();
-    m_running =
-        m_keys.jobs().run(Job::Type::Transaction,
-                          runByHand(m_keys.store(), m_keys.journal(), transaction, keepsFormer), &m_keys);
+    m_running = m_keys.jobs().run(
+        Job::Type::Transaction,
+        runByHand(m_keys.store(), m_keys.journal(), m_keys.guard(), transaction, keepsFormer), &m_keys);
     m_running.then(this, [this, transaction, text](const Result<TransactionResult> &result) {
         m_settled = result ? text : m_settled;
         showAnswer(transaction, result);

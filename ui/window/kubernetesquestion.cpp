@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/kubernetesquestion.h"
 
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
@@ -142,7 +141,7 @@ ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, co
 
 void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view)
 {
-    if (WriteGuard::of(keys.store()))
+    if (keys.guard().hasQuestion())
         return;
     const auto ask = [&session, view = QPointer(&view)](const WriteEffects &effects) {
         if (!view)
@@ -158,7 +157,7 @@ void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view
         question->open();
         return promise.call();
     };
-    new WriteGuard(keys.store(), ask, [&keys](const QByteArray &key, const QByteArray &value) {
+    keys.guard().setQuestion(ask, [&keys](const QByteArray &key, const QByteArray &value) {
         return readingOfObject(key, value, keys.preferences().rules().encryptionKeys().get());
     });
 }

@@ -17,7 +17,7 @@ class KubernetesQuestion final : public QMessageBox
     Q_DISABLE_COPY_MOVE(KubernetesQuestion)
 
 public:
-    /// Gives the store of a key space of `session` its guard, unless it has one. The questions appear over
+    /// Gives the guard of a key space of `session` its question, unless it has one. The questions appear over
     /// `view`.
     static void install(Session &session, KeySpace &keys, QWidget &view);
 

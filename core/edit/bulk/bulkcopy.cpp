@@ -19,10 +19,10 @@ std::vector<Write> CopyWrites::at(quint32 key) const
              .partner = m_removesOld ? old.key : QByteArray()}};
 }
 
-BulkCopy::BulkCopy(KeyStore &store, Journal &journal, const std::shared_ptr<const BulkPlan> &plan,
-                   const BulkMapping &mapping, bool removesOld, const std::vector<quint32> &skipped,
-                   bool allOrNothing, QObject *parent)
-    : BulkRun(store, journal, plan, removesOld ? BulkKind::Rename : BulkKind::Duplicate,
+BulkCopy::BulkCopy(KeyStore &store, Journal &journal, WriteGuard &guard,
+                   const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping, bool removesOld,
+                   const std::vector<quint32> &skipped, bool allOrNothing, QObject *parent)
+    : BulkRun(store, journal, guard, plan, removesOld ? BulkKind::Rename : BulkKind::Duplicate,
               std::make_unique<CopyWrites>(plan, mapping, removesOld),
               allOrNothing ? Persistence::AllOrNothing : Persistence::UntilDone, parent)
     , m_mapping(mapping)

@@ -36,9 +36,9 @@ class BulkCopy final : public BulkRun
 public:
     /// Leaves out the keys with the numbers `skipped`, because their new names exist. With `allOrNothing`,
     /// the first conflict stops the run.
-    BulkCopy(KeyStore &store, Journal &journal, const std::shared_ptr<const BulkPlan> &plan,
-             const BulkMapping &mapping, bool removesOld, const std::vector<quint32> &skipped,
-             bool allOrNothing, QObject *parent = nullptr);
+    BulkCopy(KeyStore &store, Journal &journal, WriteGuard &guard,
+             const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping, bool removesOld,
+             const std::vector<quint32> &skipped, bool allOrNothing, QObject *parent = nullptr);
 
     /// The new names of the keys.
     [[nodiscard]] const BulkMapping &mapping() const { return m_mapping; }

@@ -57,9 +57,9 @@ private:
 
 } // namespace
 
-BulkDelete::BulkDelete(KeyStore &store, Journal &journal, const std::shared_ptr<const BulkPlan> &plan,
-                       bool wholeDirectories, QObject *parent)
-    : BulkRun(store, journal, plan, BulkKind::Delete,
+BulkDelete::BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
+                       const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories, QObject *parent)
+    : BulkRun(store, journal, guard, plan, BulkKind::Delete,
               std::make_unique<DeleteWrites>(plan, store.features().timeToLive), Persistence::UntilDone,
               parent)
     , m_wholeDirectories(wholeDirectories)

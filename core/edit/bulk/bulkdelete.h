@@ -30,8 +30,9 @@ public:
     static constexpr quint32 mostInRange = 100'000;
 
     /// `wholeDirectories` requires features().explicitDirectories.
-    BulkDelete(KeyStore &store, Journal &journal, const std::shared_ptr<const BulkPlan> &plan,
-               bool wholeDirectories = false, QObject *parent = nullptr);
+    BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
+               const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories = false,
+               QObject *parent = nullptr);
     ~BulkDelete() override;
 
 protected:

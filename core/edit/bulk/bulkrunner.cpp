@@ -6,10 +6,11 @@
 
 namespace etcdscope {
 
-BulkRunner::BulkRunner(KeyStore &store, Journal &journal, QObject *parent)
+BulkRunner::BulkRunner(KeyStore &store, Journal &journal, WriteGuard &guard, QObject *parent)
     : QObject(parent)
     , m_store(store)
     , m_journal(journal)
+    , m_guard(guard)
 {
 }
 
@@ -27,13 +28,14 @@ StoreFeatures BulkRunner::features() const
 
 BulkRun *BulkRunner::remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories)
 {
-    return begin(std::make_unique<BulkDelete>(m_store, m_journal, std::move(plan), wholeDirectories));
+    return begin(
+        std::make_unique<BulkDelete>(m_store, m_journal, m_guard, std::move(plan), wholeDirectories));
 }
 
 BulkRun *BulkRunner::copy(std::shared_ptr<const BulkPlan> plan, const BulkMapping &mapping, BulkKind kind,
                           const std::vector<quint32> &skipped, bool allOrNothing)
 {
-    return begin(std::make_unique<BulkCopy>(m_store, m_journal, std::move(plan), mapping,
+    return begin(std::make_unique<BulkCopy>(m_store, m_journal, m_guard, std::move(plan), mapping,
                                             kind == BulkKind::Rename, skipped, allOrNothing));
 }
 

@@ -11,6 +11,8 @@
 
 namespace etcdscope {
 
+class WriteGuard;
+
 /// Starts and owns the bulk operations of one key space, one at a time. So closing a panel never cancels an
 /// operation. An operation that has ended stays current() until another one starts or dismiss() is called.
 class BulkRunner final : public QObject
@@ -19,7 +21,7 @@ class BulkRunner final : public QObject
     Q_DISABLE_COPY_MOVE(BulkRunner)
 
 public:
-    BulkRunner(KeyStore &store, Journal &journal, QObject *parent = nullptr);
+    BulkRunner(KeyStore &store, Journal &journal, WriteGuard &guard, QObject *parent = nullptr);
     ~BulkRunner() override;
 
     /// Creates a preview of an operation. The caller starts it.
@@ -57,6 +59,7 @@ private:
 
     KeyStore &m_store;
     Journal &m_journal;
+    WriteGuard &m_guard;
     std::unique_ptr<BulkRun> m_run;
 };
 

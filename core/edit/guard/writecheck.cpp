@@ -49,7 +49,7 @@ QByteArray prefixOf(const QByteArray &resourceFolder)
     return resourceFolder.left(resourceFolder.indexOf('/', 1) + 1);
 }
 
-WriteExaminer examinerFor(const WriteGuard &guard, const CheckedWrites &writes)
+WriteExaminer examinerFor(WriteGuard &guard, const CheckedWrites &writes)
 {
     WriteExaminer examiner(guard);
     if (writes.isPart || !writes.hasValues)
@@ -208,8 +208,9 @@ private:
 
 } // namespace
 
-WriteExaminer::WriteExaminer(const WriteGuard &guard)
-    : m_reader(guard.reader())
+WriteExaminer::WriteExaminer(WriteGuard &guard)
+    : m_guard(guard)
+    , m_reader(guard.reader())
 {
     m_effects.foundPrefixes = guard.foundPrefixes();
 }
@@ -239,9 +240,6 @@ void WriteExaminer::add(const Write &write, bool isUndo)
 
 Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
 {
-    WriteGuard *const guard = WriteGuard::of(store);
-    if (!guard)
-        return answered<void>({});
     std::vector<ReadStep> steps;
     std::set<QByteArray> prefixes;
     for (const auto &[folder, strangers] : m_strangers) {
@@ -255,8 +253,8 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
         steps.push_back({.range = KeyRange::prefix(prefix + namespaceObjectFolder),
                          .limit = 1}); // every cluster has some
     }
-    return chained<void>(readSteps(store, std::move(steps)), guard,
-                         [guard, run, known = *this](const Result<std::vector<Entry>> &neighbours) {
+    return chained<void>(readSteps(store, std::move(steps)), &m_guard,
+                         [run, known = *this](const Result<std::vector<Entry>> &neighbours) {
                              if (!neighbours)
                                  return answered<void>(unsent(neighbours.error()));
                              WriteExaminer all = known;
@@ -270,7 +268,7 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
                                      (owned.contains(prefixOf(folder)) && isBuiltInResourceFolder(folder)))
                                      all.m_effects.addStrangers(strangers.key, strangers.count);
                              }
-                             return guard->confirm(all.m_effects, run);
+                             return all.m_guard.confirm(all.m_effects, run);
                          });
 }
 
@@ -298,14 +296,13 @@ bool isUndoOf(const Journal &journal, quint64 undone)
     return isUndo;
 }
 
-Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes)
+Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const RunTag &run, CheckedWrites writes)
 {
-    WriteGuard *const guard = WriteGuard::of(store);
-    if (!guard || guard->isAllowed(run.id))
+    if (!guard.hasQuestion() || guard.isAllowed(run.id))
         return {};
     if (writes.groups > maxCheckedAtOnce || !writes.hasValues)
-        return (new WriteCheck(store, *guard, run.id, std::move(writes)))->start();
-    WriteExaminer examiner = examinerFor(*guard, writes);
+        return (new WriteCheck(store, guard, run.id, std::move(writes)))->start();
+    WriteExaminer examiner = examinerFor(guard, writes);
     for (quint32 group = 0; group < writes.groups; ++group)
         examineGroup(examiner, writes, group);
     return examiner.hasFindings() ? examiner.finish(store, run.id) : Call<void>();

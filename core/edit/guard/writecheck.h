@@ -21,7 +21,8 @@ struct RunTag;
 class WriteExaminer final
 {
 public:
-    explicit WriteExaminer(const WriteGuard &guard);
+    /// `guard` is borrowed.
+    explicit WriteExaminer(WriteGuard &guard);
 
     void add(const Write &write, bool isUndo = false);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
@@ -31,11 +32,12 @@ public:
     void setRevocation() { m_effects.revokesLease = true; }
 
     /// Reads a few keys of each usualResourceFolder() that gets other values, to see whether it holds stored
-    /// objects. For a built-in resource, it is enough that the prefix does. Then it asks the guard of the
-    /// store, if there is something to ask.
+    /// objects. For a built-in resource, it is enough that the prefix does. Then it asks the guard, if
+    /// there is something to ask.
     [[nodiscard]] Call<void> finish(KeyStore &store, quint64 run) const;
 
 private:
+    WriteGuard &m_guard;
     ObjectReader m_reader;
     WriteEffects m_effects;
     std::map<QByteArray, WriteEffects::Finding> m_strangers; // by folder
@@ -62,13 +64,14 @@ struct CheckedWrites
 /// Whether taking back the run `undone` is an undo. It is not for 0, and not for a redo: the undo of an undo.
 [[nodiscard]] bool isUndoOf(const Journal &journal, quint64 undone);
 
-/// Lets the WriteGuard of the store judge writes before they are sent. The call succeeds if they may be sent.
-/// It is not active if that is clear at once: the store has no guard, the guard allows the run, or
+/// Lets the guard judge writes before they are sent. The call succeeds if they may be sent.
+/// It is not active if that is clear at once: the guard has no question, it allows the run, or
 /// a few writes touch nothing of Kubernetes.
 ///
 /// Writes without values are judged by samples, which are read: the first key of some hundred folders, and of
 /// each usualResourceFolder(). What the user may not read is not judged.
-[[nodiscard]] Call<void> checkWrites(KeyStore &store, const RunTag &run, CheckedWrites writes);
+[[nodiscard]] Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const RunTag &run,
+                                     CheckedWrites writes);
 
 /// Answers with `next()` once a check has succeeded, and otherwise with the error of the check.
 template<class T>

@@ -2,7 +2,6 @@
 #include "core/edit/guard/writeguard.h"
 
 #include "core/base/chained.h"
-#include "core/store/keystore.h"
 
 namespace etcdscope {
 
@@ -10,22 +9,17 @@ namespace {
 constexpr QLatin1String declinedDetail("the write to a Kubernetes object was declined");
 }
 
-WriteGuard::WriteGuard(KeyStore &store, Question question, ObjectReader reader)
-    : QObject(&store)
-    , m_question(std::move(question))
-    , m_reader(std::move(reader))
+void WriteGuard::setQuestion(Question question, ObjectReader reader)
 {
-}
-
-WriteGuard *WriteGuard::of(const KeyStore &store)
-{
-    return store.findChild<WriteGuard *>(QString(), Qt::FindDirectChildrenOnly);
+    m_question = std::move(question);
+    m_reader = std::move(reader);
 }
 
 Call<void> WriteGuard::confirm(const WriteEffects &effects, quint64 run)
 {
     const int harm = effects.harm();
-    if (harm <= m_confirmedHarm.value(run) || (m_warned.contains(run) && effects.onlySkipsValidation()))
+    if (!m_question || harm <= m_confirmedHarm.value(run) ||
+        (m_warned.contains(run) && effects.onlySkipsValidation()))
         return answered<void>({});
     return chained<void>(m_question(effects), this, [this, run, harm](const Result<bool> &isConfirmed) {
         if (!isConfirmed || !*isConfirmed)

@@ -13,11 +13,8 @@
 
 namespace etcdscope {
 
-class KeyStore;
-
-/// Asks the user before a write touches what a Kubernetes API server owns. The guard is a child of the store
-/// that it guards, so that every way to write finds it; see checkWrites(). A store without a guard asks
-/// nothing.
+/// Asks the user before a write touches what a Kubernetes API server owns. Each KeySpace owns one, and every
+/// way to write takes it as an argument; see checkWrites(). A guard without a question asks nothing.
 class WriteGuard final : public QObject
 {
     Q_OBJECT
@@ -27,14 +24,14 @@ public:
     /// Answers true if the write may go on. Cancelling the call withdraws the question.
     using Question = std::function<Call<bool>(const WriteEffects &)>;
 
-    WriteGuard(KeyStore &store, Question question, ObjectReader reader = {});
+    WriteGuard() = default;
 
-    /// Null if the store has no guard.
-    [[nodiscard]] static WriteGuard *of(const KeyStore &store);
+    void setQuestion(Question question, ObjectReader reader = {});
+    [[nodiscard]] bool hasQuestion() const { return bool(m_question); }
 
-    /// Succeeds if there are no effects, or if the user confirms them. Otherwise the error is isDeclined().
-    /// `run` is a RunTag::id, or 0 for a write that has none. A run is asked about again only for a greater
-    /// WriteEffects::harm().
+    /// Succeeds if there is no question or no effect, or if the user confirms them. Otherwise the error is
+    /// isDeclined(). `run` is a RunTag::id, or 0 for a write that has none. A run is asked about again only
+    /// for a greater WriteEffects::harm().
     [[nodiscard]] Call<void> confirm(const WriteEffects &effects, quint64 run = 0);
     /// Says that the user has confirmed this run beside a warning that it bypasses the API server. The guard
     /// then asks only if it finds more than WriteEffects::onlySkipsValidation(). Call it in the turn of the
@@ -52,8 +49,8 @@ public:
     [[nodiscard]] static bool isDeclined(const Error &error);
 
 private:
-    const Question m_question;
-    const ObjectReader m_reader;
+    Question m_question;
+    ObjectReader m_reader;
     QByteArrayList m_foundPrefixes;
     QSet<quint64> m_allowed;
     QSet<quint64> m_warned;

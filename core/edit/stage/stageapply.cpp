@@ -3,7 +3,6 @@
 
 #include "core/base/foreachcall.h"
 #include "core/edit/guard/writecheck.h"
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/writebatch.h"
 #include "core/edit/writerun.h"
@@ -216,11 +215,10 @@ void StageApply::grantLeases()
                     [this, seconds](const LeaseState &lease) { m_newLeases[seconds] = lease.id; });
             });
     }
-    auto check =
-        checkWrites(m_keys.store(), {m_runId}, checkedWritesOf(m_keys.stage().changes(), m_keys.journal()));
+    auto check = checkWrites(m_keys.store(), m_keys.guard(), {m_runId},
+                             checkedWritesOf(m_keys.stage().changes(), m_keys.journal()));
     m_granting = afterCheck<void>(std::move(check), this, [this, grants] {
-        if (WriteGuard *const guard = WriteGuard::of(m_keys.store()))
-            guard->allow(m_runId);
+        m_keys.guard().allow(m_runId);
         return inSequence(this, grants);
     });
     m_granting.then(this, [this](const Result<void> &granted) {
@@ -247,9 +245,9 @@ void StageApply::write()
         hasDirectories |= change->write.isDirectory();
     }
     m_run = std::make_unique<PartRun>(
-        m_keys.store(), m_keys.journal(), std::make_unique<PartWrites>(m_parts, m_newLeases, m_keys.leases()),
-        WriteRun::Persistence::Once, nullptr,
-        RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes});
+        m_keys.store(), m_keys.journal(), m_keys.guard(),
+        std::make_unique<PartWrites>(m_parts, m_newLeases, m_keys.leases()), WriteRun::Persistence::Once,
+        nullptr, RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes});
     m_keys.stage().setBeingWritten(changes);
     m_run->keepGroupsApart();
     if (hasDirectories || m_keys.stage().counts().deletions > 0)

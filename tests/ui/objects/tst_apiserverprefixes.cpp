@@ -2,7 +2,6 @@
 #include "core/base/error.h"
 #include "core/datadir/snapshotopening.h"
 #include "core/edit/guard/writecheck.h"
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
@@ -185,7 +184,7 @@ private slots:
         const ApiServerPrefixes &found = ApiServerPrefixes::of(keys());
         put({{"/clusters/a/namespaces/shop", m_namespace}});
         ETCDSCOPE_SOON(!found.prefixes().isEmpty());
-        WriteExaminer examiner(*WriteGuard::of(keys().store()));
+        WriteExaminer examiner(keys().guard());
         examiner.add({.key = "/clusters/b/pods/shop/web", .value = "text"});
         QVERIFY(!examiner.hasFindings());
         examiner.add({.key = "/clusters/a/pods/shop/web", .value = "text"});

@@ -54,7 +54,7 @@ private slots:
         ctl("put /old/permanent 1");
         open();
         Journal small(1'000);
-        BulkRunner runner(keys().store(), small);
+        BulkRunner runner(keys().store(), small, keys().guard());
         const auto preview = runner.preview(BulkScope({BulkPart::directory("/old/", '/')}), BulkKind::Rename);
         preview->start();
         ETCDSCOPE_SOON(preview->state() == BulkPreview::State::Ready);

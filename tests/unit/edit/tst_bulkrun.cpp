@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/bulk/bulkdelete.h"
+#include "core/edit/guard/writeguard.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
@@ -100,6 +101,7 @@ private:
 
     std::unique_ptr<ScriptedKeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<BulkRun> m_run;
 };
 
@@ -118,7 +120,7 @@ void TestBulkRun::cleanup()
 
 void TestBulkRun::theRangeIsGuardedByTheNewestKeyOfThePreview()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     const Transaction *range = sent(1);
     QVERIFY(range);
     QCOMPARE(range->conditions.size(), size_t(2));
@@ -139,7 +141,7 @@ void TestBulkRun::theRangeIsGuardedByTheNewestKeyOfThePreview()
 
 void TestBulkRun::aLostRangeIsLookedAtBeforeAnythingIsSent()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(4)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(4)));
     QVERIFY(sent(1));
     m_store->commits[0].finish(lost());
     QTRY_COMPARE(run.count(Outcome::Unknown), 4);
@@ -167,7 +169,7 @@ void TestBulkRun::aLostRangeIsLookedAtBeforeAnythingIsSent()
 
 void TestBulkRun::whatOthersDeletedIsNotOurs()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     QVERIFY(sent(1));
     answer(1, true, {removed(2)});
     QTRY_VERIFY(m_store->listing());
@@ -182,7 +184,7 @@ void TestBulkRun::whatOthersDeletedIsNotOurs()
 
 void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     QVERIFY(sent(1));
     run.stop();
     answer(1, true, {removed(2)});
@@ -201,7 +203,7 @@ void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
 void TestBulkRun::aServerThatComparesNoRangesIsAskedByKey()
 {
     m_store->can.rangeConditions = false;
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     const Transaction *batch = sent(1);
     QVERIFY(batch);
     QCOMPARE(batch->conditions.size(), size_t(3));
@@ -216,8 +218,9 @@ void TestBulkRun::aServerThatComparesNoRangesIsAskedByKey()
 
 void TestBulkRun::batchesStayWithinTheLimit()
 {
-    begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(150), BulkMapping::renamed("/d/", "/n/"),
-                                     true, std::vector<quint32>{0, 1}, false));
+    begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, planOf(150),
+                                     BulkMapping::renamed("/d/", "/n/"), true, std::vector<quint32>{0, 1},
+                                     false));
     QVERIFY(sent(3));
     size_t keys = 0;
     for (const Transaction &batch : m_store->transactions) {
@@ -231,7 +234,7 @@ void TestBulkRun::batchesStayWithinTheLimit()
 
 void TestBulkRun::aConflictLeavesOutWhatChanged()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     QVERIFY(sent(1));
     m_store->commits[0].finish(refusal(ErrorKind::PermissionDenied)); // no right to the whole range
     QVERIFY(sent(2));
@@ -253,7 +256,7 @@ void TestBulkRun::aConflictLeavesOutWhatChanged()
 void TestBulkRun::aKeyThatIsWrittenAllTheTimeEndsIt()
 {
     m_store->can.rangeConditions = false;
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(1)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(1)));
     size_t number = 1;
     for (qint64 newer = 70;
          QTest::qWaitFor([&] { return m_store->transactions.size() >= number || !run.isActive(); }) &&
@@ -275,7 +278,7 @@ void TestBulkRun::valuesThatWereDroppedAreNotCompared()
     const auto plan = planOf(1);
     plan->dropValues();
     QVERIFY(plan->value(0).isEmpty());
-    begin(std::make_unique<BulkDelete>(*m_store, *m_journal, plan));
+    begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, plan));
     const Transaction *one = sent(1);
     QVERIFY(one);
     QCOMPARE(one->conditions[0].target, Condition::Target::ModRevision);
@@ -284,9 +287,9 @@ void TestBulkRun::valuesThatWereDroppedAreNotCompared()
 
 void TestBulkRun::oneRefusedKeyIsNamedAndTheRestGoesOn()
 {
-    auto &run =
-        begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(3), BulkMapping::renamed("/d/", "/n/"),
-                                         false, std::vector<quint32>(), false));
+    auto &run = begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, planOf(3),
+                                                 BulkMapping::renamed("/d/", "/n/"), false,
+                                                 std::vector<quint32>(), false));
     size_t looked = 0;
     while (QTest::qWaitFor([&] { return m_store->transactions.size() > looked || !run.isActive(); }, 5'000) &&
            run.isActive()) {
@@ -307,7 +310,7 @@ void TestBulkRun::oneRefusedKeyIsNamedAndTheRestGoesOn()
 
 void TestBulkRun::refusalsThatConcernAllStopIt()
 {
-    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, planOf(3)));
+    auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
     QVERIFY(sent(1));
     m_store->commits[0].finish(refusal(ErrorKind::ReadOnly));
     QTRY_COMPARE(run.state(), State::Failed);
@@ -323,8 +326,8 @@ void TestBulkRun::aRenameComparesBothNamesAndKeepsLeases()
     auto plan = planOf(1);
     plan->append("/d/leased", "w", {.createRevision = 9, .modRevision = 9, .version = 1, .lease = 77}, 0,
                  true);
-    begin(std::make_unique<BulkCopy>(*m_store, *m_journal, plan, BulkMapping::renamed("/d/", "/n/"), true,
-                                     std::vector<quint32>(), true));
+    begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, plan, BulkMapping::renamed("/d/", "/n/"),
+                                     true, std::vector<quint32>(), true));
     const Transaction *batch = sent(1);
     QVERIFY(batch);
     QCOMPARE(batch->conditions.size(), size_t(4));
@@ -340,9 +343,9 @@ void TestBulkRun::aRenameComparesBothNamesAndKeepsLeases()
 
 void TestBulkRun::aLostRenameIsRecognisedByWhatItWrote()
 {
-    auto &run =
-        begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(2), BulkMapping::renamed("/d/", "/n/"),
-                                         true, std::vector<quint32>(), false));
+    auto &run = begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, planOf(2),
+                                                 BulkMapping::renamed("/d/", "/n/"), true,
+                                                 std::vector<quint32>(), false));
     QVERIFY(sent(1));
     m_store->commits[0].finish(lost());
     const Transaction *reading = sent(2);
@@ -356,9 +359,9 @@ void TestBulkRun::aLostRenameIsRecognisedByWhatItWrote()
 
 void TestBulkRun::aRenameThatArrivesLateIsNotDoneTwice()
 {
-    auto &run =
-        begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(1), BulkMapping::renamed("/d/", "/n/"),
-                                         true, std::vector<quint32>(), false));
+    auto &run = begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, planOf(1),
+                                                 BulkMapping::renamed("/d/", "/n/"), true,
+                                                 std::vector<quint32>(), false));
     QVERIFY(sent(1));
     m_store->commits[0].finish(lost());
     QVERIFY(sent(2));
@@ -375,9 +378,9 @@ void TestBulkRun::aRenameThatArrivesLateIsNotDoneTwice()
 
 void TestBulkRun::cancelDoesNotWaitForever()
 {
-    auto &run =
-        begin(std::make_unique<BulkCopy>(*m_store, *m_journal, planOf(2), BulkMapping::renamed("/d/", "/n/"),
-                                         true, std::vector<quint32>(), false));
+    auto &run = begin(std::make_unique<BulkCopy>(*m_store, *m_journal, m_guard, planOf(2),
+                                                 BulkMapping::renamed("/d/", "/n/"), true,
+                                                 std::vector<quint32>(), false));
     QVERIFY(sent(1)); // never answered
     QElapsedTimer clock;
     clock.start();

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
 #include "tests/support/journalentries.h"
@@ -72,6 +73,7 @@ private:
 
     std::unique_ptr<ScriptedKeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<KeyWriter> m_writer;
     std::vector<WriteOutcome> m_outcomes;
 };
@@ -82,7 +84,7 @@ void TestDirectoryWrites::init()
     m_writer.reset();
     m_store = std::make_unique<ScriptedKeyStore>();
     m_journal = std::make_unique<Journal>();
-    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal);
+    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal, m_guard);
     connect(m_writer.get(), &KeyWriter::finished, this,
             [this](const WriteOutcome &outcome) { m_outcomes.push_back(outcome); });
 }

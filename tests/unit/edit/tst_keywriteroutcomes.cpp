@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/draft.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
 #include "tests/support/journalentries.h"
@@ -56,6 +57,7 @@ private slots:
 private:
     std::unique_ptr<ScriptedKeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<KeyWriter> m_writer;
     std::vector<WriteOutcome> m_outcomes;
 };
@@ -65,7 +67,7 @@ void TestKeyWriterOutcomes::init()
     m_outcomes.clear();
     m_store = std::make_unique<ScriptedKeyStore>();
     m_journal = std::make_unique<Journal>();
-    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal);
+    m_writer = std::make_unique<KeyWriter>(*m_store, *m_journal, m_guard);
     connect(m_writer.get(), &KeyWriter::finished, this,
             [this](const WriteOutcome &outcome) { m_outcomes.push_back(outcome); });
 }

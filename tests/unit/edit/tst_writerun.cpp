@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/writerun.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
@@ -39,14 +40,15 @@ private slots:
 private:
     WriteRun &start(std::vector<std::vector<Write>> groups, Persistence persistence)
     {
-        m_run = std::make_unique<WriteRun>(m_store, m_journal, std::make_unique<WriteList>(std::move(groups)),
-                                           persistence);
+        m_run = std::make_unique<WriteRun>(m_store, m_journal, m_guard,
+                                           std::make_unique<WriteList>(std::move(groups)), persistence);
         m_run->start();
         return *m_run;
     }
 
     ScriptedKeyStore m_store;
     Journal m_journal;
+    WriteGuard m_guard;
     std::unique_ptr<WriteRun> m_run;
 };
 
