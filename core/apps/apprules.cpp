@@ -91,16 +91,17 @@ std::shared_ptr<const StoredAppProblems> problemsOfApps(const std::vector<Shared
 
 AppRules &AppRules::of(KeySpace &keys)
 {
-    auto *const rules = keys.findChild<AppRules *>({}, Qt::FindDirectChildrenOnly);
-    return rules ? *rules : *new AppRules(keys);
+    std::shared_ptr<AppRules> &rules = keys.appServices().rules;
+    if (!rules) {
+        rules.reset(new AppRules(keys));
+        rules->publishSecrets(); // not in the constructor, because a slot of the preferences may call of()
+    }
+    return *rules;
 }
 
 AppRules::AppRules(KeySpace &keys)
-    : QObject(&keys)
-    , m_keys(keys)
+    : m_keys(keys)
 {
-    connect(&keys, &KeySpace::closing, this, [this] { delete this; });
-    publishSecrets();
 }
 
 Apps &AppRules::apps()
@@ -156,7 +157,7 @@ void AppRules::publishSecrets()
 
 void AppRules::wantProblems(KeySpace &keys, QObject *user, bool isWanted)
 {
-    auto *const rules = isWanted ? &of(keys) : keys.findChild<AppRules *>({}, Qt::FindDirectChildrenOnly);
+    auto *const rules = isWanted ? &of(keys) : keys.appServices().rules.get();
     if (!rules || rules->m_users.contains(user) == isWanted)
         return;
     rules->m_users.removeAll(user);

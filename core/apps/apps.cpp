@@ -60,18 +60,18 @@ QList<AppInstallation> createdApps(std::vector<Entry> written, const AppDefiniti
 
 Apps &Apps::of(KeySpace &keys)
 {
-    Apps *const apps = find(keys);
-    return apps ? *apps : *new Apps(keys);
+    if (!keys.appChecker())
+        keys.appServices().checker.reset(new Apps(keys));
+    return *find(keys);
 }
 
 Apps *Apps::find(const KeySpace &keys)
 {
-    return qobject_cast<Apps *>(AppChecker::in(keys));
+    return qobject_cast<Apps *>(keys.appChecker());
 }
 
 Apps::Apps(KeySpace &keys)
-    : AppChecker(&keys)
-    , m_keys(keys)
+    : m_keys(keys)
     , m_definitions(builtInDefinitions())
 {
     m_soon.setSingleShot(true);
@@ -85,8 +85,6 @@ Apps::Apps(KeySpace &keys)
         publish();
         scheduleSearch();
     });
-    // The readers use the index, which ends before the children of the key space do.
-    connect(&keys, &KeySpace::closing, this, [this] { delete this; });
     connect(&m_idle, &QTimer::timeout, this, [this] {
         std::erase_if(m_readers, [](const auto &one) { return one.second->isIdle(); });
         if (m_readers.empty())

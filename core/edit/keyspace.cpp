@@ -63,6 +63,8 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
 KeySpace::~KeySpace()
 {
     emit closing();
+    m_appServices.rules.reset();
+    m_appServices.checker.reset();
 }
 
 WorkKeeper &KeySpace::keepWork(const QString &path)

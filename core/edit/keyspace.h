@@ -20,6 +20,8 @@
 
 namespace etcdscope {
 
+class AppChecker;
+class AppRules;
 class JournalRecovery;
 class Preferences;
 class StageApply;
@@ -31,6 +33,13 @@ class KeySpace final : public QObject
     Q_DISABLE_COPY_MOVE(KeySpace)
 
 public:
+    /// core/apps creates each at its first use; see Apps::of() and AppRules::of(). They end after closing().
+    struct AppServices
+    {
+        std::shared_ptr<AppChecker> checker; // shared pointers can delete a type that this module cannot see
+        std::shared_ptr<AppRules> rules;
+    };
+
     KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *parent = nullptr);
     ~KeySpace() override;
 
@@ -47,6 +56,8 @@ public:
     [[nodiscard]] StageApply &apply() { return *m_apply; }
     [[nodiscard]] TemplateStore &templates() { return m_templates; }
     [[nodiscard]] Preferences &preferences() { return *m_preferences; }
+    [[nodiscard]] AppServices &appServices() { return m_appServices; }
+    [[nodiscard]] AppChecker *appChecker() const { return m_appServices.checker.get(); } ///< may be null
 
     /// `leases` is borrowed; null = the store has none. See KeyWriter::useLeases().
     void useLeases(Leases *leases);
@@ -98,6 +109,7 @@ private:
     Stage m_stage;
     TemplateStore m_templates;
     std::unique_ptr<Preferences> m_preferences;
+    AppServices m_appServices;
     Leases *m_leases = nullptr;
     std::unique_ptr<StageApply> m_apply;
     std::unique_ptr<JournalRecovery> m_recovery;

@@ -90,7 +90,7 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
             m_unchecked,
             validateWrites(destination, {}, AppCheck{bounds, {}, AppCheck::maxCount + 1}.run(destination)));
     std::set<Outcome> seen{{}};
-    for (int i = 0; i < 3 * 3 * 2 && AppChecker::in(destination); ++i) {
+    for (int i = 0; i < 3 * 3 * 2 && destination.appChecker(); ++i) {
         const CopyChoices choices{CopyChoices::Existing(i % 3), CopyChoices::Expiring(i / 3 % 3), i >= 9};
         if (!seen.insert(outcomeOf(choices)).second)
             continue;

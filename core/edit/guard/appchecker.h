@@ -19,21 +19,15 @@ struct AppChanges
     std::vector<Entry> written = {}; ///< key, value and lease, in any order; the last one of a key counts
 };
 
-/// Judges changes by the definitions of the apps that own their keys. The checker is a child of its key
-/// space, so that every way to write finds it. core/apps implements it.
+/// Judges changes by the definitions of the apps that own their keys. The key space owns the checker.
+/// core/apps implements it.
 class AppChecker : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(AppChecker)
 
 public:
-    using QObject::QObject;
-
-    /// Null if nobody has asked for the apps of this key space.
-    [[nodiscard]] static AppChecker *in(const QObject &keySpace)
-    {
-        return keySpace.findChild<AppChecker *>({}, Qt::FindDirectChildrenOnly);
-    }
+    AppChecker() = default;
 
     /// Answers with all problems of the written keys, and with the new problems of other keys. It waits a few
     /// seconds for the app's keys; what is unread by then is "not checked". The call never fails, and is not

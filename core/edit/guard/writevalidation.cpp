@@ -126,13 +126,13 @@ AppCheck AppCheck::ofRemoval(const KeyRanges &keys)
 
 bool AppCheck::concerns(const KeySpace &keys) const
 {
-    const AppChecker *const checker = AppChecker::in(keys);
+    const AppChecker *const checker = keys.appChecker();
     return checker && checker->mayOwn(bounds);
 }
 
 Call<AppProblems> AppCheck::run(KeySpace &keys) const
 {
-    AppChecker *const checker = AppChecker::in(keys);
+    AppChecker *const checker = keys.appChecker();
     if (checker && count <= maxCount && !bounds.isEmpty())
         return chained<AppProblems>(
             onWorker<AppChanges>(checker, changes), checker,
