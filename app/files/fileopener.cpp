@@ -239,7 +239,7 @@ void FileOpener::take(const RecognisedFile &file)
         return takeLogs({file});
     stop();
     if (SessionView *const view = m_window.currentSession();
-        view && file.kind == Kind::EncryptionConfiguration && DecryptionAction::useFile(*view, file.path))
+        view && file.kind == Kind::EncryptionConfiguration && view->decryption().useFile(file.path))
         return emit offered();
     if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
         return emit failed(why, {});

@@ -61,13 +61,12 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
     followLinks();
 }
 
-bool DecryptionAction::useFile(SessionView &view, const QString &path)
+bool DecryptionAction::useFile(const QString &path)
 {
-    auto *const action = view.findChild<DecryptionAction *>();
-    Preferences *const preferences = preferencesToDecrypt(view.session());
-    if (action == nullptr || preferences == nullptr)
+    Preferences *const preferences = preferencesToDecrypt(m_view.session());
+    if (preferences == nullptr)
         return false;
-    action->m_saysSuccess = true;
+    m_saysSuccess = true;
     preferences->chooseEncryptionFile(path);
     return true;
 }

@@ -23,7 +23,7 @@ public:
     DecryptionAction(SessionView &view, ActionRegistry &actions);
 
     /// Decrypts the tab's objects with this file. False if its session is not open yet.
-    [[nodiscard]] static bool useFile(SessionView &view, const QString &path);
+    [[nodiscard]] bool useFile(const QString &path);
 
 private:
     void followLinks();

@@ -82,7 +82,7 @@ void MainWindow::buildMenus()
     }
     addFileActions();
     addEditActions();
-    new EditorActions(*this, m_actions, m_settings);
+    m_editorActions = new EditorActions(*this, m_actions, m_settings);
     addViewActions();
     addHelpActions();
 }
@@ -154,7 +154,7 @@ void MainWindow::addEditActions()
 /// Whoever shows the actions calls this before: no widget tells when it can undo.
 void MainWindow::updateEditActions()
 {
-    findChild<EditorActions *>(QString(), Qt::FindDirectChildrenOnly)->updateAvailability();
+    m_editorActions->updateAvailability();
     const QWidget *const focus = menuBar()->hasFocus() ? m_beforeMenu.data() : focusWidget();
     const auto offer = [](QAction *action, bool isPossible, const QString &reason) {
         ActionRegistry::setUnavailable(action, isPossible ? QString() : reason);

@@ -21,6 +21,7 @@ class QSettings;
 namespace etcdscope {
 
 class CommandPalette;
+class EditorActions;
 class Finder;
 class LockButton;
 class OpenTabs;
@@ -156,6 +157,7 @@ private:
     QList<Finder *> m_finders;
     QPointer<StartPage> m_startPage;
     std::vector<FilledMenu> m_menus;
+    EditorActions *m_editorActions = nullptr;
     QActionGroup *m_themes = nullptr;
     QAction *m_restores = nullptr;
     QAction *m_undo = nullptr;

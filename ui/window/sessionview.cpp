@@ -102,7 +102,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     buildLayout();
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
-    new DecryptionAction(*this, actions);
+    m_decryption = new DecryptionAction(*this, actions);
     new SecretActions(*this, actions);
     followSession();
     markDamage();

@@ -30,6 +30,7 @@ struct Operation;
 class ActionRegistry;
 class AlertingWorkspace;
 class ConnectingPage;
+class DecryptionAction;
 class EndpointLearning;
 class KeySpace;
 class LiveFeed;
@@ -60,6 +61,7 @@ public:
 
     [[nodiscard]] Session &session() { return *m_session; }
     [[nodiscard]] SessionObservers &observers() { return *m_observers; }
+    [[nodiscard]] DecryptionAction &decryption() { return *m_decryption; }
     [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
     [[nodiscard]] OperationLogModel &log() { return *m_log; }
 
@@ -193,6 +195,7 @@ private:
     LogPanel *m_pinnedLog = nullptr;
     AlertingWorkspace *m_alerting = nullptr;
     RecoveryBars *m_recovery = nullptr;
+    DecryptionAction *m_decryption = nullptr;
     Alert m_filesAlert;
     StatusLine *m_status;
     UnsavedEdits *m_unsaved;
