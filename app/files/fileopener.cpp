@@ -132,7 +132,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
         connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
-    connect(OpenTabs::of(window), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
+    connect(&window.openTabs(), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
     const QAction *const folder =
         window.actions().add(&window, {.id = "file.openFolder",
                                        .text = tr("Open &Data Directory…"),
@@ -299,7 +299,7 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
     } else if (auto *const inFront = qobject_cast<LogTab *>(m_window.currentTab())) {
         refusal = add(inFront->logs());
     } else {
-        auto tab = std::make_unique<LogTab>(m_window.actions());
+        auto tab = std::make_unique<LogTab>(m_window.openTabs(), m_window.actions());
         refusal = add(tab->logs());
         if (refusal.isEmpty())
             m_window.addPage(tab.release(), tr("Logs", "the tab of logs without a cluster"));

@@ -76,7 +76,7 @@ FileReopener::FileReopener(MainWindow &window, Show show)
         else
             stop(); // its tab was closed
     });
-    connect(OpenTabs::of(window), &OpenTabs::reopenRequested, this, &FileReopener::start);
+    connect(&window.openTabs(), &OpenTabs::reopenRequested, this, &FileReopener::start);
 }
 
 FileReopener::~FileReopener() = default;

@@ -27,7 +27,8 @@ class SnapshotOpening;
 /// The database of every member is called "db", so the name of its data directory is added.
 [[nodiscard]] QString nameOfFile(const QString &path);
 
-/// Answers reopenFiles(). One tab's files are read at a time, and a newer request cancels the older one.
+/// Answers OpenTabs::reopenFiles(). One tab's files are read at a time, and a newer request cancels the older
+/// one.
 class FileReopener final : public QObject
 {
     Q_OBJECT

@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-LogTab::LogTab(ActionRegistry &registry)
-    : m_page(std::make_unique<TimelinePage>(m_logs, registry, this))
+LogTab::LogTab(OpenTabs &openTabs, ActionRegistry &registry)
+    : m_page(std::make_unique<TimelinePage>(openTabs, m_logs, registry, this))
 {
     setObjectName(QStringLiteral("logTab"));
     auto *const layout = new QVBoxLayout(this);

@@ -10,6 +10,7 @@
 namespace etcdscope {
 
 class ActionRegistry;
+class OpenTabs;
 class TimelinePage;
 
 /// A tab that shows the timeline of some logs, without a cluster. It is not restored at the next start.
@@ -19,8 +20,8 @@ class LogTab final : public QWidget
     Q_DISABLE_COPY_MOVE(LogTab)
 
 public:
-    /// `registry` is borrowed.
-    explicit LogTab(ActionRegistry &registry);
+    /// Both are borrowed.
+    LogTab(OpenTabs &openTabs, ActionRegistry &registry);
     ~LogTab() override;
 
     [[nodiscard]] LogSet &logs() { return m_logs; }

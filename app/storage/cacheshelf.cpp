@@ -7,6 +7,7 @@
 #include "core/preferences/preferences.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinestore.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
@@ -117,16 +118,8 @@ IndexCache *CacheShelf::provide(Session &session)
         return nullptr;
     }
     IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings, cacheEnding)));
-    auto *const store =
-        new TimelineStore(QDir(m_timelines).filePath(fileName(settings, timelineEnding)), &session);
-    connect(&session, &Session::keepingWorkStopped, store, [this, store, name = shelfName(settings)] {
-        store->withdrawConsent();
-        tidy({name});
-    });
-    if (!settings.profile.isNull()) {
+    if (!settings.profile.isNull())
         m_caches.insert(settings.profile, &cache);
-        m_stores.insert(settings.profile, store);
-    }
     return &cache;
 }
 
@@ -138,12 +131,23 @@ void CacheShelf::copyTimeline(const SessionSettings &from, const SessionSettings
                     folder.filePath(fileName(to, timelineEnding)));
 }
 
-void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
+void CacheShelf::equip(SessionView &view, const IndexCache &cache)
 {
+    const SessionSettings &settings = view.session().settings();
+    auto owned =
+        std::make_unique<TimelineStore>(QDir(m_timelines).filePath(fileName(settings, timelineEnding)));
+    TimelineStore *const store = owned.get();
+    view.observers().keepTimelineIn(std::move(owned));
+    connect(&view.session(), &Session::keepingWorkStopped, store, [this, store, name = shelfName(settings)] {
+        store->withdrawConsent();
+        tidy({name});
+    });
+    if (!settings.profile.isNull())
+        m_stores.insert(settings.profile, store);
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
         view.showIgnoredCache(flawText(flaw), detail);
     });
-    connect(view.session().findChild<TimelineStore *>(), &TimelineStore::problemFound, &view,
+    connect(store, &TimelineStore::problemFound, &view,
             [&view](TimelineStore::Problem problem, const QString &detail) {
                 view.messages().show(
                     "timeline file",

@@ -31,13 +31,13 @@ public:
     CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent = nullptr);
     ~CacheShelf() override;
 
-    /// Gives a session that is not open yet its cache and the store of its timeline. Without consent, deletes
-    /// its files and returns null.
+    /// Gives a session that is not open yet its cache. Without consent, deletes its files and returns null.
     [[nodiscard]] IndexCache *provide(Session &session);
     /// Lets a connection without a timeline go on from the saved one of another. Call it before provide().
     void copyTimeline(const SessionSettings &from, const SessionSettings &to) const;
-    /// Lets the view say why its cache was not used, and what is wrong with the file of its timeline.
-    static void tellOf(const IndexCache &cache, SessionView &view);
+    /// Gives the view the store of its timeline, before its session has opened. Lets the view say why
+    /// `cache`, from provide(), was not used, and what is wrong with the file of the timeline.
+    void equip(SessionView &view, const IndexCache &cache);
 
 private:
     /// Also deletes the files whose names begin with one of `unwanted`.

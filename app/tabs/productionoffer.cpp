@@ -5,6 +5,7 @@
 #include "app/storage/workshelf.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
@@ -28,8 +29,9 @@ ProductionOffer::ProductionOffer(SessionView &view, QSettings &settings)
     , m_settings(settings)
 {
     const SessionSettings &opened = view.session().settings();
+    // Queued, because a session that is being destroyed can still emit, after the observers have ended.
     if (opened.environment == Environment() && !opened.isTemporary && !view.session().snapshot())
-        connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::look);
+        connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::look, Qt::QueuedConnection);
 }
 
 void ProductionOffer::look()
@@ -37,7 +39,7 @@ void ProductionOffer::look()
     for (Link *const link : m_view.session().links()) {
         if (link->api() != Api::V3 || m_isOffered)
             continue;
-        const ApiServerPrefixes &found = ApiServerPrefixes::of(link->keys());
+        const ApiServerPrefixes &found = m_view.observers().apiServerPrefixes(link->keys());
         connect(&found, &ApiServerPrefixes::changed, this, &ProductionOffer::look, Qt::UniqueConnection);
         if (!found.prefixes().isEmpty())
             offer();

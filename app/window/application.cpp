@@ -451,7 +451,8 @@ void Application::tellOfTabs(const QString &details)
 
 void Application::fillStartPage(StartPage *page)
 {
-    auto *connections = new ConnectionsPage(m_profiles->connections, m_window->actions(), page);
+    auto *connections =
+        new ConnectionsPage(m_window->openTabs(), m_profiles->connections, m_window->actions(), page);
     const auto takeSettings = [this, connections] {
         connections->setDefaultSeparator(m_dialogs->settings().separator);
     };
@@ -578,12 +579,12 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window->replaceSession(replaced, std::move(session))
                                  : m_window->addSession(std::move(session), page);
+    if (cache)
+        m_caches->equip(*view, *cache);
     if (m_restore)
         m_restore->sessionShown(*view);
     if (isKept)
         new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")), m_workKeys.get());
-    if (cache)
-        CacheShelf::tellOf(*cache, *view);
     m_tabs->follow(view);
     connect(new ProductionOffer(*view, m_settings), &ProductionOffer::accepted, m_tabs.get(),
             [this, view] { m_tabs->treatAsProduction(view); });

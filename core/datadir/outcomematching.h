@@ -11,21 +11,17 @@
 namespace etcdscope {
 
 class RequestOutcomes;
-class SnapshotInfo;
 struct MemberFiles;
 
-/// Runs RequestOutcomes::match() on a worker, once for all views of a data directory. It ends with its
-/// parent, and cancels the work then.
+/// Runs RequestOutcomes::match() on a worker, once for all views of a data directory. SessionObservers owns
+/// it. The destructor cancels the work.
 class OutcomeMatching final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(OutcomeMatching)
 
 public:
-    /// That of a store, which owns it. The first call starts it. Null unless the store is a data directory.
-    [[nodiscard]] static OutcomeMatching *of(const SnapshotInfo *snapshot);
-
-    OutcomeMatching(std::shared_ptr<const MemberFiles> files, QObject *parent);
+    explicit OutcomeMatching(std::shared_ptr<const MemberFiles> files);
     ~OutcomeMatching() override;
 
     /// Null before finished().

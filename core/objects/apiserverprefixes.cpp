@@ -64,15 +64,8 @@ Call<QByteArrayList> findApiServerPrefixes(KeySpace &keys)
                            feed.ranges().isEmpty() ? KeyRanges(KeyRange::all()) : feed.ranges());
 }
 
-ApiServerPrefixes &ApiServerPrefixes::of(KeySpace &keys)
-{
-    auto *const known = keys.findChild<ApiServerPrefixes *>(QString(), Qt::FindDirectChildrenOnly);
-    return known ? *known : *new ApiServerPrefixes(keys);
-}
-
 ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
-    : QObject(&keys)
-    , m_keys(keys)
+    : m_keys(keys)
 {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &ApiServerPrefixes::look);
@@ -88,11 +81,6 @@ ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
             noteLoading();
     });
     connect(feed, &LiveFeed::changesTaken, this, &ApiServerPrefixes::noteChanges);
-    connect(&keys, &KeySpace::closing, this, [this, feed] {
-        feed->disconnect(this);
-        m_pause.stop();
-        m_looking.cancel();
-    });
     lookSoon();
 }
 

@@ -39,8 +39,8 @@ class ApiServerPrefixes final : public QObject
     Q_DISABLE_COPY_MOVE(ApiServerPrefixes)
 
 public:
-    /// The first call makes it as a child of `keys`. It looks as soon as the keys can be read.
-    [[nodiscard]] static ApiServerPrefixes &of(KeySpace &keys);
+    /// `keys` outlives this object. It looks as soon as the keys can be read.
+    explicit ApiServerPrefixes(KeySpace &keys);
 
     /// Empty while none is known.
     [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
@@ -53,8 +53,6 @@ signals:
     void changed();
 
 private:
-    explicit ApiServerPrefixes(KeySpace &keys);
-
     void noteChanges(const WatchedChanges &changes);
     void lookSoon();
     void look();

@@ -60,5 +60,7 @@ etcdscope_room(
   session
   usage
   net
+  objects
+  datadir
   LIBRARIES
   Qt6::Network)

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/sessionobservers.h"
 
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/outcomematching.h"
+#include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
 #include "core/timeline/timelinerecorder.h"
+#include "core/timeline/timelinestore.h"
 #include "core/usage/sessionusage.h"
 
 namespace etcdscope {
@@ -25,8 +29,29 @@ SessionUsage *SessionObservers::usage()
 TimelineRecorder *SessionObservers::recorder()
 {
     if (!m_recorder && m_session.monitor())
-        m_recorder = std::make_unique<TimelineRecorder>(m_session, usage());
+        m_recorder = std::make_unique<TimelineRecorder>(m_session, usage(), m_timelineStore.get());
     return m_recorder.get();
+}
+
+void SessionObservers::keepTimelineIn(std::unique_ptr<TimelineStore> store)
+{
+    Q_ASSERT(!m_recorder && !m_timelineStore);
+    m_timelineStore = std::move(store);
+}
+
+ApiServerPrefixes &SessionObservers::apiServerPrefixes(KeySpace &keys)
+{
+    std::unique_ptr<ApiServerPrefixes> &prefixes = m_prefixes[&keys];
+    if (!prefixes)
+        prefixes = std::make_unique<ApiServerPrefixes>(keys);
+    return *prefixes;
+}
+
+OutcomeMatching *SessionObservers::outcomeMatching()
+{
+    if (const auto files = memberFilesOf(m_session.snapshot()); files && !m_matching)
+        m_matching = std::make_unique<OutcomeMatching>(files);
+    return m_matching.get();
 }
 
 } // namespace etcdscope

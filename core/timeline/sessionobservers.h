@@ -3,16 +3,21 @@
 
 #include <QtGlobal>
 
+#include <map>
 #include <memory>
 
 namespace etcdscope {
 
+class ApiServerPrefixes;
+class KeySpace;
+class OutcomeMatching;
 class Session;
 class SessionUsage;
 class TimelineRecorder;
+class TimelineStore;
 
-/// Owns the usage and the timeline that the pages of a session share. Each is created at its first use, which
-/// requires an open session. The owner of the session owns this object, and destroys it before the session.
+/// Owns the services that the pages of a session share. Each is created at its first use, which requires an
+/// open session. The owner of the session owns this object, and destroys it before the session.
 class SessionObservers final
 {
     Q_DISABLE_COPY_MOVE(SessionObservers)
@@ -27,11 +32,20 @@ public:
     [[nodiscard]] TimelineRecorder *recorder();
     /// Whether the recorder has been created.
     [[nodiscard]] bool isRecording() const { return m_recorder != nullptr; }
+    /// Saves the timeline in `store`. Call it at most once, before recorder().
+    void keepTimelineIn(std::unique_ptr<TimelineStore> store);
+    /// `keys` belongs to a link of the session.
+    [[nodiscard]] ApiServerPrefixes &apiServerPrefixes(KeySpace &keys);
+    /// Null unless the session is that of a data directory.
+    [[nodiscard]] OutcomeMatching *outcomeMatching();
 
 private:
     Session &m_session;
     std::unique_ptr<SessionUsage> m_usage;
-    std::unique_ptr<TimelineRecorder> m_recorder; // borrows m_usage
+    std::unique_ptr<TimelineStore> m_timelineStore;
+    std::unique_ptr<TimelineRecorder> m_recorder; // borrows m_usage and m_timelineStore
+    std::map<const KeySpace *, std::unique_ptr<ApiServerPrefixes>> m_prefixes;
+    std::unique_ptr<OutcomeMatching> m_matching;
 };
 
 } // namespace etcdscope

@@ -50,13 +50,13 @@ std::optional<TimelineEvent::Kind> eventKindOf(MemberChange::Kind kind)
 class TimelineRecorder::Private final
 {
 public:
-    Private(TimelineRecorder &recorder, Session &ofSession, SessionUsage *usage)
+    Private(TimelineRecorder &recorder, Session &ofSession, SessionUsage *usage, TimelineStore *ofTimeline)
         : q(recorder)
         , session(ofSession)
         , link(*ofSession.firstLink())
         , feed(link.keys().feed())
         , monitor(*ofSession.monitor())
-        , store(ofSession.findChild<TimelineStore *>())
+        , store(ofTimeline)
     {
         if (store)
             followStore();
@@ -224,8 +224,8 @@ public:
     bool isRequestExpected = false;
 };
 
-TimelineRecorder::TimelineRecorder(Session &session, SessionUsage *usage)
-    : d(std::make_unique<Private>(*this, session, usage))
+TimelineRecorder::TimelineRecorder(Session &session, SessionUsage *usage, TimelineStore *store)
+    : d(std::make_unique<Private>(*this, session, usage, store))
 {
 }
 

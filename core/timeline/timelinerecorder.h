@@ -13,17 +13,19 @@ namespace etcdscope {
 
 class Session;
 class SessionUsage;
+class TimelineStore;
 
 /// Fills the timeline of a session from its monitor, its watch and its own work, whichever page is shown.
-/// If the session has a TimelineStore as its child, the timeline goes on from the one that is saved there.
+/// With a TimelineStore, the timeline goes on from the one that is saved there.
 class TimelineRecorder final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TimelineRecorder)
 
 public:
-    /// `session` is open and has a monitor. `usage` is null for v2. Both outlive this object.
-    TimelineRecorder(Session &session, SessionUsage *usage);
+    /// `session` is open and has a monitor. `usage` is null for v2. `store` is null if nothing is kept. All
+    /// outlive this object.
+    TimelineRecorder(Session &session, SessionUsage *usage, TimelineStore *store);
     ~TimelineRecorder() override;
 
     [[nodiscard]] Timeline &timeline();

@@ -49,9 +49,8 @@ TimelineStore::Attempt TimelineStore::load(StoredFile &file, bool readsAnyway)
             .detail = *aside + QLatin1String(": ") + saved.error().detail};
 }
 
-TimelineStore::TimelineStore(const QString &path, QObject *parent)
-    : QObject(parent)
-    , m_file(std::make_shared<StoredFile>(path))
+TimelineStore::TimelineStore(const QString &path)
+    : m_file(std::make_shared<StoredFile>(path))
 {
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, &TimelineStore::claim);

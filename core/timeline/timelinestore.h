@@ -23,7 +23,7 @@ class TimelineStore final : public QObject
 public:
     enum class Problem { Damaged, Newer, NotWritten };
 
-    explicit TimelineStore(const QString &path, QObject *parent = nullptr);
+    explicit TimelineStore(const QString &path);
     ~TimelineStore() override;
 
     /// opened() follows within a second.

@@ -109,3 +109,7 @@ etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)
 etcdscope_bench(bench_objects Qt6::Network Qt6::Widgets etcdscope_objects etcdscope_datadir etcdscope_ui_workspace)
 target_compile_definitions(bench_objects PRIVATE ETCDSCOPE_POD="${CMAKE_CURRENT_SOURCE_DIR}/pod.yaml")
 etcdscope_bench(bench_salvage etcdscope_snapshot)
+# WorkspaceBench has the SessionObservers of a tab. The other workspaces link them already.
+foreach(bench apps changes coordination estimate keeping objects tables time)
+  target_link_libraries(bench_${bench} PRIVATE etcdscope_timeline)
+endforeach()

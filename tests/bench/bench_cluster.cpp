@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/timeline/sessionobservers.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
@@ -28,7 +27,7 @@ struct Board
 {
     Board(EtcdCluster &cluster, int answering)
         : bench({cluster.at(cluster.leader()).url().toString()})
-        , workspace(bench.session, observers, bench.actions)
+        , workspace(bench.openTabs, bench.session, bench.observers, bench.actions)
     {
         workspace.resize(1'220, 720);
         for (int i = 0, frozen = 0, leader = cluster.leader(); frozen < cluster.size() - answering; ++i) {
@@ -49,7 +48,6 @@ struct Board
     }
 
     WorkspaceBench bench;
-    SessionObservers observers{bench.session};
     ClusterWorkspace workspace;
     double firstFigures = 0;
 };
@@ -104,8 +102,7 @@ void measureHidden(QJsonObject &figures)
         wires[size_t(i)].setTargets({cluster.at(i).port()});
     const int leader = cluster.leader();
     WorkspaceBench bench({urlOf(leader)});
-    SessionObservers observers(bench.session);
-    const ClusterWorkspace workspace(bench.session, observers, bench.actions);
+    const ClusterWorkspace workspace(bench.openTabs, bench.session, bench.observers, bench.actions);
     const auto bytes = [&wires] {
         qint64 sum = 0;
         for (const TcpRelay &wire : wires)

@@ -6,6 +6,7 @@
 #include "tests/bench/benchsupport.h"
 #include "ui/timeline/timelinepage.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -22,7 +23,8 @@ int main(int argc, char **argv)
     const QApplication application(argc, argv);
     LogSet logs;
     ActionRegistry registry;
-    TimelinePage page(logs, registry);
+    OpenTabs openTabs;
+    TimelinePage page(openTabs, logs, registry);
     page.resize(1280, 720);
     page.show();
 

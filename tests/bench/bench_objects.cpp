@@ -96,7 +96,7 @@ void check(const QString &path, qint64 pods)
 
     KeySpace &keys = bench.link().keys();
     bench.begin();
-    const ApiServerPrefixes &found = ApiServerPrefixes::of(keys);
+    const ApiServerPrefixes found(keys);
     bench.waitFor([&found] { return found.isKnown(); });
     const ObjectCheck job(keys, {.prefixes = found.prefixes()});
     const double time = bench.waitFor([&job] { return !job.isActive(); });

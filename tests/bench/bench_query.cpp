@@ -107,7 +107,7 @@ int main(int argc, char **argv)
     const auto bench = isFile ? std::make_unique<WorkspaceBench>(servicesOf(source))
                               : std::make_unique<WorkspaceBench>(QStringList{source});
     const qint64 opened = clock.elapsed();
-    KeysWorkspace window(bench->session, bench->actions);
+    KeysWorkspace window(bench->tab);
     window.resize(1'280, 800);
     window.show();
     bench->live(300);

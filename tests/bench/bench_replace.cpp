@@ -47,7 +47,7 @@ void measureValue(WorkspaceBench &bench, bool isRegex)
 
 void measureKeys(WorkspaceBench &bench, const QString &name, const QString &text)
 {
-    KeysWorkspace window(bench.session, bench.actions);
+    KeysWorkspace window(bench.tab);
     window.resize(1'280, 800);
     window.show();
     bench.live(300);

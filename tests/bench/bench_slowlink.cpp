@@ -34,7 +34,7 @@ void require(bool holds, const char *complaint)
 
 void measureBrowsing(WorkspaceBench &bench, QJsonObject &figures)
 {
-    KeySpaceView view(bench.session, bench.link(), bench.actions);
+    KeySpaceView view(bench.tab, bench.link());
     view.resize(1'280, 800);
     view.show();
     bench.live(1'000);

@@ -20,7 +20,7 @@ int main(int argc, char *argv[])
     const QApplication application(argc, argv);
     WorkspaceBench bench({QApplication::arguments().last()});
     KeySpace &keys = bench.link().keys();
-    KeySpaceView view(bench.session, bench.link(), bench.actions);
+    KeySpaceView view(bench.tab, bench.link());
     view.resize(1'280, 800);
     view.show();
     const auto editor = [&view] { return qobject_cast<CodeEditor *>(view.focusWidget()); };

@@ -81,7 +81,7 @@ QJsonObject measurePast(WorkspaceBench &bench)
 /// Writes 10,000 changes a second, in transactions of 100, into an open list that is being recorded.
 QJsonObject measureWatch(WorkspaceBench &bench, qint64 events, const QString &path)
 {
-    WatchWorkspace workspace(bench.session, bench.actions);
+    WatchWorkspace workspace(bench.openTabs, bench.session, bench.actions);
     workspace.resize(1'220, 720);
     workspace.show();
     const Watcher &watcher = workspace.watch(bench.link(), {});

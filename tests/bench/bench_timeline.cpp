@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/savedtimeline.h"
-#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
@@ -59,9 +58,8 @@ void measureBackground(QJsonObject &figures)
     if (!cluster.start())
         qFatal("etcd did not start");
     WorkspaceBench bench(QUrl::toStringList(cluster.urls()));
-    SessionObservers observers(bench.session);
-    const ClusterWorkspace workspace(bench.session, observers, bench.actions);
-    auto *const recorder = observers.recorder();
+    const ClusterWorkspace workspace(bench.openTabs, bench.session, bench.observers, bench.actions);
+    auto *const recorder = bench.observers.recorder();
     bench.live(5'000);
     const std::clock_t before = std::clock();
     QElapsedTimer clock;

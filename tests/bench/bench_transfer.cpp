@@ -93,7 +93,7 @@ int main(int argc, char **argv)
     QJsonObject figures{{u"bench"_s, arguments.value(1)}};
     const auto places = std::make_shared<OpenPlaces>();
     WorkspaceBench source({arguments.value(2)});
-    TransferWorkspace sourcePage(source.session, places);
+    TransferWorkspace sourcePage(source.tab, places);
     if (arguments.value(1) == u"export") {
         sourcePage.show();
         measureExport(source, sourcePage, arguments.value(3), figures);
@@ -111,7 +111,7 @@ int main(int argc, char **argv)
         figures[u"longest_gap_ms"] = source.longestGap();
     } else {
         WorkspaceBench destination({arguments.value(3)});
-        TransferWorkspace page(destination.session, places);
+        TransferWorkspace page(destination.tab, places);
         page.resize(1'100, 700);
         page.show();
         partOf(page, "transferCopy").click();

@@ -3,8 +3,11 @@
 
 #include "core/base/heartbeat.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/workspacespec.h"
 
 #include <QApplication>
 #include <QCoreApplication>
@@ -83,7 +86,10 @@ public:
     }
 
     Session session;
+    SessionObservers observers{session};
     ActionRegistry actions;
+    OpenTabs openTabs;
+    const TabContext tab{session, observers, actions, openTabs};
     qint64 firstRowsTime = 0; ///< milliseconds from opening the session until it had keys
 
 private:

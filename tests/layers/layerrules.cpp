@@ -80,8 +80,9 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
         {QStringLiteral("core/usage"), rooms("base text values kubernetes preferences store snapshot keys "
                                              "query edit history cluster session")},
-        {QStringLiteral("core/timeline"), rooms("base text kubernetes logs net store keys edit history "
-                                                "apps cluster maintenance access session usage")},
+        {QStringLiteral("core/timeline"),
+         rooms("base text kubernetes logs net store keys edit history "
+               "apps cluster maintenance access session usage objects datadir")},
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"),

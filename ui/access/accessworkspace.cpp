@@ -375,8 +375,9 @@ WorkspaceSpec accessWorkspace()
     return {.id = "access",
             .title = AccessWorkspace::tr("Access"),
             .icon = glyphIcon(Glyph::User),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new AccessWorkspace(session, actions, parent); },
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new AccessWorkspace(tab.session, tab.actions, parent);
+            },
             .whyNot =
                 [](Session &session) {
                     return session.firstLink()->access() ? QString()

@@ -257,8 +257,9 @@ WorkspaceSpec changesWorkspace()
     return {.id = "changes",
             .title = ChangesWorkspace::tr("Changes"),
             .icon = glyphIcon(Glyph::Changes),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new ChangesWorkspace(session, actions, parent); },
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new ChangesWorkspace(tab.session, tab.actions, parent);
+            },
             .whyNot = [](Session &session) { return session.snapshot() ? unchangeableText() : QString(); }};
 }
 

@@ -24,14 +24,14 @@
 
 namespace etcdscope {
 
-ClusterTimeline::ClusterTimeline(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                                 QAction *showMembers, QWidget &workspace)
+ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                                 ActionRegistry &registry, QAction *showMembers, QWidget &workspace)
     : QObject(&workspace)
     , m_recorder(observers.recorder())
     , m_showMembers(showMembers)
     , m_show(registry.add(&workspace,
                           {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
-    , m_page(new TimelinePage(session, observers, registry, &workspace))
+    , m_page(new TimelinePage(openTabs, session, observers, registry, &workspace))
     , m_finding(new FindingList(m_page))
     , m_verdict(new VerdictLabel(QStringLiteral("timelineVerdict"), m_page))
 {

@@ -15,6 +15,7 @@ namespace etcdscope {
 class ActionRegistry;
 class FindingList;
 class NoteLine;
+class OpenTabs;
 class Session;
 class SessionObservers;
 class TimelinePage;
@@ -30,8 +31,8 @@ class ClusterTimeline final : public QObject
 
 public:
     /// All are borrowed. `workspace` owns this object and the page. `showMembers` leads away from the page.
-    ClusterTimeline(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                    QAction *showMembers, QWidget &workspace);
+    ClusterTimeline(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                    ActionRegistry &registry, QAction *showMembers, QWidget &workspace);
 
     /// Hidden until the workspace shows it.
     [[nodiscard]] TimelinePage *page() const { return m_page; }

@@ -20,10 +20,10 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/timeline/timelinepage.h"
-#include "ui/values/valuefiles.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/chosenshell.h"
+#include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
 
@@ -46,9 +46,10 @@
 
 namespace etcdscope {
 
-ClusterWorkspace::ClusterWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                                   QWidget *parent)
+ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                                   ActionRegistry &registry, QWidget *parent)
     : AlertingWorkspace(parent)
+    , m_openTabs(openTabs)
     , m_session(session)
     , m_monitor(*session.monitor())
     , m_usage(observers.usage())
@@ -60,17 +61,19 @@ ClusterWorkspace::ClusterWorkspace(Session &session, SessionObservers &observers
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
-    m_timeline = new ClusterTimeline(session, observers, registry, m_actions.showBoard, *this);
+    m_timeline = new ClusterTimeline(m_openTabs, session, observers, registry, m_actions.showBoard, *this);
     m_actions.saveReport = m_timeline->page()->reportAction();
     connect(m_timeline, &ClusterTimeline::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_timeline, &ClusterTimeline::stepChosen, this, &ClusterWorkspace::takeStep);
-    m_tools = new MaintenanceTools(session, m_monitor, m_usage, *m_target, *m_sheets, m_actions, registry);
+    m_tools = new MaintenanceTools(m_openTabs, session, m_monitor, m_usage, *m_target, *m_sheets, m_actions,
+                                   registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
     connect(m_tools, &MaintenanceTools::snapshotRequested, this, &Workspace::snapshotRequested);
     connect(m_tools, &MaintenanceTools::changed, this, &ClusterWorkspace::refresh);
-    m_objectCheck = new ObjectCheckTool(session, registry, m_actions.showBoard, *this);
+    m_objectCheck = new ObjectCheckTool(session, observers.apiServerPrefixes(session.firstLink()->keys()),
+                                        registry, m_actions.showBoard, *this);
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &ClusterWorkspace::showPage);
     updateActions();
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
@@ -142,7 +145,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         .findDifferingKeys =
             add("findDifferingKeys", tr("&Find Differing Keys…"), Reads, [this] { showDifferingKeys(); }),
         .recoverQuorum = add("recoverQuorum", tr("Recover from Lost &Quorum…"), Reads,
-                             [this] { showQuorumGuide(m_session, this); }),
+                             [this] { showQuorumGuide(m_openTabs, m_session, this); }),
         .readLocally = add("readLocally", tr("All&ow Stale Reads"), Reads, readLocally),
         .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
         .metrics = add("metrics", tr("Set Me&trics URLs…"), Reads, editMetrics),
@@ -479,7 +482,7 @@ void ClusterWorkspace::sayHashes()
 void ClusterWorkspace::showDifferingKeys()
 {
     if (!m_diff) {
-        m_diff = new DiffPage(m_session, m_actions.showBoard);
+        m_diff = new DiffPage(m_openTabs, m_session, m_actions.showBoard);
         connect(m_diff, &DiffPage::messageRequested, this, &Workspace::messageRequested);
     }
     showPage(m_diff);
@@ -488,7 +491,7 @@ void ClusterWorkspace::showDifferingKeys()
 /// `contents` is called on a worker.
 void ClusterWorkspace::exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents)
 {
-    askForFile(this, tr("Export Charts"), suggestedName, [this, contents](const QString &path) {
+    askForFile(m_openTabs, this, tr("Export Charts"), suggestedName, [this, contents](const QString &path) {
         inBackground(
             this, [path, contents] { return WholeFile(path, WholeFile::Rights::Usual).write(contents()); },
             [this, path](const Result<void> &written) {
@@ -504,21 +507,20 @@ void ClusterWorkspace::exportTo(const QString &suggestedName, const std::functio
 
 WorkspaceSpec clusterWorkspace()
 {
-    return {.id = "cluster",
-            .title = ClusterWorkspace::tr("Cluster"),
-            .icon = glyphIcon(Glyph::Cluster),
-            .make = [](Session &session, SessionObservers &observers, ActionRegistry &actions,
-                       QWidget *parent) -> Workspace * {
-                if (session.snapshot())
-                    return new SnapshotWorkspace(session, observers, actions, parent);
-                return new ClusterWorkspace(session, observers, actions, parent);
-            },
-            .whyNot =
-                [](Session &session) {
-                    return session.firstLink()->members()
-                               ? QString()
-                               : ClusterWorkspace::tr("This store is not a cluster.");
-                }};
+    return {
+        .id = "cluster",
+        .title = ClusterWorkspace::tr("Cluster"),
+        .icon = glyphIcon(Glyph::Cluster),
+        .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+            if (tab.session.snapshot())
+                return new SnapshotWorkspace(tab.openTabs, tab.session, tab.observers, tab.actions, parent);
+            return new ClusterWorkspace(tab.openTabs, tab.session, tab.observers, tab.actions, parent);
+        },
+        .whyNot =
+            [](Session &session) {
+                return session.firstLink()->members() ? QString()
+                                                      : ClusterWorkspace::tr("This store is not a cluster.");
+            }};
 }
 
 } // namespace etcdscope

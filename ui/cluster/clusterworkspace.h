@@ -26,6 +26,7 @@ class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
 class ObjectCheckTool;
+class OpenTabs;
 class ReplaceMemberPage;
 class SessionObservers;
 class SessionUsage;
@@ -42,8 +43,8 @@ class ClusterWorkspace final : public AlertingWorkspace
 
 public:
     /// Everything is borrowed and must outlive the workspace. The first link of the session has members.
-    ClusterWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                     QWidget *parent = nullptr);
+    ClusterWorkspace(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                     ActionRegistry &registry, QWidget *parent = nullptr);
     ~ClusterWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
@@ -93,6 +94,7 @@ private:
     void replaceMember();
     void send(MemberSheet &sheet);
 
+    OpenTabs &m_openTabs;
     Session &m_session;
     ClusterMonitor &m_monitor;
     SessionUsage *const m_usage; // null with the v2 API

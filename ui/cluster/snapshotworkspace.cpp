@@ -6,6 +6,7 @@
 #include "core/datadir/memberfiles.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/datadir/memberfilespage.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/datadir/restorecommandsview.h"
@@ -41,9 +42,10 @@
 
 namespace etcdscope {
 
-SnapshotWorkspace::SnapshotWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                                     QWidget *parent)
+SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                                     ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
+    , m_openTabs(openTabs)
     , m_link(*session.firstLink())
     , m_files(memberFilesOf(session.snapshot()))
     , m_showUsage(registry.add(this, {.id = "maintenance.space",
@@ -74,19 +76,21 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, SessionObservers &observe
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_pages);
     m_back->setObjectName(QStringLiteral("snapshotBack"));
-    m_objectCheck = new ObjectCheckTool(session, registry, m_back, *this);
+    m_objectCheck = new ObjectCheckTool(session, observers.apiServerPrefixes(session.firstLink()->keys()),
+                                        registry, m_back, *this);
     if (m_files)
-        addMemberPages(session, registry, buildOverview());
+        addMemberPages(session, *observers.outcomeMatching(), registry, buildOverview());
     else
         m_pages->addWidget(buildOverview());
 
-    connect(m_saveSnapshot, &QAction::triggered, this, [this, &session] { saveAsSnapshot(session, this); });
+    connect(m_saveSnapshot, &QAction::triggered, this,
+            [this, &session] { saveAsSnapshot(m_openTabs, session, this); });
     connect(m_showCommands, &QAction::triggered, this, &SnapshotWorkspace::showCommands);
     connect(m_back, &QAction::triggered, this, [this] { showPage(m_pages->widget(0)); });
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
     connect(m_showUsage, &QAction::triggered, this, [this] { emit itemRequested(ToUsage()); });
     connect(m_saveReport, &QAction::triggered, this,
-            [this, &session, &observers] { saveReport(session, observers, {}, this); });
+            [this, &session, &observers] { saveReport(m_openTabs, session, observers, {}, this); });
     m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
         if (m_files)
             m_members = m_files->members;
@@ -110,7 +114,8 @@ QIcon SnapshotWorkspace::icon() const
     return glyphIcon(Glyph::Cluster);
 }
 
-void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registry, QWidget *overview)
+void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matching, ActionRegistry &registry,
+                                       QWidget *overview)
 {
     const auto add = [&](const char *id, const QString &text) {
         return registry.add(this, {.id = id, .text = text, .group = tr("Snapshot")});
@@ -132,7 +137,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registr
     more += registered("objects.check", this);
     more += {m_saveSnapshot, m_showCommands, guide};
     m_memberPage = new MemberFilesPage(
-        session, registry,
+        m_openTabs, session, matching, registry,
         {.whatToDo = whatToDo, .saveReport = m_saveReport, .saveSnapshot = m_saveSnapshot, .more = more},
         this);
     QList<QAction *> ways{m_showCommands, guide, m_saveSnapshot};
@@ -144,7 +149,8 @@ void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registr
 
     connect(whatToDo, &QAction::triggered, this, [this, steps] { showPage(steps); });
     connect(details, &QAction::triggered, this, [this, overview] { showPage(overview); });
-    connect(guide, &QAction::triggered, this, [this, &session] { showQuorumGuide(session, this); });
+    connect(guide, &QAction::triggered, this,
+            [this, &session] { showQuorumGuide(m_openTabs, session, this); });
     connect(m_memberPage, &MemberFilesPage::messageRequested, this, &Workspace::messageRequested);
 }
 

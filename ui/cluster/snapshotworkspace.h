@@ -20,6 +20,8 @@ class Link;
 class MemberFilesPage;
 class NoteLine;
 class ObjectCheckTool;
+class OpenTabs;
+class OutcomeMatching;
 class PageStack;
 class RestoreCommandsView;
 class Session;
@@ -35,8 +37,8 @@ class SnapshotWorkspace final : public Workspace
 
 public:
     /// Both are borrowed and must outlive the workspace. `session` is that of a snapshot.
-    SnapshotWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                      QWidget *parent = nullptr);
+    SnapshotWorkspace(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                      ActionRegistry &registry, QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
     [[nodiscard]] QIcon icon() const override;
@@ -52,7 +54,8 @@ protected:
 
 private:
     void showPage(QWidget *page);
-    void addMemberPages(Session &session, ActionRegistry &registry, QWidget *overview);
+    void addMemberPages(Session &session, OutcomeMatching &matching, ActionRegistry &registry,
+                        QWidget *overview);
     void showCommands();
     [[nodiscard]] QWidget *withHead(const QString &title, QWidget *body);
     [[nodiscard]] QWidget *buildOverview();
@@ -61,6 +64,7 @@ private:
     [[nodiscard]] QString checksumText() const;
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
 
+    OpenTabs &m_openTabs;
     Link &m_link;
     const std::shared_ptr<const MemberFiles> m_files; // null unless it is a data directory
     QAction *m_showUsage;

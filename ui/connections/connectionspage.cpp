@@ -28,8 +28,10 @@
 
 namespace etcdscope {
 
-ConnectionsPage::ConnectionsPage(Connections &connections, ActionRegistry &actions, QWidget *parent)
+ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, ActionRegistry &actions,
+                                 QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_connections(connections)
     , m_model(new ProfileTreeModel(this))
     , m_search(new FilterField(this))
@@ -398,7 +400,7 @@ void ConnectionsPage::exportSelected()
     dialog->setNameFilters({tr("Connections (*.json)"), tr("All files (*)")});
     dialog->setDefaultSuffix(QStringLiteral("json"));
     dialog->selectFile(QStringLiteral("etcdscope-connections.json"));
-    onSavePathChosen(*dialog, this, [this, ids](const QString &path) {
+    onSavePathChosen(m_openTabs, *dialog, this, [this, ids](const QString &path) {
         // Names and addresses of clusters are nobody else's business.
         const auto written =
             WholeFile(path, WholeFile::Rights::Owner).write(m_connections.store().exported(ids));

@@ -20,6 +20,7 @@ class Connections;
 class EmptyView;
 class FilterField;
 class MessageBar;
+class OpenTabs;
 class ProfileTree;
 class ProfileTreeModel;
 
@@ -33,7 +34,8 @@ class ConnectionsPage final : public QWidget
 
 public:
     /// Both are borrowed and must outlive the page.
-    ConnectionsPage(Connections &connections, ActionRegistry &actions, QWidget *parent = nullptr);
+    ConnectionsPage(OpenTabs &openTabs, Connections &connections, ActionRegistry &actions,
+                    QWidget *parent = nullptr);
 
     void focusFirst();
     [[nodiscard]] bool isEmpty() const;
@@ -83,6 +85,7 @@ private:
     /// Returns the selected connection; null when none or several are selected.
     [[nodiscard]] QUuid one() const;
 
+    OpenTabs &m_openTabs;
     Connections &m_connections;
     ProfileTreeModel *m_model;
     FilterField *m_search;

@@ -60,8 +60,10 @@ bool canShowRevision(const MemberFiles &files, qint64 revision)
            (!facts.compacted.isValid() || revision >= facts.compacted.value);
 }
 
-MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent)
+MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot,
+                         QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_files(std::move(files))
     , m_row(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , m_buttons(new QBoxLayout(QBoxLayout::TopToBottom))
@@ -131,7 +133,7 @@ void MemberCards::fillChoices(QMenu &menu)
             RecoveryChoice choice = chosen;
             choice.apply = apply;
             if (choice != chosen)
-                reopenFiles(*this, choice);
+                m_openTabs.reopenFiles(*this, choice);
         });
     };
     const qint64 agreed = m_files->replay->reachOf(Apply::Agreed).requests;

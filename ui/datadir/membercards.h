@@ -12,6 +12,7 @@ class QMenu;
 
 namespace etcdscope {
 
+class OpenTabs;
 class StatusPanel;
 struct MemberFiles;
 
@@ -27,7 +28,8 @@ class MemberCards final : public QWidget
 
 public:
     /// `saveSnapshot` is borrowed.
-    MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent);
+    MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot,
+                QWidget *parent);
 
     /// Narrow cards stand below each other, one line each.
     void setNarrow(bool isNarrow);
@@ -38,6 +40,7 @@ signals:
 private:
     void fillChoices(QMenu &menu);
 
+    OpenTabs &m_openTabs;
     const std::shared_ptr<const MemberFiles> m_files;
     QBoxLayout *m_row;
     QBoxLayout *m_buttons;

@@ -57,8 +57,8 @@ private:
 
 } // namespace
 
-MemberFilesPage::MemberFilesPage(Session &session, ActionRegistry &registry, const Actions &actions,
-                                 QWidget *parent)
+MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMatching &matching,
+                                 ActionRegistry &registry, const Actions &actions, QWidget *parent)
     : QWidget(parent)
     , m_files(memberFilesOf(session.snapshot()))
 {
@@ -69,9 +69,9 @@ MemberFilesPage::MemberFilesPage(Session &session, ActionRegistry &registry, con
     layout->setSpacing(0);
     layout->addWidget(buildHead(actions));
     layout->addWidget(buildIdentity());
-    m_cards = new MemberCards(m_files, actions.saveSnapshot, this);
+    m_cards = new MemberCards(openTabs, m_files, actions.saveSnapshot, this);
     m_list = new RequestList(m_files, preferences, registry, this);
-    m_pane = new RequestPane(m_files, preferences, registry, this);
+    m_pane = new RequestPane(openTabs, m_files, preferences, registry, this);
     m_parts = new ListAndPage(QStringLiteral("requestSplitter"), m_list, m_pane, this);
     m_parts->setLeastWidths(minRequestListWidth, minRequestPaneWidth);
     m_parts->splitter().setStretchFactor(0, 3);
@@ -103,12 +103,11 @@ MemberFilesPage::MemberFilesPage(Session &session, ActionRegistry &registry, con
     connect(m_pane, &RequestPane::backRequested, this, &MemberFilesPage::showList);
     connect(m_pane, &RequestPane::whatToDoRequested, actions.whatToDo, &QAction::trigger);
 
-    OutcomeMatching *const matching = OutcomeMatching::of(session.snapshot());
-    const auto takeOutcomes = [this, matching] {
-        m_list->setOutcomes(matching->outcomes());
-        m_pane->setOutcomes(matching->outcomes());
+    const auto takeOutcomes = [this, &matching] {
+        m_list->setOutcomes(matching.outcomes());
+        m_pane->setOutcomes(matching.outcomes());
     };
-    connect(matching, &OutcomeMatching::finished, this, takeOutcomes);
+    connect(&matching, &OutcomeMatching::finished, this, takeOutcomes);
     takeOutcomes();
 }
 

@@ -13,6 +13,8 @@ namespace etcdscope {
 class ActionRegistry;
 class ListAndPage;
 class MemberCards;
+class OpenTabs;
+class OutcomeMatching;
 class RequestList;
 class RequestPane;
 class Session;
@@ -36,7 +38,8 @@ public:
     };
 
     /// `session` is that of a data directory. It and `registry` must outlive the page.
-    MemberFilesPage(Session &session, ActionRegistry &registry, const Actions &actions, QWidget *parent);
+    MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMatching &matching, ActionRegistry &registry,
+                    const Actions &actions, QWidget *parent);
 
     /// Selects a row of the RaftLog.
     void showRow(qsizetype row);

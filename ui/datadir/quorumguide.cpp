@@ -33,11 +33,12 @@ enum GuidePage { SafeWayPage, ComparisonPage, CommandsPage };
 
 } // namespace
 
-QuorumGuide::QuorumGuide(Session &session, QWidget *parent)
+QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     : QDialog(parent)
+    , m_openTabs(openTabs)
     , m_hasLeader(new MessageBar(this))
     , m_pages(new QStackedWidget(this))
-    , m_survivors(new SurvivorsPage(session, this))
+    , m_survivors(new SurvivorsPage(openTabs, session, this))
     , m_title(makeSentences(u"quorumChosen"_s, this))
     , m_warning(new MessageBar(this))
     , m_commands(new RestoreCommandsView(this))
@@ -246,17 +247,17 @@ void QuorumGuide::checkFiles()
 
 void QuorumGuide::showSaveDialog()
 {
-    m_saveDialog = new SaveSnapshotDialog(*m_files.snapshot, m_jobs, this);
+    m_saveDialog = new SaveSnapshotDialog(m_openTabs, *m_files.snapshot, m_jobs, this);
     m_saveDialog->setAttribute(Qt::WA_DeleteOnClose);
     m_saveDialog->open();
 }
 
-void showQuorumGuide(Session &session, QWidget *parent)
+void showQuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
 {
     auto *guide = parent->findChild<QuorumGuide *>(QString(), Qt::FindDirectChildrenOnly);
     if (!guide || guide->isHidden()) {
         delete guide; // it was closed, and waits for its end
-        guide = new QuorumGuide(session, parent);
+        guide = new QuorumGuide(openTabs, session, parent);
         guide->setAttribute(Qt::WA_DeleteOnClose);
     }
     guide->show();

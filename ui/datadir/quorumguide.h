@@ -17,6 +17,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class MessageBar;
+class OpenTabs;
 class RestoreCommandsView;
 class Session;
 class SnapshotOpening;
@@ -30,7 +31,7 @@ class QuorumGuide final : public QDialog
     Q_DISABLE_COPY_MOVE(QuorumGuide)
 
 public:
-    QuorumGuide(Session &session, QWidget *parent);
+    QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent);
     ~QuorumGuide() override;
 
 private:
@@ -43,6 +44,7 @@ private:
     void checkFiles();
     void showSaveDialog();
 
+    OpenTabs &m_openTabs;
     MessageBar *m_hasLeader;
     QStackedWidget *m_pages;
     SurvivorsPage *m_survivors;
@@ -61,6 +63,6 @@ private:
 
 /// Opens the guide, which is not modal, or raises the one that `parent` has. It begins with the members of
 /// `session` that answer, or with its data directory. `parent` owns it, and must not outlive the session.
-void showQuorumGuide(Session &session, QWidget *parent);
+void showQuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent);
 
 } // namespace etcdscope

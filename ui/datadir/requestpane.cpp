@@ -57,8 +57,8 @@ int placeOfWantedKey(const RowKeys &found, const RequestFilter &filter,
 
 } // namespace
 
-RequestPane::RequestPane(std::shared_ptr<const MemberFiles> files, Preferences &preferences,
-                         ActionRegistry &registry, QWidget *parent)
+RequestPane::RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files,
+                         Preferences &preferences, ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_files(std::move(files))
     , m_preferences(preferences)
@@ -78,7 +78,7 @@ RequestPane::RequestPane(std::shared_ptr<const MemberFiles> files, Preferences &
     , m_nothing(new EmptyView(this))
     , m_editor(new ValueEditor(QStringLiteral("requestValue"), this))
     , m_cover(new SecretCover(QStringLiteral("request"), m_editor, this))
-    , m_bar(new RecoveredKeysBar(QStringLiteral("request"), m_files->clusterId, this))
+    , m_bar(new RecoveredKeysBar(openTabs, QStringLiteral("request"), m_files->clusterId, this))
 {
     setObjectName(QStringLiteral("requestPane"));
     m_cover->maskAllSecrets();

@@ -27,6 +27,7 @@ class FactsLabel;
 class FrameRow;
 class KeyLabel;
 class NoteLine;
+class OpenTabs;
 class Preferences;
 class RecoveredKeysBar;
 class RowTable;
@@ -44,8 +45,8 @@ class RequestPane final : public QWidget
 
 public:
     /// `preferences` are borrowed.
-    RequestPane(std::shared_ptr<const MemberFiles> files, Preferences &preferences, ActionRegistry &registry,
-                QWidget *parent);
+    RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, Preferences &preferences,
+                ActionRegistry &registry, QWidget *parent);
     ~RequestPane() override;
 
     /// Until then, the pane says of no request what became of it.

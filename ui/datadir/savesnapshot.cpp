@@ -6,11 +6,11 @@
 
 namespace etcdscope {
 
-void saveAsSnapshot(Session &session, QWidget *parent)
+void saveAsSnapshot(OpenTabs &openTabs, Session &session, QWidget *parent)
 {
     auto *dialog = parent->findChild<SaveSnapshotDialog *>(QString(), Qt::FindDirectChildrenOnly);
     if (!dialog) {
-        dialog = new SaveSnapshotDialog(*session.snapshot(), session.jobs(), parent);
+        dialog = new SaveSnapshotDialog(openTabs, *session.snapshot(), session.jobs(), parent);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
     }
     dialog->show();

@@ -5,10 +5,11 @@ class QWidget;
 
 namespace etcdscope {
 
+class OpenTabs;
 class Session;
 
 /// Opens the dialog Save as Snapshot, which is not modal, or raises the one that `parent` has.
 /// `session` is that of a data directory, a database or a snapshot.
-void saveAsSnapshot(Session &session, QWidget *parent);
+void saveAsSnapshot(OpenTabs &openTabs, Session &session, QWidget *parent);
 
 } // namespace etcdscope

@@ -36,8 +36,10 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, JobList &jobs, QWidget *parent)
+SaveSnapshotDialog::SaveSnapshotDialog(OpenTabs &openTabs, const SnapshotInfo &source, JobList &jobs,
+                                       QWidget *parent)
     : QDialog(parent)
+    , m_openTabs(openTabs)
     , m_source(source)
     , m_jobs(jobs)
     , m_member(memberFilesOf(&source))
@@ -284,7 +286,7 @@ void SaveSnapshotDialog::save(const QString &path)
     const SnapshotFacts &facts = m_source.facts();
     QString refusal = savePathRefusal(facts, path);
     if (refusal.isEmpty())
-        refusal = savePathRefusal(*parentWidget(), path);
+        refusal = savePathRefusal(m_openTabs, path);
     if (refusal.isEmpty() && QFileInfo(path) == QFileInfo(facts.path))
         refusal = tr("That file is currently open, so choose another name.");
     if (!refusal.isEmpty())

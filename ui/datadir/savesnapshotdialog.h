@@ -17,6 +17,7 @@ namespace etcdscope {
 class JobBar;
 class JobList;
 class MessageBar;
+class OpenTabs;
 class RestoreCommandsView;
 class SnapshotInfo;
 class SnapshotSaving;
@@ -31,7 +32,7 @@ class SaveSnapshotDialog final : public QDialog
 
 public:
     /// `source` and `jobs` are borrowed and outlive `parent`.
-    SaveSnapshotDialog(const SnapshotInfo &source, JobList &jobs, QWidget *parent);
+    SaveSnapshotDialog(OpenTabs &openTabs, const SnapshotInfo &source, JobList &jobs, QWidget *parent);
     ~SaveSnapshotDialog() override;
 
     void reject() override;
@@ -52,6 +53,7 @@ private:
     void showOutcome();
     void showSaved();
 
+    OpenTabs &m_openTabs;
     const SnapshotInfo &m_source;
     JobList &m_jobs;
     const std::shared_ptr<const MemberFiles> m_member; // null for a single file

@@ -44,8 +44,9 @@ QByteArray idOfSurvivor(const Survivor &survivor)
 
 } // namespace
 
-SurvivorsPage::SurvivorsPage(Session &session, QWidget *parent)
+SurvivorsPage::SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_list(new SurvivorList(this))
     , m_message(new MessageBar(this))
     , m_headline(makeSentences(u"survivorsHeadline"_s, this))
@@ -195,8 +196,7 @@ void SurvivorsPage::askForFiles(bool isFolder)
 void SurvivorsPage::listOpenTabs()
 {
     m_tabs->clear();
-    const OpenTabs *const tabs = OpenTabs::of(*this);
-    for (const Session *session : tabs ? tabs->sessions() : QList<Session *>()) {
+    for (const Session *session : m_openTabs.sessions()) {
         if (!session->snapshot() || !session->snapshot()->facts().isDataDirectory)
             continue;
         const QString path = session->snapshot()->facts().path;

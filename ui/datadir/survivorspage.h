@@ -22,6 +22,7 @@ class GroupedList;
 class LiveSurvivors;
 class MessageBar;
 class NoteLine;
+class OpenTabs;
 class Session;
 class SurvivorList;
 
@@ -33,7 +34,7 @@ class SurvivorsPage final : public QWidget
 
 public:
     /// `session` is borrowed. Its members or its data directory are the first survivors.
-    SurvivorsPage(Session &session, QWidget *parent);
+    SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *parent);
     ~SurvivorsPage() override;
 
     [[nodiscard]] const SurvivorComparison &comparison() const;
@@ -57,6 +58,7 @@ private:
     [[nodiscard]] ListCell survivorCell(const QByteArray &id, int column) const;
     [[nodiscard]] ListCell keyCell(const QByteArray &id, int column) const;
 
+    OpenTabs &m_openTabs;
     SurvivorList *m_list;
     LiveSurvivors *m_live = nullptr;                     // null for a data directory
     std::vector<std::pair<LostKey, QString>> m_lostKeys; // with the name of the survivor that has the change

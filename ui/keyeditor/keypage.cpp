@@ -50,7 +50,8 @@
 
 namespace etcdscope {
 
-KeyPage::KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link, QWidget *parent)
+KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions,
+                 Link &link, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
@@ -64,7 +65,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions
     , m_cover(new SecretCover(QStringLiteral("key"), m_editors, this))
     , m_fileMessage(new MessageBar(this))
     , m_refusal(new MessageBar(this))
-    , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
+    , m_files(new ValueFiles(openTabs, *m_editor, *m_fileMessage, this))
     , m_save(new SaveSheet(target, key.keys(), this))
     , m_notice(new EmptyView(this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))

@@ -26,6 +26,7 @@ class Link;
 class LockNote;
 class MessageBar;
 class OpenKey;
+class OpenTabs;
 class SaveSheet;
 class SecretCover;
 class TimeToLivePanel;
@@ -54,7 +55,7 @@ public:
     };
 
     /// All are borrowed. The key is of this link.
-    KeyPage(OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
+    KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
             QWidget *parent = nullptr);
 
     [[nodiscard]] const Refusals &refusals() const { return m_refusals; }

@@ -42,7 +42,8 @@
 
 namespace etcdscope {
 
-NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent)
+NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, const StoreFeatures &features,
+                       QWidget *parent)
     : QWidget(parent)
     , m_preferences(keys.preferences())
     , m_writer(keys.writer())
@@ -62,7 +63,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     , m_fileMessage(new MessageBar(this))
     , m_limit(new MessageBar(this))
     , m_value(new ValueEditor(QStringLiteral("newKeyValue"), this))
-    , m_files(new ValueFiles(*m_value, *m_fileMessage, this))
+    , m_files(new ValueFiles(openTabs, *m_value, *m_fileMessage, this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
     , m_stageButton(new QPushButton(tr("Stage"), this))
     , m_create(new QPushButton(this))

@@ -18,6 +18,7 @@ namespace etcdscope {
 
 class KeySpace;
 class MessageBar;
+class OpenTabs;
 class Preferences;
 class Stage;
 class TimeToLiveField;
@@ -37,7 +38,8 @@ public:
     enum class Make { Key, KeyInOrder, Directory };
 
     /// `keys` outlives this page; a write goes on without it. What is typed is DraftStore::newKey().
-    NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent = nullptr);
+    NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, const StoreFeatures &features,
+               QWidget *parent = nullptr);
 
     /// Suggests a key or the beginning of one; when something else was typed already, that stays.
     void suggest(const QByteArray &key, Make make = Make::Key);

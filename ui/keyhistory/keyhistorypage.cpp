@@ -61,12 +61,14 @@ qint64 choiceOf(const KeyVersion &version)
 
 } // namespace
 
-KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot,
-                               QWidget *parent)
+KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target,
+                               const SnapshotInfo *snapshot, OutcomeMatching *matching, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_key(key)
     , m_target(target)
     , m_snapshot(snapshot)
+    , m_matching(matching)
     , m_title(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
     , m_slider(new VersionSlider(m_versions, this))
@@ -161,7 +163,8 @@ void KeyHistoryPage::buildLayout()
         layout->insertWidget(layout->indexOf(m_note), m_request);
         connect(m_request, &NoteLine::linkClicked, this,
                 [this] { Workspace::lead(this, ToWalEntry{m_log->stepOf(*chosen())->row}); });
-        m_recovered = new RecoveredKeysBar(QStringLiteral("historyRecovered"), files->clusterId, this);
+        m_recovered =
+            new RecoveredKeysBar(m_openTabs, QStringLiteral("historyRecovered"), files->clusterId, this);
         layout->addWidget(m_recovered);
     } else {
         layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
@@ -189,8 +192,8 @@ void KeyHistoryPage::present()
         m_facts->setSentence({});
         m_note->setText(tr("The history could not be read. %1").arg(errorText(*error)), tr("Retry"));
     });
-    if (OutcomeMatching *const matching = OutcomeMatching::of(m_snapshot)) {
-        m_log = std::make_unique<LogHistory>(memberFilesOf(m_snapshot), *matching, m_key.key());
+    if (m_matching) {
+        m_log = std::make_unique<LogHistory>(memberFilesOf(m_snapshot), *m_matching, m_key.key());
         connect(m_log.get(), &LogHistory::finished, this, &KeyHistoryPage::addLog);
     }
     read();

@@ -24,6 +24,8 @@ class KeyLabel;
 class LogHistory;
 class NoteLine;
 class OpenKey;
+class OpenTabs;
+class OutcomeMatching;
 class RecoveredKeysBar;
 class SnapshotInfo;
 class ValueChangeView;
@@ -39,8 +41,9 @@ class KeyHistoryPage final : public QWidget
     Q_DISABLE_COPY_MOVE(KeyHistoryPage)
 
 public:
-    /// All are borrowed. `snapshot` is null for a cluster.
-    KeyHistoryPage(OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot, QWidget *parent);
+    /// All are borrowed. `snapshot` is null for a cluster, and `matching` for all but a data directory.
+    KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot,
+                   OutcomeMatching *matching, QWidget *parent);
     ~KeyHistoryPage() override;
 
     /// Begins anew, with the key that is open now.
@@ -84,9 +87,11 @@ private:
     [[nodiscard]] bool hasOtherLease() const;
     void restore(bool stages);
 
+    OpenTabs &m_openTabs;
     OpenKey &m_key;
     WriteTarget &m_target;
     const SnapshotInfo *const m_snapshot;
+    OutcomeMatching *const m_matching;
     std::unique_ptr<KeyHistory> m_history;
     std::unique_ptr<LogHistory> m_log; // only in a data directory
     std::vector<KeyVersion> m_versions;

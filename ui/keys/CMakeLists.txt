@@ -80,6 +80,7 @@ etcdscope_room(
   ui_keybulk
   ui_keyeditor
   ui_keyhistory
+  timeline
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -55,14 +55,14 @@ MessageBar *reasonBar(ActionRegistry &registry, const char *name, QWidget *panel
 }
 } // namespace
 
-KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registry, QWidget *parent)
+KeySpaceView::KeySpaceView(const TabContext &tab, Link &link, QWidget *parent)
     : QWidget(parent)
-    , m_session(session)
+    , m_session(tab.session)
     , m_link(link)
     , m_keys(link.keys())
-    , m_target(new WriteTarget(session, this, link.api()))
+    , m_target(new WriteTarget(m_session, this, link.api()))
     , m_openKey(new OpenKey(m_keys, this))
-    , m_browser(new KeyBrowser(m_keys, session.settings().environment, this))
+    , m_browser(new KeyBrowser(m_keys, m_session.settings().environment, this))
     , m_finder(new KeyFinder(
           m_keys,
           [this](const QByteArray &key) {
@@ -70,12 +70,12 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
               m_navigator->focusValue();
           },
           this))
-    , m_commands(new KeyCommandActions(*this, *m_browser->lists(), m_keys.store().features(), registry))
-    , m_panel(new KeyPanel(link, *m_openKey, *m_commands, *m_target, registry, this))
+    , m_commands(new KeyCommandActions(*this, *m_browser->lists(), m_keys.store().features(), tab.actions))
+    , m_panel(new KeyPanel(tab, link, *m_openKey, *m_commands, *m_target, this))
 {
     setObjectName(QStringLiteral("keySpaceView"));
-    buildLayout(registry);
-    makeHelpers();
+    buildLayout(tab.actions);
+    makeHelpers(tab.openTabs);
     connectParts();
     placeCommands();
     showDetails();
@@ -116,7 +116,7 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     layout->addWidget(m_parts);
 }
 
-void KeySpaceView::makeHelpers()
+void KeySpaceView::makeHelpers(OpenTabs &openTabs)
 {
     KeyPage &page = m_panel->page();
     auto *const tabs = new KeyTabs(*m_panel, *m_openKey, *m_commands, this);
@@ -135,6 +135,7 @@ void KeySpaceView::makeHelpers()
     connect(places, &KeyPlaces::chosen, this,
             [this](const QByteArray &key) { m_navigator->openTyped(key, false); });
     m_commands->bind({.session = m_session,
+                      .openTabs = openTabs,
                       .link = m_link,
                       .key = *m_openKey,
                       .navigator = *m_navigator,

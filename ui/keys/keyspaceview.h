@@ -21,9 +21,11 @@ class KeyTreeView;
 class Link;
 class ListAndPage;
 class OpenKey;
+class OpenTabs;
 class Session;
 class WriteTarget;
 struct QueryText;
+struct TabContext;
 
 /// The keys of one key space: the live tree on the left, the key one stands on on the right. Puts the parts
 /// together, and gives the commands their context.
@@ -34,7 +36,7 @@ class KeySpaceView final : public QWidget
 
 public:
     /// All are borrowed and outlive the view.
-    KeySpaceView(Session &session, Link &link, ActionRegistry &registry, QWidget *parent = nullptr);
+    KeySpaceView(const TabContext &tab, Link &link, QWidget *parent = nullptr);
     ~KeySpaceView() override;
 
     [[nodiscard]] int unsavedCount() const;
@@ -68,7 +70,7 @@ signals:
 
 private:
     void buildLayout(ActionRegistry &registry);
-    void makeHelpers();
+    void makeHelpers(OpenTabs &openTabs);
     void placeCommands();
     void connectParts();
     void showDetails();

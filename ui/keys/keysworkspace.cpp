@@ -5,6 +5,7 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/keyhistory/timetravelpage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
@@ -32,12 +33,11 @@
 
 namespace etcdscope {
 
-KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
     : Workspace(parent)
-    , m_session(session)
-    , m_registry(registry)
+    , m_tab(tab)
     , m_head(new FrameRow(FrameRow::Kind::Tools, this))
-    , m_api(new ApiSwitch(session, QStringLiteral("keysApi"), m_head))
+    , m_api(new ApiSwitch(tab.session, QStringLiteral("keysApi"), m_head))
     , m_stack(new PageStack(this))
 {
     setObjectName(QStringLiteral("keysWorkspace"));
@@ -50,7 +50,7 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     layout->addWidget(m_head);
     layout->addWidget(m_stack);
     addJoined();
-    m_restoreNamespace = registry.add(
+    m_restoreNamespace = tab.actions.add(
         this, {.id = "keys.restoreNamespace",
                .text = tr("Restore Namespace…"),
                .group = tr("Keys"),
@@ -61,7 +61,7 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     connect(m_restoreNamespace, &QAction::triggered, this, &KeysWorkspace::restoreNamespace);
     connect(this, &Workspace::frontChanged, this, &KeysWorkspace::offerNamespaces);
     offerNamespaces();
-    connect(&session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
+    connect(&tab.session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, &KeysWorkspace::open);
     connect(m_api, &ApiSwitch::activated, this, &KeysWorkspace::focusFirst);
     m_api->followAlways();
@@ -115,7 +115,7 @@ void KeysWorkspace::showItem(const Destination &destination)
 
 KeySpaceView &KeysWorkspace::openApi(Api api)
 {
-    for (Link *link : m_session.links()) {
+    for (Link *link : m_tab.session.links()) {
         if (link->api() == api)
             openKeySpace(link->keys());
     }
@@ -221,7 +221,7 @@ void KeysWorkspace::restoreState(const QJsonObject &state)
     for (const QJsonValue &tree : trees)
         places += TreePlace::fromJson(tree.toObject());
     for (const TreePlace &place : std::as_const(places))
-        m_restoring.append(new RestoredTree(m_session, *this, place, places));
+        m_restoring.append(new RestoredTree(m_tab.session, *this, place, places));
 }
 
 QJsonObject KeysWorkspace::stateAt(const QByteArray &key)
@@ -246,8 +246,9 @@ KeySpaceView &KeysWorkspace::openView() const
 
 QByteArrayList KeysWorkspace::objectPrefixes() const
 {
-    return openView().link().api() == Api::V3 ? ApiServerPrefixes::of(openView().keys()).prefixes()
-                                              : QByteArrayList();
+    return openView().link().api() == Api::V3
+               ? m_tab.observers.apiServerPrefixes(openView().keys()).prefixes()
+               : QByteArrayList();
 }
 
 void KeysWorkspace::offerNamespaces()
@@ -289,7 +290,7 @@ KeySpaceView *KeysWorkspace::viewOf(const KeySpace &keys) const
 
 void KeysWorkspace::addJoined()
 {
-    for (Link *const link : m_session.links())
+    for (Link *const link : m_tab.session.links())
         add(*link);
 }
 
@@ -297,7 +298,7 @@ void KeysWorkspace::add(Link &link)
 {
     if (viewOf(link.keys()))
         return;
-    auto *const added = new KeySpaceView(m_session, link, m_registry, m_stack);
+    auto *const added = new KeySpaceView(m_tab, link, m_stack);
     m_stack->addWidget(added);
     m_views.push_back(added);
     connect(added, &KeySpaceView::messageRequested, this, &Workspace::messageRequested);
@@ -306,7 +307,7 @@ void KeysWorkspace::add(Link &link)
     connect(&added->browser(), &KeyBrowser::menuRequested, added,
             [this, added](const QPoint &position) { showRowMenu(*added, position); });
     if (link.api() == Api::V3)
-        connect(&ApiServerPrefixes::of(link.keys()), &ApiServerPrefixes::changed, this,
+        connect(&m_tab.observers.apiServerPrefixes(link.keys()), &ApiServerPrefixes::changed, this,
                 &KeysWorkspace::offerNamespaces);
     connect(&link.keys().feed(), &LiveFeed::stateChanged, this, &KeysWorkspace::openWhereKeysAre);
     m_head->setVisible(m_views.size() > 1);
@@ -364,8 +365,9 @@ WorkspaceSpec keysWorkspace()
     return {.id = "keys",
             .title = KeysWorkspace::tr("Keys"),
             .icon = glyphIcon(Glyph::Keys),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new KeysWorkspace(session, actions, parent); }};
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new KeysWorkspace(tab, parent);
+            }};
 }
 
 } // namespace etcdscope

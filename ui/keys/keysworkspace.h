@@ -15,7 +15,6 @@ class QStackedWidget;
 
 namespace etcdscope {
 
-class ActionRegistry;
 class ApiSwitch;
 class FrameRow;
 class KeySpace;
@@ -23,7 +22,6 @@ class KeySpaceView;
 class Link;
 class OpenKey;
 class RestoredTree;
-class Session;
 class TimeTravelPage;
 
 /// The keys of a session. Of several key spaces, the one that the ApiSwitch chooses is open. Each keeps what
@@ -34,9 +32,8 @@ class KeysWorkspace final : public Workspace
     Q_DISABLE_COPY_MOVE(KeysWorkspace)
 
 public:
-    /// All are borrowed and outlive the workspace; `keys` may be another key space than the session's own.
-    /// Those that join the session later are added when they do.
-    KeysWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    /// Key spaces that join the session later are added when they do.
+    explicit KeysWorkspace(const TabContext &tab, QWidget *parent = nullptr);
     ~KeysWorkspace() override;
 
     [[nodiscard]] QString title() const override;
@@ -80,8 +77,7 @@ private:
     void restoreNamespace();
     void open(int number);
 
-    Session &m_session;
-    ActionRegistry &m_registry;
+    const TabContext m_tab;
     FrameRow *m_head;
     ApiSwitch *m_api;
     QStackedWidget *m_stack;

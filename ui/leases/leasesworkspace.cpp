@@ -369,8 +369,9 @@ WorkspaceSpec leasesWorkspace()
     return {.id = "leases",
             .title = LeasesWorkspace::tr("Leases"),
             .icon = glyphIcon(Glyph::Clock),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new LeasesWorkspace(session, actions, parent); },
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new LeasesWorkspace(tab.session, tab.actions, parent);
+            },
             .whyNot =
                 [](Session &session) {
                     return session.firstLink()->leases() ? QString()

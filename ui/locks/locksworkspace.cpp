@@ -472,8 +472,9 @@ WorkspaceSpec locksWorkspace()
     return {.id = "locks",
             .title = LocksWorkspace::tr("Locks"),
             .icon = glyphIcon(Glyph::Locked),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new LocksWorkspace(session, actions, parent); },
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new LocksWorkspace(tab.session, tab.actions, parent);
+            },
             .whyNot =
                 [](Session &session) {
                     if (session.snapshot())

@@ -34,8 +34,9 @@
 
 namespace etcdscope {
 
-ObjectCheckPage::ObjectCheckPage(Session &session, QAction *back)
-    : m_session(session)
+ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &prefixes, QAction *back)
+    : m_prefixes(prefixes)
+    , m_session(session)
     , m_link(*session.firstLink())
     , m_title(new CutLabel(this))
     , m_state(new CutLabel(this))
@@ -123,7 +124,7 @@ bool ObjectCheckPage::asksFirst()
 {
     KeySpace &keys = m_link.keys();
     qint64 count = 0;
-    for (const QByteArray &prefix : ApiServerPrefixes::of(keys).prefixes())
+    for (const QByteArray &prefix : m_prefixes.prefixes())
         count += estimatedKeys(keys, prefix);
     const MemberStatus status = m_link.pulse().status().value_or(MemberStatus());
     const qint64 bytes = status.databaseInUse > 0 ? status.databaseInUse : status.databaseSize;
@@ -148,7 +149,7 @@ void ObjectCheckPage::start()
 {
     delete m_check;
     KeySpace &keys = m_link.keys();
-    const ObjectCheck::Options options{.prefixes = ApiServerPrefixes::of(keys).prefixes(),
+    const ObjectCheck::Options options{.prefixes = m_prefixes.prefixes(),
                                        .encryptionKeys = keys.preferences().rules().encryptionKeys()};
     m_keys = options.encryptionKeys;
     m_hasKeys = options.encryptionKeys != nullptr;

@@ -17,6 +17,7 @@ class QShowEvent;
 
 namespace etcdscope {
 
+class ApiServerPrefixes;
 class EmptyView;
 class EncryptionChooser;
 class EncryptionKeys;
@@ -40,7 +41,7 @@ public:
     static constexpr qint64 manyBytes = 256 * 1024 * 1024;
 
     /// Both are borrowed and must outlive the page. `back` leaves it.
-    ObjectCheckPage(Session &session, QAction *back);
+    ObjectCheckPage(Session &session, const ApiServerPrefixes &prefixes, QAction *back);
     ~ObjectCheckPage() override;
 
     /// Starts a check unless one is running. The first time, it may ask.
@@ -64,6 +65,7 @@ private:
     void showBody(bool hasRows);
     [[nodiscard]] QString verdict(const ObjectReport &report) const;
 
+    const ApiServerPrefixes &m_prefixes;
     Session &m_session;
     Link &m_link;
     QPointer<ObjectCheck> m_check;              // the session's list of jobs owns it

@@ -13,11 +13,11 @@
 
 namespace etcdscope {
 
-ObjectCheckTool::ObjectCheckTool(Session &session, ActionRegistry &registry, QAction *back,
-                                 Workspace &workspace)
+ObjectCheckTool::ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, ActionRegistry &registry,
+                                 QAction *back, Workspace &workspace)
     : QObject(&workspace)
     , m_session(session)
-    , m_prefixes(ApiServerPrefixes::of(session.firstLink()->keys()))
+    , m_prefixes(prefixes)
     , m_back(back)
     , m_action(registry.add(&workspace, {.id = "objects.check",
                                          .text = tr("Chec&k Objects"),
@@ -72,7 +72,7 @@ QWidget *ObjectCheckTool::page() const
 void ObjectCheckTool::check()
 {
     if (!m_page) {
-        m_page = new ObjectCheckPage(m_session, m_back);
+        m_page = new ObjectCheckPage(m_session, m_prefixes, m_back);
         connect(m_page, &ObjectCheckPage::messageRequested, this, &ObjectCheckTool::messageRequested);
     }
     m_page->check();

@@ -24,7 +24,8 @@ class ObjectCheckTool final : public QObject
 
 public:
     /// Everything is borrowed. The session is open, and `back` leaves the page.
-    ObjectCheckTool(Session &session, ActionRegistry &registry, QAction *back, Workspace &workspace);
+    ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, ActionRegistry &registry, QAction *back,
+                    Workspace &workspace);
 
     /// Makes a line with a link to the check. It is visible while the session has Kubernetes objects.
     [[nodiscard]] QWidget *newOffer(QWidget *parent);

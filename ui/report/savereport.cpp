@@ -17,10 +17,10 @@ namespace etcdscope {
 
 namespace {
 
-QDialog *openReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent)
+QDialog *openReportDialog(OpenTabs &openTabs, ReportFacts facts, SessionUsage *usage, QWidget *parent)
 {
     facts.utcOffset = QDateTime::currentDateTime().offsetFromUtc();
-    auto *const dialog = new SaveReportDialog(std::move(facts), usage, parent);
+    auto *const dialog = new SaveReportDialog(openTabs, std::move(facts), usage, parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
     return dialog;
@@ -28,7 +28,8 @@ QDialog *openReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *paren
 
 } // namespace
 
-QDialog *saveReport(Session &session, SessionObservers &observers, TimeSpan span, QWidget *parent)
+QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &observers, TimeSpan span,
+                    QWidget *parent)
 {
     ReportFacts facts;
     facts.takeSession(session);
@@ -40,15 +41,15 @@ QDialog *saveReport(Session &session, SessionObservers &observers, TimeSpan span
     SessionUsage *usage = facts.isV3 ? observers.usage() : nullptr;
     if (facts.snapshot)
         usage->refreshIfStale(); // it costs no cluster anything
-    return openReportDialog(std::move(facts), usage, parent);
+    return openReportDialog(openTabs, std::move(facts), usage, parent);
 }
 
-QDialog *saveReport(const LogSet &logs, TimeSpan span, QWidget *parent)
+QDialog *saveReport(OpenTabs &openTabs, const LogSet &logs, TimeSpan span, QWidget *parent)
 {
     ReportFacts facts;
     facts.takeLogs(logs);
     facts.takeTimeline({.logs = facts.logs.get()}, span);
-    return openReportDialog(std::move(facts), nullptr, parent);
+    return openReportDialog(openTabs, std::move(facts), nullptr, parent);
 }
 
 } // namespace etcdscope

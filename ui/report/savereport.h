@@ -9,6 +9,7 @@ class QWidget;
 namespace etcdscope {
 
 class LogSet;
+class OpenTabs;
 class Session;
 class SessionObservers;
 
@@ -17,8 +18,9 @@ class SessionObservers;
 // show; without one they show all that is known.
 
 /// Of a cluster or a snapshot. The session is open, and outlives `parent`.
-QDialog *saveReport(Session &session, SessionObservers &observers, TimeSpan span, QWidget *parent);
+QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &observers, TimeSpan span,
+                    QWidget *parent);
 /// Of the logs that have been read so far.
-QDialog *saveReport(const LogSet &logs, TimeSpan span, QWidget *parent);
+QDialog *saveReport(OpenTabs &openTabs, const LogSet &logs, TimeSpan span, QWidget *parent);
 
 } // namespace etcdscope

@@ -33,8 +33,10 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-SaveReportDialog::SaveReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent)
+SaveReportDialog::SaveReportDialog(OpenTabs &openTabs, ReportFacts facts, SessionUsage *usage,
+                                   QWidget *parent)
     : QDialog(parent)
+    , m_openTabs(openTabs)
     , m_facts(std::move(facts))
     , m_usage(usage)
     , m_format(new QComboBox(this))
@@ -181,7 +183,7 @@ void SaveReportDialog::chooseFile()
 
 void SaveReportDialog::save(const QString &path)
 {
-    if (const QString refusal = savePathRefusal(*this, path); !refusal.isEmpty())
+    if (const QString refusal = savePathRefusal(m_openTabs, path); !refusal.isEmpty())
         return m_errorBar->showMessage(Severity::Critical, refusal);
     m_errorBar->dismiss();
     m_writing = onWorker(

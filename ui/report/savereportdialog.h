@@ -16,6 +16,7 @@ namespace etcdscope {
 
 class JobBar;
 class MessageBar;
+class OpenTabs;
 class ReportPreview;
 class SessionUsage;
 
@@ -28,7 +29,7 @@ class SaveReportDialog final : public QDialog
 
 public:
     /// `usage` may be null. It outlives the dialog.
-    SaveReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent);
+    SaveReportDialog(OpenTabs &openTabs, ReportFacts facts, SessionUsage *usage, QWidget *parent);
 
     /// Stops a survey that was started here.
     void done(int result) override;
@@ -41,6 +42,7 @@ private:
     void chooseFile();
     void save(const QString &path);
 
+    OpenTabs &m_openTabs;
     ReportFacts m_facts;
     SessionUsage *const m_usage;
     bool m_hasStartedSurvey = false;

@@ -50,9 +50,10 @@ bool isChangeOfKeys(const TimelineEvent &event)
 
 } // namespace
 
-TimelinePage::TimelinePage(Session &session, SessionObservers &observers, ActionRegistry &registry,
-                           QWidget *parent)
+TimelinePage::TimelinePage(OpenTabs &openTabs, Session &session, SessionObservers &observers,
+                           ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_session(&session)
     , m_observers(&observers)
     , m_recorder(observers.recorder())
@@ -65,8 +66,9 @@ TimelinePage::TimelinePage(Session &session, SessionObservers &observers, Action
     connect(&m_recorder->timeline(), &Timeline::eventsChanged, this, &TimelinePage::refreshSoon);
 }
 
-TimelinePage::TimelinePage(LogSet &logs, ActionRegistry &registry, QWidget *parent)
+TimelinePage::TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_logs(logs)
     , m_past(new PastKeys(nullptr, nullptr, this))
 {
@@ -178,7 +180,8 @@ void TimelinePage::connectParts()
     connect(m_back, &QAction::triggered, m_span, &SpanChooser::goBack);
     connect(m_report, &QAction::triggered, this, [this] {
         const TimeSpan shown = isVisible() ? span() : TimeSpan();
-        m_session ? saveReport(*m_session, *m_observers, shown, this) : saveReport(m_logs, shown, this);
+        m_session ? saveReport(m_openTabs, *m_session, *m_observers, shown, this)
+                  : saveReport(m_openTabs, m_logs, shown, this);
     });
 
     connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::choose);

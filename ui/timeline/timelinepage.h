@@ -24,6 +24,7 @@ class ListAndPage;
 class LogBar;
 class LogSet;
 class MomentPage;
+class OpenTabs;
 class PastKeys;
 class Session;
 class SessionObservers;
@@ -41,10 +42,10 @@ class TimelinePage final : public QWidget
 public:
     /// The timeline of a cluster. All arguments are borrowed. `parent` owns reportAction(),
     /// so that choosing it does not bring this page to the front.
-    TimelinePage(Session &session, SessionObservers &observers, ActionRegistry &registry,
+    TimelinePage(OpenTabs &openTabs, Session &session, SessionObservers &observers, ActionRegistry &registry,
                  QWidget *parent = nullptr);
     /// Logs alone. Both are borrowed.
-    TimelinePage(LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
+    TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
     ~TimelinePage() override;
 
     /// What the charts and the list show now.
@@ -86,6 +87,7 @@ private:
     void openSelection();
     void showKeysAt(qint64 revision);
 
+    OpenTabs &m_openTabs;
     Session *const m_session = nullptr;
     SessionObservers *const m_observers = nullptr;
     TimelineRecorder *const m_recorder = nullptr;

@@ -74,6 +74,7 @@ etcdscope_room(
   ui_review
   ui_workspace
   ui_values
+  timeline
   LIBRARIES
   Qt6::Gui
   Qt6::Network

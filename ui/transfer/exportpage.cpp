@@ -118,8 +118,9 @@ QList<OfferedFormat> offeredFormats()
 
 } // namespace
 
-ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
+ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session, QWidget *parent)
     : TransferPage(QStringLiteral("export"), parent)
+    , m_openTabs(openTabs)
     , m_source(new PlaceForm(QStringLiteral("export"), tr("F&rom"), tr("&Prefix"), places,
                              {.only = &session, .isSource = true}, this))
     , m_format(new QComboBox(this))
@@ -340,7 +341,7 @@ void ExportPage::askForFile()
         proposeFileName(*dialog, salvagedFileName(stem + u'.' + ending,
                                                   m_source->keys()->store().features().completeness));
     }
-    onSavePathChosen(*dialog, this, [this](const QString &path) { start(path); });
+    onSavePathChosen(m_openTabs, *dialog, this, [this](const QString &path) { start(path); });
     dialog->open();
 }
 

@@ -18,6 +18,7 @@ class FolderPlanView;
 class GroupedList;
 class NoteLine;
 class OpenPlaces;
+class OpenTabs;
 class Session;
 struct ListCell;
 
@@ -28,7 +29,7 @@ class ExportPage final : public TransferPage
     Q_OBJECT
 
 public:
-    ExportPage(OpenPlaces &places, Session &session, QWidget *parent);
+    ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session, QWidget *parent);
 
     /// Does nothing while an export runs.
     void present(const TransferRequest &request);
@@ -58,6 +59,7 @@ private:
     void finishFolder(const FolderExport &run, FolderExport::Step step);
     void dropFolder();
 
+    OpenTabs &m_openTabs;
     PlaceForm *m_source;
     QComboBox *m_format;
     QLabel *m_about;

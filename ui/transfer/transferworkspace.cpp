@@ -3,6 +3,7 @@
 
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/transfer/copypage.h"
 #include "ui/transfer/differencespage.h"
 #include "ui/transfer/exportpage.h"
@@ -25,9 +26,10 @@
 
 namespace etcdscope {
 
-TransferWorkspace::TransferWorkspace(Session &session, std::shared_ptr<OpenPlaces> places, QWidget *parent)
+TransferWorkspace::TransferWorkspace(const TabContext &tab, std::shared_ptr<OpenPlaces> places,
+                                     QWidget *parent)
     : Workspace(parent)
-    , m_session(session)
+    , m_tab(tab)
     , m_places(std::move(places))
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_pages(new QButtonGroup(this))
@@ -48,7 +50,7 @@ TransferWorkspace::TransferWorkspace(Session &session, std::shared_ptr<OpenPlace
     column->addWidget(m_sheets, 1);
     connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { turnTo(Page(page)); });
     connect(m_sheets, &SheetStack::sheetLeft, this, &TransferWorkspace::focusFirst);
-    connect(&session, &Session::linkAdded, this, &TransferWorkspace::addPlaces);
+    connect(&tab.session, &Session::linkAdded, this, &TransferWorkspace::addPlaces);
     addPlaces();
 }
 
@@ -66,18 +68,18 @@ QIcon TransferWorkspace::icon() const
 
 void TransferWorkspace::addPlaces()
 {
-    for (Link *const link : m_session.links()) {
+    for (Link *const link : m_tab.session.links()) {
         KeySpace &keys = link->keys();
         if (m_places->find(&keys))
             continue;
-        auto *const target = new WriteTarget(m_session, this, link->api());
+        auto *const target = new WriteTarget(m_tab.session, this, link->api());
         connect(target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
         m_places->add({&keys, target, this});
         connect(&keys, &KeySpace::workKept, this, [this, &keys] { lookForCopy(keys); });
         lookForCopy(keys);
         if (link->api() == Api::V3) {
             m_objectKeys = &keys;
-            connect(&ApiServerPrefixes::of(keys), &ApiServerPrefixes::changed, this,
+            connect(&m_tab.observers.apiServerPrefixes(keys), &ApiServerPrefixes::changed, this,
                     &TransferWorkspace::offerNamespacePage);
         }
     }
@@ -87,7 +89,8 @@ void TransferWorkspace::addPlaces()
 void TransferWorkspace::offerNamespacePage()
 {
     const bool isOffered =
-        m_namespace || (m_objectKeys && !ApiServerPrefixes::of(*m_objectKeys).prefixes().isEmpty());
+        m_namespace ||
+        (m_objectKeys && !m_tab.observers.apiServerPrefixes(*m_objectKeys).prefixes().isEmpty());
     QList<QAbstractButton *> shown = m_pages->buttons();
     shown.last()->setVisible(isOffered);
     joinButtons(isOffered ? shown : shown.first(Namespace));
@@ -108,17 +111,19 @@ void TransferWorkspace::lookForCopy(KeySpace &keys)
 QWidget *TransferWorkspace::turnTo(Page page)
 {
     if (page == Export && !m_export) {
-        m_export = new ExportPage(*m_places, m_session, this);
+        m_export = new ExportPage(m_tab.openTabs, *m_places, m_tab.session, this);
     } else if (page == Copy && !m_copy) {
-        m_copy = new CopyPage(*m_places, m_session, this);
+        m_copy = new CopyPage(*m_places, m_tab.session, this);
         connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
         connect(m_copy, &CopyPage::snapshotRequested, this, &Workspace::snapshotRequested);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
     } else if (page == Differences && !m_differences) {
-        m_differences = new DifferencesPage(*m_places, m_session, this);
-        m_differences->present({.keys = &m_session.firstLink()->keys()});
+        m_differences = new DifferencesPage(*m_places, m_tab.session, this);
+        m_differences->present({.keys = &m_tab.session.firstLink()->keys()});
     } else if (page == Namespace && !m_namespace) {
-        m_namespace = new NamespacePage(*m_objectKeys, *m_places, *m_head, this);
+        m_namespace =
+            new NamespacePage(m_tab.openTabs, *m_objectKeys, m_tab.observers.apiServerPrefixes(*m_objectKeys),
+                              *m_places, *m_head, this);
         connect(m_namespace, &NamespacePage::snapshotRequested, this, &Workspace::snapshotRequested);
         offerNamespacePage();
     }
@@ -191,8 +196,8 @@ void TransferWorkspace::showItem(const Destination &destination)
     else if (page == m_namespace)
         m_namespace->present(request);
     else
-        m_copy->present(request, (m_session.firstLink()->api() == to->api ? m_session.firstLink()
-                                                                          : m_session.links().back())
+        m_copy->present(request, (m_tab.session.firstLink()->api() == to->api ? m_tab.session.firstLink()
+                                                                              : m_tab.session.links().back())
                                      ->keys());
     focusFirst();
 }
@@ -213,11 +218,8 @@ WorkspaceSpec transferWorkspace()
     return {.id = "transfer",
             .title = TransferWorkspace::tr("Transfer"),
             .icon = glyphIcon(Glyph::Transfer),
-            .make = [places = std::make_shared<OpenPlaces>()](Session &session, SessionObservers &,
-                                                              ActionRegistry &,
-                                                              QWidget *parent) -> Workspace * {
-                return new TransferWorkspace(session, places, parent);
-            }};
+            .make = [places = std::make_shared<OpenPlaces>()](const TabContext &tab, QWidget *parent)
+                -> Workspace * { return new TransferWorkspace(tab, places, parent); }};
 }
 
 } // namespace etcdscope

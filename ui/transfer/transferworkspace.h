@@ -27,8 +27,8 @@ class TransferWorkspace final : public Workspace
     Q_DISABLE_COPY_MOVE(TransferWorkspace)
 
 public:
-    /// `session` is borrowed. Its key spaces are in `places` for as long as the workspace lives.
-    TransferWorkspace(Session &session, std::shared_ptr<OpenPlaces> places, QWidget *parent = nullptr);
+    /// The key spaces of the session are in `places` for as long as the workspace lives.
+    TransferWorkspace(const TabContext &tab, std::shared_ptr<OpenPlaces> places, QWidget *parent = nullptr);
     ~TransferWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Transfer"); }
@@ -52,7 +52,7 @@ private:
     void offerNamespacePage();
     QWidget *turnTo(Page page);
 
-    Session &m_session;
+    const TabContext m_tab;
     const std::shared_ptr<OpenPlaces> m_places;
     FrameRow *m_head;
     QButtonGroup *m_pages;

@@ -275,9 +275,8 @@ WorkspaceSpec usageWorkspace()
     return {.id = "usage",
             .title = UsageWorkspace::tr("Usage"),
             .icon = glyphIcon(Glyph::Usage),
-            .make = [](Session &session, SessionObservers &observers, ActionRegistry &actions,
-                       QWidget *parent) -> Workspace * {
-                return new UsageWorkspace(session, observers, actions, parent);
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new UsageWorkspace(tab.session, tab.observers, tab.actions, parent);
             },
             .whyNot =
                 [](Session &session) {

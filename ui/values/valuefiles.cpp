@@ -7,6 +7,8 @@
 #include "ui/text/textfaultsentence.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/savepath.h"
 
 #include <QDir>
 #include <QFile>
@@ -77,9 +79,10 @@ QString shown(const QString &path)
 
 } // namespace
 
-ValueFiles::ValueFiles(ValueEditor &editor, MessageBar &bar, QObject *parent)
+ValueFiles::ValueFiles(OpenTabs &openTabs, ValueEditor &editor, MessageBar &bar, QObject *parent)
     : QObject(parent)
     , m_bar(bar)
+    , m_question(std::bind_front(askForValueFile, std::ref(openTabs)))
 {
     setObjectName(QStringLiteral("valueFiles"));
     m_progress.setInterval(progressPause);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/savepath.h"
-
 #include <QByteArray>
 #include <QObject>
 #include <QString>
@@ -16,6 +14,7 @@ class QWidget;
 namespace etcdscope {
 
 class MessageBar;
+class OpenTabs;
 class ValueEditor;
 struct FileWork;
 
@@ -35,8 +34,8 @@ class ValueFiles final : public QObject
 public:
     static constexpr qint64 largestFile = 64 * 1024 * 1024;
 
-    /// Both are borrowed. Also loads files that the user drops on the editor.
-    ValueFiles(ValueEditor &editor, MessageBar &bar, QObject *parent);
+    /// All are borrowed. Also loads files that the user drops on the editor.
+    ValueFiles(OpenTabs &openTabs, ValueEditor &editor, MessageBar &bar, QObject *parent);
     ~ValueFiles() override;
 
     /// Serves another editor from now on. The former one must still exist.
@@ -67,7 +66,7 @@ private:
 
     ValueEditor *m_editor = nullptr;
     MessageBar &m_bar;
-    FileQuestion m_question = askForValueFile;
+    FileQuestion m_question;
     std::shared_ptr<FileWork> m_reading;
     QString m_readingPath;
     QTimer m_progress;

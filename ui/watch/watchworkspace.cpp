@@ -49,8 +49,10 @@
 
 namespace etcdscope {
 
-WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegistry &registry,
+                               QWidget *parent)
     : Workspace(parent)
+    , m_openTabs(openTabs)
     , m_session(session)
     , m_target(new WriteTarget(session, this))
     , m_list(new GroupedList(
@@ -224,7 +226,7 @@ void WatchWorkspace::askForFile(bool records)
         proposeFileName(*dialog, QDateTime::currentDateTime().toString(
                                      QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
     if (records)
-        onSavePathChosen(*dialog, this, [this](const QString &path) { record(path); });
+        onSavePathChosen(m_openTabs, *dialog, this, [this](const QString &path) { record(path); });
     else
         connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) { replay(path, 0); });
     dialog->open();
@@ -438,18 +440,19 @@ void WatchWorkspace::hideEvent(QHideEvent *)
 
 WorkspaceSpec watchWorkspace()
 {
-    return {
-        .id = "watch",
-        .title = WatchWorkspace::tr("Watch"),
-        .icon = glyphIcon(Glyph::Watch),
-        .make = [](Session &session, SessionObservers &, ActionRegistry &actions,
-                   QWidget *parent) -> Workspace * { return new WatchWorkspace(session, actions, parent); },
-        .whyNot =
-            [](Session &session) {
-                return session.snapshot() ? WatchWorkspace::tr("A snapshot cannot be watched. Use History or "
-                                                               "Time Travel to see past changes.")
-                                          : QString();
-            }};
+    return {.id = "watch",
+            .title = WatchWorkspace::tr("Watch"),
+            .icon = glyphIcon(Glyph::Watch),
+            .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
+                return new WatchWorkspace(tab.openTabs, tab.session, tab.actions, parent);
+            },
+            .whyNot =
+                [](Session &session) {
+                    return session.snapshot()
+                               ? WatchWorkspace::tr("A snapshot cannot be watched. Use History or "
+                                                    "Time Travel to see past changes.")
+                               : QString();
+                }};
 }
 
 } // namespace etcdscope

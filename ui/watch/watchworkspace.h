@@ -26,6 +26,7 @@ class GroupedList;
 class Link;
 class NoteLine;
 class Notifier;
+class OpenTabs;
 class Recorder;
 class ReplayBar;
 class SheetStack;
@@ -40,7 +41,7 @@ class WatchWorkspace final : public Workspace
 
 public:
     /// `session` and `registry` are borrowed and outlive the workspace.
-    WatchWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
     ~WatchWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Watch"); }
@@ -78,6 +79,7 @@ private:
     [[nodiscard]] EventSource *sourceOf(const QByteArray &row) const;
     [[nodiscard]] EventSource *current() const;
 
+    OpenTabs &m_openTabs;
     Session &m_session;
     const std::shared_ptr<EventLog> m_log = std::make_shared<EventLog>(); // shared with a recording
     std::map<int, std::unique_ptr<EventSource>> m_sources;                // by id

@@ -52,7 +52,7 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
     : QMainWindow(parent)
     , m_settings(settings)
     , m_workspaces(std::move(workspaces))
-    , m_openTabs(new OpenTabs(*this))
+    , m_openTabs(new OpenTabs(this))
     , m_tabs(new SessionTabs(this))
     , m_corner(new QWidget(m_tabs))
     , m_lock(new LockButton(m_corner))
@@ -129,7 +129,8 @@ void MainWindow::replaceTab(SessionView &former, SessionView &next)
 
 SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> session)
 {
-    auto *view = new SessionView(std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
+    auto *view =
+        new SessionView(*m_openTabs, std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
     m_tabs->insertTab(place, view, withPlainAmpersands(view->name()));
     addMark(view, view->session().settings().environment);
     addCloseButton(view);

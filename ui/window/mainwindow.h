@@ -83,6 +83,7 @@ public:
     void confirmLoss(const QList<SessionView *> &views, const std::function<void()> &proceed);
 
     [[nodiscard]] ActionRegistry &actions() { return m_actions; }
+    [[nodiscard]] OpenTabs &openTabs() const { return *m_openTabs; }
 
     /// Sets the selected theme in the menu. Does not emit themeChosen().
     void setTheme(ThemeChoice theme);

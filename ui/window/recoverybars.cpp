@@ -51,8 +51,9 @@ Alert alertOfFiles(const SnapshotInfo &files)
             .detail = verdict.headline};
 }
 
-RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
+RecoveryBars::RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_reading(new QWidget(this))
     , m_progress(new QProgressBar(m_reading))
 {
@@ -90,7 +91,7 @@ void RecoveryBars::lookForLog(const QString &database)
                 return;
             MessageBar &bar = addBar("session.logBeside", Severity::Note, LossText::logBeside());
             connect(bar.addButton(tr("Open Data Directory"), QStringLiteral("session.openDataDirectory")),
-                    &QPushButton::clicked, this, [this, folder] { openAsTab(*this, folder); });
+                    &QPushButton::clicked, this, [this, folder] { m_openTabs.openAsTab(folder); });
         });
 }
 
@@ -186,7 +187,7 @@ MessageBar &RecoveryBars::addBar(const char *name, Severity severity, const QStr
 void RecoveryBars::offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice)
 {
     connect(bar.addButton(text, QLatin1String(name)), &QPushButton::clicked, this,
-            [this, choice] { reopenFiles(*this, choice); });
+            [this, choice] { m_openTabs.reopenFiles(*this, choice); });
 }
 
 } // namespace etcdscope

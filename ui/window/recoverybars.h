@@ -13,6 +13,7 @@ class QProgressBar;
 
 namespace etcdscope {
 
+class OpenTabs;
 class SnapshotInfo;
 struct MemberFiles;
 struct SnapshotFacts;
@@ -29,7 +30,7 @@ class RecoveryBars final : public QWidget
     Q_DISABLE_COPY_MOVE(RecoveryBars)
 
 public:
-    RecoveryBars(const SnapshotInfo &files, QWidget *parent);
+    RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidget *parent);
 
     /// How much of the files is read again, from 0 to 1. Empty = they are not being read.
     void setProgress(std::optional<double> progress);
@@ -45,6 +46,7 @@ private:
     MessageBar &addBar(const char *name, Severity severity, const QString &text, const QString &details = {});
     void offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice);
 
+    OpenTabs &m_openTabs;
     QWidget *m_reading;
     QProgressBar *m_progress;
 };

@@ -75,9 +75,11 @@ void loadFonts(const QFont &usual)
 
 } // namespace
 
-SessionView::SessionView(std::unique_ptr<Session> session, std::vector<WorkspaceSpec> workspaces,
-                         ActionRegistry &actions, QSettings &settings, QWidget *parent)
+SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
+                         std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions, QSettings &settings,
+                         QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_session(std::move(session))
     , m_observers(std::make_unique<SessionObservers>(*m_session))
     , m_actions(actions)
@@ -287,7 +289,7 @@ void SessionView::buildLayout()
     auto *middle = new QVBoxLayout;
     middle->setSpacing(0);
     if (const SnapshotInfo *const files = m_session->snapshot()) {
-        m_recovery = new RecoveryBars(*files, this);
+        m_recovery = new RecoveryBars(m_openTabs, *files, this);
         middle->addWidget(m_recovery);
     }
     middle->addWidget(m_bar);
@@ -314,7 +316,7 @@ void SessionView::buildLayout()
     connect(m_connecting, &ConnectingPage::cancelRequested, m_session.get(), &Session::close);
     connect(m_connecting, &ConnectingPage::diagnosisRequested, this, &SessionView::diagnosisRequested);
     connect(m_connecting, &ConnectingPage::recoveryRequested, this,
-            [this] { showQuorumGuide(*m_session, m_connecting); });
+            [this] { showQuorumGuide(m_openTabs, *m_session, m_connecting); });
     connect(m_session.get(), &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
     connect(m_connecting, &ConnectingPage::editRequested, this, &SessionView::editRequested);
     connect(m_connecting, &ConnectingPage::secretRequested, this, &SessionView::secretRequested);
@@ -511,7 +513,7 @@ void SessionView::makeEntry(int index)
     m_rail->setUnavailable(index, reason);
     ActionRegistry::setUnavailable(entry.action, reason);
     if (reason.isEmpty())
-        adopt(entry, entry.spec.make(*m_session, *m_observers, m_actions, this));
+        adopt(entry, entry.spec.make({*m_session, *m_observers, m_actions, m_openTabs}, this));
     else if (m_current == index && index != 0)
         setCurrent(0);
 }

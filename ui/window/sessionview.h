@@ -38,6 +38,7 @@ class LogPanel;
 class LogWorkspace;
 class MessageBar;
 class MessageStack;
+class OpenTabs;
 class OperationLogModel;
 class ReadOnlySwitch;
 class RecoveryBars;
@@ -54,8 +55,8 @@ class SessionView final : public QWidget
     Q_DISABLE_COPY_MOVE(SessionView)
 
 public:
-    /// `actions` and `settings` are borrowed and must outlive the view.
-    SessionView(std::unique_ptr<Session> session, std::vector<WorkspaceSpec> workspaces,
+    /// `openTabs`, `actions` and `settings` are borrowed and must outlive the view.
+    SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session, std::vector<WorkspaceSpec> workspaces,
                 ActionRegistry &actions, QSettings &settings, QWidget *parent = nullptr);
     ~SessionView() override;
 
@@ -178,6 +179,7 @@ private:
     void sayTunnelTrouble();
     void showRefusingMember(const QUrl &endpoint, const Error &error);
 
+    OpenTabs &m_openTabs;
     const std::unique_ptr<Session> m_session;
     const std::unique_ptr<SessionObservers> m_observers;
     ActionRegistry &m_actions;

@@ -21,10 +21,7 @@ class OpenTabs final : public QObject
     Q_DISABLE_COPY_MOVE(OpenTabs)
 
 public:
-    explicit OpenTabs(QWidget &window);
-
-    /// Those of the window that `part` belongs to, also through a dialog. Null outside of the main window.
-    [[nodiscard]] static OpenTabs *of(const QWidget &part);
+    using QObject::QObject;
 
     /// In the order of the tabs, also those that are not connected yet. A session outlives the changed() that
     /// drops it by one turn of the event loop at most, so keep it in a QPointer.
@@ -34,6 +31,16 @@ public:
 
     /// Brings the tab of `session` to the front, and leads to `destination` in it.
     void lead(Session &session, const Destination &destination) { emit leadRequested(session, destination); }
+
+    /// Reads the files of the tab that contains `part` again, with `choice`. Begin with
+    /// SnapshotFacts::choice, and change what is meant. The result takes the tab's place later, with the same
+    /// workspace and key, and `part` is then destroyed. The other kind of keys gets a tab of its own, or the
+    /// tab that has them already. Keys::Best and Keys::Both mean the kind that the tab has. The tab shows
+    /// progress and errors.
+    void reopenFiles(QWidget &part, const RecoveryChoice &choice) { emit reopenRequested(part, choice); }
+
+    /// Opens a snapshot, a data directory or an archive in a new tab, which comes to the front.
+    void openAsTab(const QString &path) { emit pathRequested(path); }
 
 signals:
     /// sessions() has changed.
@@ -49,14 +56,5 @@ signals:
 private:
     QList<Session *> m_sessions;
 };
-
-/// Reads the files of the tab that contains `part` again, with `choice`. Begin with SnapshotFacts::choice,
-/// and change what is meant. The result takes the tab's place later, with the same workspace and key, and
-/// `part` is then destroyed. The other kind of keys gets a tab of its own, or the tab that has them already.
-/// Keys::Best and Keys::Both mean the kind that the tab has. The tab shows progress and errors.
-void reopenFiles(QWidget &part, const RecoveryChoice &choice);
-
-/// Opens a snapshot, a data directory or an archive in a new tab, which comes to the front.
-void openAsTab(QWidget &part, const QString &path);
 
 } // namespace etcdscope

@@ -106,8 +106,10 @@ QMenu *newChoiceMenu(QPushButton &button)
 
 } // namespace
 
-RecoveredKeysBar::RecoveredKeysBar(const QString &name, quint64 clusterId, QWidget *parent)
+RecoveredKeysBar::RecoveredKeysBar(OpenTabs &openTabs, const QString &name, quint64 clusterId,
+                                   QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_clusterId(clusterId)
     , m_message(new MessageBar(this))
     , m_state(new CutLabel(this))
@@ -170,8 +172,7 @@ void RecoveredKeysBar::hideEvent(QHideEvent *)
 
 QList<Session *> RecoveredKeysBar::clusters() const
 {
-    const OpenTabs *const tabs = OpenTabs::of(*this);
-    QList<Session *> found = tabs ? tabs->sessions() : QList<Session *>();
+    QList<Session *> found = m_openTabs.sessions();
     found.removeIf([](const Session *session) {
         return session->snapshot() || session->state() != Session::State::Open ||
                session->firstLink()->api() != Api::V3;
@@ -229,7 +230,7 @@ void RecoveredKeysBar::askForPath(const QList<RecoveredKey> &keys, bool isExport
 {
     const QString name = isExport ? QStringLiteral("recovered.jsonl") : safeFileName(keys.first().key, '/');
     const auto ask = isExport ? askForFile : askForValueFile;
-    ask(this, isExport ? tr("Export Keys") : tr("Save Value to File"),
+    ask(m_openTabs, this, isExport ? tr("Export Keys") : tr("Save Value to File"),
         salvagedFileName(name, certaintyOf(keys)),
         [this, keys, isExport](const QString &path) { write(keys, isExport, path); });
 }
@@ -331,10 +332,9 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
     m_message->showMessage(cautions.isEmpty() ? Severity::Note : Severity::Warning, said);
     if (changes.isEmpty())
         return;
-    OpenTabs &tabs = *OpenTabs::of(*this);
-    tabs.lead(cluster, ToStage{changes.first()->write.key});
+    m_openTabs.lead(cluster, ToStage{changes.first()->write.key});
     if (!cautions.isEmpty())
-        emit tabs.warningFound(said);
+        emit m_openTabs.warningFound(said);
 }
 
 } // namespace etcdscope

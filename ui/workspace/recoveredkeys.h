@@ -17,6 +17,7 @@ namespace etcdscope {
 
 class CutLabel;
 class MessageBar;
+class OpenTabs;
 class Session;
 
 /// A value that was found in a member's files.
@@ -44,7 +45,7 @@ class RecoveredKeysBar final : public QWidget
 public:
     /// The object names of its parts are `name` + "State", "Save", "Stage" and "Message". `clusterId` is that
     /// of the member's files; 0 = unknown.
-    RecoveredKeysBar(const QString &name, quint64 clusterId, QWidget *parent = nullptr);
+    RecoveredKeysBar(OpenTabs &openTabs, const QString &name, quint64 clusterId, QWidget *parent = nullptr);
     ~RecoveredKeysBar() override;
 
     /// Without keys, both buttons are disabled. Of a key that is there twice, the last value counts.
@@ -69,6 +70,7 @@ private:
     void readPresent(const QList<RecoveredKey> &keys, Session &cluster);
     void stage(const QList<RecoveredKey> &keys, Session &cluster, StagedChanges changes);
 
+    OpenTabs &m_openTabs;
     const quint64 m_clusterId;
     QList<RecoveredKey> m_keys; // in byte order
     MessageBar *m_message;

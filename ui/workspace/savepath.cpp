@@ -56,10 +56,9 @@ QString savePathRefusal(const SnapshotFacts &opened, const QString &path)
     return recoveredFilesRefusal(opened, path);
 }
 
-QString savePathRefusal(const QWidget &part, const QString &path)
+QString savePathRefusal(const OpenTabs &openTabs, const QString &path)
 {
-    const OpenTabs *const tabs = OpenTabs::of(part);
-    for (const Session *const session : tabs ? tabs->sessions() : QList<Session *>()) {
+    for (const Session *const session : openTabs.sessions()) {
         const SnapshotInfo *const file = session->snapshot();
         if (QString refusal = file ? savePathRefusal(file->facts(), path) : QString(); !refusal.isEmpty())
             return refusal;
@@ -93,27 +92,27 @@ void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(
                      });
 }
 
-void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
+void onSavePathChosen(OpenTabs &openTabs, QFileDialog &dialog, QObject *context,
+                      std::function<void(const QString &path)> chosen)
 {
-    onFileNameChosen(dialog, context,
-                     [owner = dialog.parentWidget(), chosen = std::move(chosen)](const QString &path) {
-                         if (const QString refusal = savePathRefusal(*owner, path); refusal.isEmpty())
-                             chosen(path);
-                         else
-                             emit OpenTabs::of(*owner)->problemFound(refusal);
-                     });
+    onFileNameChosen(dialog, context, [&openTabs, chosen = std::move(chosen)](const QString &path) {
+        if (const QString refusal = savePathRefusal(openTabs, path); refusal.isEmpty())
+            chosen(path);
+        else
+            emit openTabs.problemFound(refusal);
+    });
 }
 
-void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
+void askForFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                 const std::function<void(const QString &path)> &chosen)
 {
     QFileDialog &dialog = newFileDialog(parent, title);
     proposeFileName(dialog, suggestedName);
-    onSavePathChosen(dialog, parent, chosen);
+    onSavePathChosen(openTabs, dialog, parent, chosen);
     dialog.open();
 }
 
-void askForValueFile(QWidget *parent, const QString &title, const QString &suggestedName,
+void askForValueFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                      const std::function<void(const QString &path)> &chosen)
 {
     QFileDialog &dialog = newFileDialog(parent, title);
@@ -123,7 +122,7 @@ void askForValueFile(QWidget *parent, const QString &title, const QString &sugge
         QObject::connect(&dialog, &QFileDialog::fileSelected, parent, chosen);
     } else {
         dialog.selectFile(suggestedName);
-        onSavePathChosen(dialog, parent, chosen);
+        onSavePathChosen(openTabs, dialog, parent, chosen);
     }
     dialog.open();
 }

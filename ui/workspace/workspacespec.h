@@ -12,9 +12,19 @@ class QWidget;
 namespace etcdscope {
 
 class ActionRegistry;
+class OpenTabs;
 class Session;
 class SessionObservers;
 class Workspace;
+
+/// What the pages of one tab share. All of it outlives them.
+struct TabContext
+{
+    Session &session;
+    SessionObservers &observers;
+    ActionRegistry &actions;
+    OpenTabs &openTabs;
+};
 
 /// Describes a workspace for all sessions, so that the rail can show its entry before the session is open.
 struct WorkspaceSpec
@@ -23,7 +33,7 @@ struct WorkspaceSpec
     QString title; ///< translated
     QIcon icon;
     /// Makes the workspace. Called once for each session, after it has opened.
-    std::function<Workspace *(Session &, SessionObservers &, ActionRegistry &, QWidget *parent)> make;
+    std::function<Workspace *(const TabContext &, QWidget *parent)> make;
     /// Returns why an open session does not have this workspace; empty when it has. It is called again
     /// whenever the session gets further keys, until the result is empty. Null = every session has this
     /// workspace.

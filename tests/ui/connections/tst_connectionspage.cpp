@@ -10,6 +10,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
@@ -70,6 +71,7 @@ private:
 
     std::unique_ptr<ConnectionsFixture> m_data;
     std::unique_ptr<ActionRegistry> m_actions;
+    OpenTabs m_openTabs;
     std::unique_ptr<QWidget> m_window;
     ConnectionsPage *m_page = nullptr;
     std::unique_ptr<QSignalSpy> m_opened;
@@ -94,7 +96,7 @@ void TestConnectionsPage::show()
 {
     m_window = std::make_unique<QWidget>();
     m_window->resize(900, 600);
-    m_page = new ConnectionsPage(m_data->connections, *m_actions, m_window.get());
+    m_page = new ConnectionsPage(m_openTabs, m_data->connections, *m_actions, m_window.get());
     m_page->resize(m_window->size());
     new QAbstractItemModelTester(model(), QAbstractItemModelTester::FailureReportingMode::Fatal, m_page);
     m_window->show();

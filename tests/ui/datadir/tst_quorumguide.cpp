@@ -167,7 +167,7 @@ private slots:
         open(settingsAt(server.port()));
         const auto showCommands = [&](const QString &name) {
             QVERIFY(openTab(dataPath(u"recovery/v2-%1.tar.zst"_s.arg(name))));
-            showQuorumGuide(w->view->session(), w->view->findChild<Workspace *>());
+            showQuorumGuide(w->window.openTabs(), w->view->session(), w->view->findChild<Workspace *>());
             QVERIFY(w->click("quorumNext"));
             ETCDSCOPE_SOON(w->says("survivorsHeadline", "is the only survivor"));
             QVERIFY(w->click("quorumNext"));
@@ -197,7 +197,7 @@ private slots:
         cluster.killMember(2);
         QVERIFY(openTab(testing::dataDirectoryOf(cluster.at(2))) &&
                 openTab(testing::dataDirectoryOf(cluster.at(0))));
-        showQuorumGuide(w->view->session(), w->view->findChild<Workspace *>());
+        showQuorumGuide(w->window.openTabs(), w->view->session(), w->view->findChild<Workspace *>());
         QVERIFY(w->click("quorumNext"));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m1 is the only survivor"));
 

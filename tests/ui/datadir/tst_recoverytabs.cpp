@@ -184,7 +184,7 @@ private slots:
         m_run->window->findChild<QAction *>(u"file.openFolder"_s)->trigger();
         choose(m_member->path());
         ETCDSCOPE_SOON(m_run->window->sessions().size() == 2 && isLoaded(m_name));
-        QCOMPARE(OpenTabs::of(*view())->sessions().size(), 2);
+        QCOMPARE(m_run->window->openTabs().sessions().size(), 2);
         QCOMPARE(checksumOfFolder(m_member->path()), before);
     }
 
@@ -393,7 +393,7 @@ private slots:
         start({u"--endpoint"_s, m_server.url().toString()});
         ETCDSCOPE_SOON(view()->workspace("transfer") && keys().feed().isComplete());
         SessionView *const cluster = view();
-        openAsTab(*cluster, m_hurt);
+        m_run->window->openTabs().openAsTab(m_hurt);
         ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s));
 
         const QTemporaryDir folder;
@@ -446,8 +446,8 @@ private slots:
         for (const QString &path :
              QStringList{m_member->path() + u"/a"_s, m_member->databasePath(), link + u"/wal/new/a"_s,
                          dangling, link + u"/../a"_s, QFileInfo(m_member->path()).path()})
-            QVERIFY2(!savePathRefusal(*view(), path).isEmpty(), qPrintable(path));
-        QCOMPARE(savePathRefusal(*view(), m_member->path() + u".jsonl"_s), QString());
+            QVERIFY2(!savePathRefusal(m_run->window->openTabs(), path).isEmpty(), qPrintable(path));
+        QCOMPARE(savePathRefusal(m_run->window->openTabs(), m_member->path() + u".jsonl"_s), QString());
 
         view()->findChild<QAction *>(u"keys.saveFile"_s)->trigger();
         choose(m_member->path() + u"/value"_s);
@@ -466,10 +466,11 @@ private slots:
         SessionView *const cluster = view();
         KeySpace &live = keys();
         const Position before = live.feed().position();
-        openAsTab(*cluster, m_member->path());
+        m_run->window->openTabs().openAsTab(m_member->path());
         ETCDSCOPE_SOON(isLoaded(m_name));
         SessionView *const files = view();
-        auto *const bar = new RecoveredKeysBar(u"found"_s, live.feed().clusterId(), files);
+        auto *const bar =
+            new RecoveredKeysBar(m_run->window->openTabs(), u"found"_s, live.feed().clusterId(), files);
         bar->resize(900, 200);
         bar->show();
 

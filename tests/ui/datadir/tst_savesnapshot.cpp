@@ -38,7 +38,8 @@ class SaveSnapshotTest final : public QObject
     {
         if (!QTest::qWaitFor([&] { return run.window->currentSession() != nullptr; }, 30'000))
             return nullptr;
-        saveAsSnapshot(run.window->currentSession()->session(), run.window->currentSession());
+        saveAsSnapshot(run.window->openTabs(), run.window->currentSession()->session(),
+                       run.window->currentSession());
         return run.window->findChild<SaveSnapshotDialog *>();
     }
 
@@ -110,7 +111,7 @@ private Q_SLOTS:
         saveTo(*dialog, state.filePath(u"new.db"_s));
         QTRY_VERIFY(atRisk.value(0).startsWith(u"Saving a snapshot"));
         QVERIFY(!dialog->isModal());
-        saveAsSnapshot(view->session(), view);
+        saveAsSnapshot(run.window->openTabs(), view->session(), view);
         QCOMPARE(view->findChildren<SaveSnapshotDialog *>().size(), 1);
         QTRY_VERIFY(hasSaved(*dialog));
         QVERIFY(ClosingLoss::of({view}).isNothing());

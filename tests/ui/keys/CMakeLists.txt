@@ -23,6 +23,7 @@ etcdscope_tests(
   ui_keys
   testdoubles
   testsupport
+  timeline
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)

@@ -36,7 +36,9 @@ KeysFixture::~KeysFixture() = default;
 void KeysFixture::open()
 {
     m_window = std::make_unique<QWidget>();
-    workspace = new KeysWorkspace(*session, *registry, m_window.get());
+    m_openTabs.setSessions({session.get()});
+    m_observers = std::make_unique<SessionObservers>(*session);
+    workspace = new KeysWorkspace({*session, *m_observers, *registry, m_openTabs}, m_window.get());
     QObject::connect(workspace, &Workspace::messageRequested, m_window.get(),
                      [this](const QString &text) { messages += text; });
     auto *const layout = new QVBoxLayout(m_window.get());

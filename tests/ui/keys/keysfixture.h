@@ -2,10 +2,12 @@
 #pragma once
 
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "tests/ui/keys/memorykeystore.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QAction>
 #include <QLabel>
@@ -81,6 +83,8 @@ public:
     [[nodiscard]] QWidget &window() const { return *m_window; }
 
 private:
+    OpenTabs m_openTabs;
+    std::unique_ptr<SessionObservers> m_observers;
     std::unique_ptr<QWidget> m_window;
 };
 

@@ -5,11 +5,13 @@
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "tests/support/etcdserver.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keytree/keytreedelegate.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QApplication>
 #include <QHeaderView>
@@ -53,7 +55,9 @@ private:
 
     EtcdServer m_server{EtcdServer::hasV2() ? v2Options() : EtcdOptions()};
     std::unique_ptr<Session> m_session;
+    std::unique_ptr<SessionObservers> m_observers;
     std::unique_ptr<ActionRegistry> m_registry;
+    OpenTabs m_openTabs;
     std::unique_ptr<QWidget> m_window;
     KeyTreeView *m_tree = nullptr;
 };
@@ -71,6 +75,7 @@ void TestListedValues::init()
 void TestListedValues::cleanup()
 {
     m_window.reset();
+    m_observers.reset();
     m_session.reset();
     m_registry.reset();
 }
@@ -87,7 +92,9 @@ void TestListedValues::open(Profile::ApiChoice api)
                                  m_session->firstLink()->keys().feed().state() == LiveFeed::State::Live,
                              20'000);
     m_window = std::make_unique<QWidget>();
-    (new QVBoxLayout(m_window.get()))->addWidget(new KeysWorkspace(*m_session, *m_registry, m_window.get()));
+    m_observers = std::make_unique<SessionObservers>(*m_session);
+    (new QVBoxLayout(m_window.get()))
+        ->addWidget(new KeysWorkspace({*m_session, *m_observers, *m_registry, m_openTabs}, m_window.get()));
     m_window->resize(1280, 500);
     m_window->show();
     m_tree = m_window->findChild<KeyTreeView *>(QStringLiteral("keyTree"));

@@ -35,6 +35,7 @@ etcdscope_tests(
   ui_cluster
   testdoubles
   testsupport
+  timeline
   LIBRARIES
   etcdscope_proto
   Qt6::Network

@@ -6,6 +6,7 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
 #include "core/store/keystore.h"
+#include "core/timeline/sessionobservers.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/otherclient.h"
@@ -137,7 +138,7 @@ private slots:
         ETCDSCOPE_SOON(view->session().firstLink());
         KeySpace &ofFile = view->session().firstLink()->keys();
         QCOMPARE(joined(awaited(findApiServerPrefixes(ofFile.store()))), all);
-        ETCDSCOPE_SOON(ApiServerPrefixes::of(ofFile).prefixes().join(' ') == all);
+        ETCDSCOPE_SOON(view->observers().apiServerPrefixes(ofFile).prefixes().join(' ') == all);
     }
 
     void clustersThatStoreCborOrJsonAreFound()
@@ -168,7 +169,7 @@ private slots:
             space.feed().start(KeyRange::all(), mode);
             ETCDSCOPE_SOON(space.feed().state() == LiveFeed::State::Live && !space.feed().isReading());
             const int loading = store.listings;
-            const ApiServerPrefixes &found = ApiServerPrefixes::of(space);
+            const ApiServerPrefixes found(space);
             ETCDSCOPE_SOON(found.isKnown());
             QVERIFY(found.prefixes().isEmpty());
             QCOMPARE(store.listings, loading);
@@ -181,7 +182,7 @@ private slots:
 
     void theGuardKnowsAFoundPrefix()
     {
-        const ApiServerPrefixes &found = ApiServerPrefixes::of(keys());
+        const ApiServerPrefixes &found = w->view->observers().apiServerPrefixes(keys());
         put({{"/clusters/a/namespaces/shop", m_namespace}});
         ETCDSCOPE_SOON(!found.prefixes().isEmpty());
         WriteExaminer examiner(keys().guard());

@@ -3,6 +3,7 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
+#include "core/timeline/sessionobservers.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
@@ -177,7 +178,8 @@ private:
     }
     static ApiServerPrefixes &prefixesOf(const ProgramRun &run)
     {
-        return ApiServerPrefixes::of(run.window->currentSession()->session().firstLink()->keys());
+        SessionView &view = *run.window->currentSession();
+        return view.observers().apiServerPrefixes(view.session().firstLink()->keys());
     }
     /// Waits until the objects are found.
     static bool isOffered(const ProgramRun &run)

@@ -17,6 +17,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
+#include "ui/workspace/opentabs.h"
 #include "ui/workspace/savepath.h"
 
 #include <QComboBox>
@@ -367,7 +368,8 @@ private slots:
         const auto recorder = w->view->observers().recorder();
         ETCDSCOPE_SOON(!recorder->timeline().charts(wholeSpanOf(recorder->sources()), 10).empty());
 
-        const QPointer<QDialog> dialog = saveReport(session, w->view->observers(), {}, w->view);
+        const QPointer<QDialog> dialog =
+            saveReport(w->window.openTabs(), session, w->view->observers(), {}, w->view);
         ETCDSCOPE_SOON(previewOf(*dialog).contains(u"Usage is left out"));
         dialog->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(dialog.data()));
@@ -407,8 +409,9 @@ private slots:
         LogSet logs;
         logs.addText(u"pasted"_s, slow("12:01:00", "10.0.0.1") + slow("12:30:00", "10.0.0.2"));
         ETCDSCOPE_SOON(logs.digest());
+        OpenTabs openTabs;
         QWidget parent;
-        const QPointer<QDialog> dialog = saveReport(logs, {noon, noon + 10 * minute}, &parent);
+        const QPointer<QDialog> dialog = saveReport(openTabs, logs, {noon, noon + 10 * minute}, &parent);
         dialog->findChild<QComboBox *>(u"reportFormat"_s)->setCurrentIndex(1);
         ETCDSCOPE_SOON(previewOf(*dialog).startsWith(u"# etcd report: No cluster was asked"));
         const QString shown = previewOf(*dialog);

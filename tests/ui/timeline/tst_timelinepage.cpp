@@ -10,6 +10,7 @@
 #include "ui/timeline/timelinepage.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -309,7 +310,8 @@ private slots:
     {
         LogSet logs;
         ActionRegistry registry;
-        TimelinePage alone(logs, registry);
+        OpenTabs openTabs;
+        TimelinePage alone(openTabs, logs, registry);
         alone.resize(1'220, 720);
         alone.show();
         QCOMPARE(alone.span().end, 0);

@@ -39,7 +39,7 @@ class TestTimelineRecorder : public QObject
             : session({.name = {}, .endpoints = *EndpointSet::parse(QUrl::toStringList(urls)), .api = api})
         {
             if (!path.isEmpty())
-                store = new TimelineStore(path, &session);
+                observers.keepTimelineIn(std::make_unique<TimelineStore>(path));
             session.open();
             if (!QTest::qWaitFor([this] { return session.firstLink() != nullptr; }, patience))
                 qFatal("the session has not opened");
@@ -67,7 +67,6 @@ class TestTimelineRecorder : public QObject
         }
 
         Session session;
-        TimelineStore *store = nullptr;
         SessionObservers observers{session};
         TimelineRecorder *recorder = nullptr;
     };

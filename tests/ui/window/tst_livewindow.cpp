@@ -42,7 +42,7 @@ WorkspaceSpec unsavedSpec()
     return {.id = "unsaved",
             .title = QStringLiteral("Unsaved"),
             .icon = {},
-            .make = [](Session &, SessionObservers &, ActionRegistry &, QWidget *parent) -> Workspace * {
+            .make = [](const TabContext &, QWidget *parent) -> Workspace * {
                 return new UnsavedWorkspace(parent);
             }};
 }

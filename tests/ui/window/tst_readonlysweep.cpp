@@ -355,7 +355,8 @@ void TestReadOnlySweep::cleanup()
 
 void TestReadOnlySweep::addConnections(StartPage *page)
 {
-    auto *connections = new ConnectionsPage(m_connections->connections, m_window->actions(), page);
+    auto *connections =
+        new ConnectionsPage(m_window->openTabs(), m_connections->connections, m_window->actions(), page);
     page->setConnections(connections);
 }
 

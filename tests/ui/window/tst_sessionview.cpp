@@ -8,6 +8,7 @@
 #include "ui/widgets/statusdot.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QApplication>
 #include <QLabel>
@@ -58,6 +59,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<QSettings> m_settings;
     std::unique_ptr<ActionRegistry> m_actions;
+    OpenTabs m_openTabs;
     std::unique_ptr<SessionView> m_view;
 };
 
@@ -78,7 +80,8 @@ void TestSessionView::show(const QString &address)
 {
     const WorkspaceSpec keys{
         .id = "keys", .title = QStringLiteral("Keys"), .icon = glyphIcon(Glyph::Keys), .make = {}};
-    m_view = std::make_unique<SessionView>(sessionOn(address), std::vector{keys}, *m_actions, *m_settings);
+    m_view = std::make_unique<SessionView>(m_openTabs, sessionOn(address), std::vector{keys}, *m_actions,
+                                           *m_settings);
     m_view->resize(1000, 700);
     m_view->show();
     m_view->activateWindow();

@@ -6,6 +6,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/window/startpage.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QApplication>
 #include <QLabel>
@@ -258,9 +259,10 @@ void TestStartPage::connectionsTakeTheSpaceAndTheKeyboard()
 {
     ConnectionsFixture data;
     ActionRegistry actions;
+    OpenTabs openTabs;
     const auto closePage = qScopeGuard([this] { m_page.reset(); });
     m_page->resize(1'200, 750);
-    m_page->setConnections(new ConnectionsPage(data.connections, actions, m_page.get()));
+    m_page->setConnections(new ConnectionsPage(openTabs, data.connections, actions, m_page.get()));
     QTRY_VERIFY(part<QWidget>("connections.link.create")->isVisible());
     m_page->focusFirst();
     QVERIFY(m_field->hasFocus());

@@ -11,7 +11,6 @@
 #include "ui/text/cluster/difftext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/values/valuefiles.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
@@ -23,6 +22,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/savepath.h"
 
 #include <QDir>
 #include <QFocusEvent>
@@ -38,8 +38,9 @@
 
 namespace etcdscope {
 
-DiffPage::DiffPage(Session &session, QAction *back)
-    : m_session(session)
+DiffPage::DiffPage(OpenTabs &openTabs, Session &session, QAction *back)
+    : m_openTabs(openTabs)
+    , m_session(session)
     , m_title(new CutLabel(this))
     , m_state(new CutLabel(this))
     , m_progress(new JobBar(QStringLiteral("memberDiffProgress"), this))
@@ -254,7 +255,8 @@ void DiffPage::exportList()
         return;
     const auto result = std::make_shared<const DifferingKeys>(m_job->result());
     askForFile(
-        this, tr("Export List"), QStringLiteral("differing-keys.csv"), [this, result](const QString &path) {
+        m_openTabs, this, tr("Export List"), QStringLiteral("differing-keys.csv"),
+        [this, result](const QString &path) {
             inBackground(
                 this,
                 [path, result] {

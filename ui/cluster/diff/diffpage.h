@@ -22,6 +22,7 @@ class JobBar;
 class MemberDiff;
 class MessageBar;
 class NoteLine;
+class OpenTabs;
 class Session;
 
 /// The page "Find Differing Keys". It says what the comparison costs, runs a MemberDiff when the user agrees,
@@ -33,7 +34,7 @@ class DiffPage final : public QWidget
 
 public:
     /// Both are borrowed and must outlive the page. The session has a monitor, and `back` leaves the page.
-    DiffPage(Session &session, QAction *back);
+    DiffPage(OpenTabs &openTabs, Session &session, QAction *back);
     ~DiffPage() override;
 
 signals:
@@ -55,6 +56,7 @@ private:
     void copy();
     void exportList();
 
+    OpenTabs &m_openTabs;
     Session &m_session;
     QPointer<MemberDiff> m_job; // the session's list of jobs owns it
     QLabel *m_title;

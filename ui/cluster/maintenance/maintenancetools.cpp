@@ -12,11 +12,11 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
-#include "ui/values/valuefiles.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/chosenshell.h"
+#include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -33,10 +33,11 @@
 
 namespace etcdscope {
 
-MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, SessionUsage *usage,
-                                   WriteTarget &target, SheetStack &sheets, ClusterActions &actions,
-                                   ActionRegistry &registry)
+MaintenanceTools::MaintenanceTools(OpenTabs &openTabs, Session &session, ClusterMonitor &monitor,
+                                   SessionUsage *usage, WriteTarget &target, SheetStack &sheets,
+                                   ClusterActions &actions, ActionRegistry &registry)
     : QObject(&sheets)
+    , m_openTabs(openTabs)
     , m_session(session)
     , m_monitor(monitor)
     , m_state(monitor.state())
@@ -192,7 +193,7 @@ void MaintenanceTools::run(const PlanSheet &sheet)
 
 void MaintenanceTools::askForSnapshot()
 {
-    askForFile(&m_sheets, tr("Save a Snapshot of %1").arg(m_target.name()),
+    askForFile(m_openTabs, &m_sheets, tr("Save a Snapshot of %1").arg(m_target.name()),
                QDateTime::currentDateTime().toString(u"'snapshot-'yyyy-MM-dd-HHmm'.db'"),
                std::bind_front(&MaintenanceTools::saveSnapshot, this));
 }

@@ -15,6 +15,7 @@ class ActionRegistry;
 class AlarmsPage;
 class DowngradePage;
 class Job;
+class OpenTabs;
 class RunPage;
 class Session;
 class SessionUsage;
@@ -30,8 +31,9 @@ class MaintenanceTools final : public QObject
 
 public:
     /// Everything is borrowed. Fills in its part of `actions`, which then belong to the parent of `sheets`.
-    MaintenanceTools(Session &session, ClusterMonitor &monitor, SessionUsage *usage, WriteTarget &target,
-                     SheetStack &sheets, ClusterActions &actions, ActionRegistry &registry);
+    MaintenanceTools(OpenTabs &openTabs, Session &session, ClusterMonitor &monitor, SessionUsage *usage,
+                     WriteTarget &target, SheetStack &sheets, ClusterActions &actions,
+                     ActionRegistry &registry);
 
     /// `selected` is the member that the user has selected, or 0.
     void updateActions(quint64 selected);
@@ -64,6 +66,7 @@ private:
     void askToDowngrade(DowngradeAction action);
     void present(EffectSheet *sheet, const QString &done, const std::function<Call<void>()> &send);
 
+    OpenTabs &m_openTabs;
     Session &m_session;
     ClusterMonitor &m_monitor;
     const ClusterState &m_state;

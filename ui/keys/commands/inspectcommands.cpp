@@ -27,16 +27,13 @@ QString needsPast(const KeyContext &context)
 /// The keys of all tabs: the context's own, then those of its API, then the others.
 QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 {
-    OpenTabs *const tabs = OpenTabs::of(context.panel);
-    const QList<Session *> sessions = tabs ? tabs->sessions() : QList{&context.session};
     QList<ComparePage::Source> sources;
     QList<ComparePage::Source> ofOtherApi;
-    for (Session *const session : sessions) {
+    for (Session *const session : context.openTabs.sessions()) {
         for (Link *const link : session->links()) {
             QList<ComparePage::Source> &list = link->api() == context.link.api() ? sources : ofOtherApi;
-            const auto showStage = [tabs, session, link] {
-                if (tabs)
-                    tabs->lead(*session, ToStage{.api = link->api()});
+            const auto showStage = [&tabs = context.openTabs, session, link] {
+                tabs.lead(*session, ToStage{.api = link->api()});
             };
             list.insert(link == &context.link ? 0 : list.size(),
                         {WriteTarget(*session, nullptr, link->api()).text(), &link->keys(), showStage});

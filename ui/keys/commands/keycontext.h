@@ -22,6 +22,7 @@ class KeySpace;
 class KeyTabs;
 class Link;
 class OpenKey;
+class OpenTabs;
 class ReplaceLauncher;
 class Session;
 
@@ -30,6 +31,7 @@ class Session;
 struct KeyContext
 {
     Session &session;
+    OpenTabs &openTabs;
     Link &link;
     OpenKey &key;
     KeyNavigator &navigator;

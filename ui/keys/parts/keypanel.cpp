@@ -7,6 +7,7 @@
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/keybulk/bulkrunview.h"
 #include "ui/keybulk/bulktext.h"
 #include "ui/keybulk/deletekeysheet.h"
@@ -37,23 +38,23 @@
 
 namespace etcdscope {
 
-KeyPanel::KeyPanel(Link &link, OpenKey &key, const CommandPlaces &actions, WriteTarget &target,
-                   ActionRegistry &registry, QWidget *parent)
+KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const CommandPlaces &actions,
+                   WriteTarget &target, QWidget *parent)
     : QWidget(parent)
     , m_keys(link.keys())
     , m_snapshot(link.snapshot())
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
-    , m_registry(registry)
-    , m_recognizeApps(registry.add(this, {.id = "keys.recognizeApps",
-                                          .text = tr("Recognize Apps in This Connection"),
-                                          .group = tr("Keys"),
-                                          .effect = ActionRegistry::Effect::Reads}))
+    , m_tab(tab)
+    , m_recognizeApps(tab.actions.add(this, {.id = "keys.recognizeApps",
+                                             .text = tr("Recognize Apps in This Connection"),
+                                             .group = tr("Keys"),
+                                             .effect = ActionRegistry::Effect::Reads}))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
-    , m_page(new KeyPage(key, target, actions, link, this))
+    , m_page(new KeyPage(tab.openTabs, key, target, actions, link, this))
     , m_kept(new MessageBar(this))
     , m_note(new MessageBar(this))
 {
@@ -167,7 +168,8 @@ void KeyPanel::showKey()
 void KeyPanel::showHistory()
 {
     if (!m_history) {
-        m_history = new KeyHistoryPage(m_key, m_target, m_snapshot, this);
+        m_history = new KeyHistoryPage(m_tab.openTabs, m_key, m_target, m_snapshot,
+                                       m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, this);
         m_stack->addWidget(m_history);
         connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
         connect(m_history, &KeyHistoryPage::left, this, [this] {
@@ -188,7 +190,7 @@ FolderPage &KeyPanel::folderPage()
 {
     if (m_folder)
         return *m_folder;
-    m_folder = new FolderPage(m_keys, m_actions, m_target, m_registry, m_recognizeApps, this);
+    m_folder = new FolderPage(m_keys, m_actions, m_target, m_tab.actions, m_recognizeApps, this);
     m_stack->addWidget(m_folder);
     orderTabsByLayout(*this);
     TablePanel *const table = &m_folder->table();
@@ -478,7 +480,7 @@ void KeyPanel::focusValue()
 
 void KeyPanel::makeNewKeyPage()
 {
-    m_newKey = new NewKeyPage(m_keys, m_target, m_keys.store().features(), this);
+    m_newKey = new NewKeyPage(m_tab.openTabs, m_keys, m_target, m_keys.store().features(), this);
     m_stack->addWidget(m_newKey);
     connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
     connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);

@@ -8,6 +8,7 @@
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
 #include "ui/review/comparepage.h"
+#include "ui/workspace/workspacespec.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -19,7 +20,6 @@ class QStackedWidget;
 
 namespace etcdscope {
 
-class ActionRegistry;
 class BulkRunView;
 class CommandPlaces;
 class DeleteKeySheet;
@@ -46,8 +46,8 @@ class KeyPanel final : public QWidget
 
 public:
     /// All are borrowed and outlive this panel.
-    KeyPanel(Link &link, OpenKey &key, const CommandPlaces &actions, WriteTarget &target,
-             ActionRegistry &registry, QWidget *parent = nullptr);
+    KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const CommandPlaces &actions,
+             WriteTarget &target, QWidget *parent = nullptr);
 
     void showKey();
     /// The versions of the open key.
@@ -135,7 +135,7 @@ private:
     OpenKey &m_key;
     WriteTarget &m_target;
     const CommandPlaces &m_actions;
-    ActionRegistry &m_registry;
+    const TabContext m_tab;
     QAction *m_recognizeApps;
     QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
     qint64 m_several = 0;   // selected rows, while their number is shown

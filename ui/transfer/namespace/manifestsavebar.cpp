@@ -47,8 +47,9 @@ QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHe
            QLatin1String(needsRedirection ? "- < " : "") + commandWord(path, chosenShell());
 }
 
-ManifestSaveBar::ManifestSaveBar(MessageBar &message, QWidget *parent)
+ManifestSaveBar::ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_message(message)
     , m_halves(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , m_saveParts(new QBoxLayout(QBoxLayout::LeftToRight))
@@ -168,7 +169,7 @@ void ManifestSaveBar::askForFile()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     proposeFileName(*dialog, proposedName());
-    onSavePathChosen(*dialog, this,
+    onSavePathChosen(m_openTabs, *dialog, this,
                      [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {
                          save(path, plan, ticked, missing);
                      });

@@ -17,6 +17,7 @@ namespace etcdscope {
 
 class MessageBar;
 class NoteLine;
+class OpenTabs;
 
 /// The command that applies a file of manifests. Empty if the chosen shell cannot give this file to kubectl.
 [[nodiscard]] QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm = false);
@@ -37,7 +38,7 @@ public:
     };
 
     /// `message` is borrowed, and gets the outcome of saving.
-    ManifestSaveBar(MessageBar &message, QWidget *parent);
+    ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidget *parent);
     ~ManifestSaveBar() override;
 
     /// Null = there is nothing to save.
@@ -53,6 +54,7 @@ private:
     [[nodiscard]] QString proposedName() const;
     [[nodiscard]] static QString missingText(Missing missing);
 
+    OpenTabs &m_openTabs;
     MessageBar &m_message;
     QBoxLayout *m_halves;
     QBoxLayout *m_saveParts;

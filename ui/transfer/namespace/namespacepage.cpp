@@ -36,8 +36,10 @@
 
 namespace etcdscope {
 
-NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head, QWidget *parent)
+NamespacePage::NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServerPrefixes &prefixes,
+                             OpenPlaces &places, FrameRow &head, QWidget *parent)
     : QWidget(parent)
+    , m_apiServerPrefixes(prefixes)
     , m_keys(keys)
     , m_places(places)
     , m_head(head)
@@ -52,7 +54,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
     , m_list(new PlanView(*m_model, this))
     , m_empty(new EmptyView(this))
     , m_preview(new ManifestPreview(this))
-    , m_saveBar(new ManifestSaveBar(*m_message, this))
+    , m_saveBar(new ManifestSaveBar(openTabs, *m_message, this))
     , m_encryptionKeys(keys.preferences().rules().encryptionKeys())
 {
     setObjectName(QStringLiteral("namespacePage"));
@@ -75,7 +77,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
     connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
         Workspace::lead(this, ToPast{.item = key, .revision = at});
     });
-    connect(&ApiServerPrefixes::of(keys), &ApiServerPrefixes::changed, this, &NamespacePage::takePrefixes);
+    connect(&prefixes, &ApiServerPrefixes::changed, this, &NamespacePage::takePrefixes);
     connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::takeEncryptionKeys);
     connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::arrange);
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { present({}); });
@@ -154,7 +156,7 @@ void NamespacePage::present(const TransferRequest &request)
 
 void NamespacePage::takePrefixes()
 {
-    const QList<QByteArrayList> clusters = clustersOf(ApiServerPrefixes::of(m_keys).prefixes());
+    const QList<QByteArrayList> clusters = clustersOf(m_apiServerPrefixes.prefixes());
     m_choice->setClusters(clusters);
     if (clusters.isEmpty() || (!m_request && clusters.contains(m_reader->prefixes())))
         return followReader();
@@ -255,10 +257,9 @@ void NamespacePage::explainEmptyList()
     using enum NamespaceReader::State;
     const QString name = shortName(m_reader->name());
     if (m_reader->prefixes().isEmpty()) {
-        const ApiServerPrefixes &prefixes = ApiServerPrefixes::of(m_keys);
-        explain(prefixes.isKnown() ? tr("No Kubernetes objects were found")
-                                   : tr("Looking for Kubernetes objects…"),
-                prefixes.error() ? errorText(*prefixes.error()) : QString());
+        explain(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects were found")
+                                              : tr("Looking for Kubernetes objects…"),
+                m_apiServerPrefixes.error() ? errorText(*m_apiServerPrefixes.error()) : QString());
     } else if (m_reader->state() == Reading) {
         const qint64 objects = m_reader->objectsRead();
         explain(name.isEmpty() ? tr("Reading the namespaces…") : tr("Reading %1…").arg(name),

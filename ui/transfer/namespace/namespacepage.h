@@ -15,6 +15,7 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class ApiServerPrefixes;
 class EmptyView;
 class EncryptionChooser;
 class EncryptionKeys;
@@ -26,6 +27,7 @@ class MessageBar;
 class NamespaceChoice;
 class NamespaceReader;
 class OpenPlaces;
+class OpenTabs;
 class PlanModel;
 class PlanView;
 
@@ -39,7 +41,8 @@ class NamespacePage final : public QWidget
 public:
     /// All are borrowed. While the page is shown and wide, its choice of an EncryptionConfiguration stands at
     /// the end of `head`.
-    NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head, QWidget *parent);
+    NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServerPrefixes &prefixes, OpenPlaces &places,
+                  FrameRow &head, QWidget *parent);
     ~NamespacePage() override;
 
     /// Takes the revision of the request, and the namespace that its prefix belongs to.
@@ -73,6 +76,7 @@ private:
     enum class NextStep { None, Stop, ReadAgain, OpenSnapshot };
     void explain(const QString &title, const QString &explanation, NextStep step = NextStep::None);
 
+    const ApiServerPrefixes &m_apiServerPrefixes;
     KeySpace &m_keys;
     OpenPlaces &m_places;
     FrameRow &m_head;
