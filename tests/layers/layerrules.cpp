@@ -227,6 +227,11 @@ struct Forbidden
     QString what;
 };
 
+QString serviceRule()
+{
+    return QStringLiteral("a service is a constructor argument, and is not found with findChild");
+}
+
 const QList<Forbidden> &forbiddenInCore()
 {
     static const QList<Forbidden> list = {
@@ -235,6 +240,7 @@ const QList<Forbidden> &forbiddenInCore()
          QStringLiteral("core has no words for people (tr)")},
         {QRegularExpression(QStringLiteral(R"(\bstatic\b[^;(){}]*[&*]\s*(instance|self|global)\s*\()")),
          QStringLiteral("core has no singletons ")},
+        {QRegularExpression(QStringLiteral(R"(\bfindChild\s*<)")), serviceRule()},
     };
     return list;
 }
@@ -272,6 +278,11 @@ const QList<Forbidden> &forbiddenEverywhere()
          QStringLiteral("no nested event loops")},
         {QRegularExpression(QStringLiteral(R"(\bQThread\s*::\s*[mu]?sleep\b|\bsleep_for\b|\bu?sleep\s*\()")),
          QStringLiteral("no sleeping outside of tests")},
+        {QRegularExpression(QStringLiteral(
+             R"(\bfindChild(?:ren)?\s*<\s*(?:const\s+)?(?:WriteGuard|AppChecker|Apps|AppRules|)"
+             R"(ApiServerPrefixes|OutcomeMatching|TimelineStore|OpenTabs|DecryptionAction|)"
+             R"(EditorActions)\b)")),
+         serviceRule()},
     };
     return list;
 }

@@ -35,7 +35,8 @@ Files cleanTree()
 {
     return {
         {QStringLiteral("core/base/CMakeLists.txt"), QStringLiteral("etcdscope_room(base SOURCES a.h)")},
-        {QStringLiteral("core/base/a.h"), QStringLiteral("#include <QObject>\n")},
+        {QStringLiteral("core/base/a.h"),
+         QStringLiteral("#include <QObject>\nauto own = findChildren<Job *>();\n")},
         {QStringLiteral("core/net/CMakeLists.txt"),
          QStringLiteral("etcdscope_room(net SOURCES b.h\n  USES\n  base\n  LIBRARIES\n  Qt6::Network)")},
         {QStringLiteral("core/net/b.h"), QStringLiteral("#include \"core/base/a.h\"\n")},
@@ -162,6 +163,10 @@ void TestLayers::breachIsFound_data()
         "core does not include QtWidgets");
     row("words in core", "core/base/a.h", "auto a = QObject::tr(\"hello\");", "no words for people");
     row("singleton in core", "core/base/a.h", "static Thing &instance();", "no singletons");
+    const char *service = "a service is a constructor argument";
+    row("findChild in core", "core/net/b.h", "store.findChild<Thing *>();", service);
+    row("service found in ui", "ui/keys/v.h", "top->findChild<OpenTabs *>();", service);
+    row("services found in app", "app/main.cpp", "session.findChildren<const TimelineStore *>();", service);
     row("nested loop", "ui/keys/v.h", "QEventLoop loop;", "no nested event loops");
     row("processEvents", "app/main.cpp", "QCoreApplication::processEvents();", "no nested event loops");
     row("sleep", "core/net/b.h", "QThread::msleep(5);", "no sleeping");
