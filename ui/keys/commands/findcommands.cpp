@@ -15,12 +15,11 @@ namespace etcdscope {
 
 QList<KeyCommand> KeyCommands::finding()
 {
-    return {
+    const QList<KeyCommand> commands{
         {.id = "keys.filter",
          .text = tr("&Search Keys"),
          .terms = tr("regular expression, fuzzy search, match case"),
          .shortcut = Qt::CTRL | Qt::Key_F,
-         .section = MenuSection::Find,
          .places = {MenuBar},
          .run =
              [](const KeyContext &c) {
@@ -30,7 +29,6 @@ QList<KeyCommand> KeyCommands::finding()
         {.id = "keys.searchValues",
          .text = tr("Search &in Values"),
          .effect = Effect::Reads,
-         .section = MenuSection::Find,
          .run =
              [](const KeyContext &c) {
                  c.navigator.turnToList().focusFilter();
@@ -40,7 +38,6 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("&Go to Key…"),
          .shortcut = Qt::CTRL | Qt::Key_L,
          .effect = Effect::Reads,
-         .section = MenuSection::Find,
          .places = {MenuBar},
          .run =
              [](const KeyContext &c) { c.navigator.turnToList().focusAddress(c.navigator.shown().bytes); }},
@@ -48,7 +45,6 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Favorites and Recent &Keys…"),
          .terms = tr("Favourites and Recent Keys"),
          .shortcut = Qt::CTRL | Qt::Key_E,
-         .section = MenuSection::Find,
          .places = {MenuBar, ListMenu},
          .run = [](const KeyContext &c) { c.places.showMenu(); }},
         {.id = "keys.favourite",
@@ -56,33 +52,28 @@ QList<KeyCommand> KeyCommands::finding()
          .terms = tr("Favourite"),
          .icon = Glyph::Star,
          .shortcut = Qt::CTRL | Qt::Key_D,
-         .section = MenuSection::Find,
          .places = {Favorite},
          .toggle = Toggle::Off,
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { c.places.setFavourite(c.isChecked); }},
         {.id = "keys.find",
          .text = tr("Find in &Value"),
-         .section = MenuSection::Find,
          .places = {MenuBar, ValueMenu},
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.findInValue(); }},
         {.id = "keys.findNext",
          .text = tr("Find &Next in Value"),
          .shortcut = Qt::Key_F3,
-         .section = MenuSection::Find,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editor().findNext(true); }},
         {.id = "keys.findPrevious",
          .text = tr("Find Pr&evious in Value"),
          .shortcut = Qt::SHIFT | Qt::Key_F3,
-         .section = MenuSection::Find,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editor().findNext(false); }},
         {.id = "keys.replace",
          .text = tr("Replace in Value"),
          .shortcut = Qt::CTRL | Qt::Key_R,
-         .section = MenuSection::Find,
          .places = {MenuBar},
          .whyNot =
              [](const KeyContext &c) { return c.features().changes ? needsEditor(c) : unchangeableText(); },
@@ -91,7 +82,6 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Replace in Keys…"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_F,
          .effect = Effect::Reads,
-         .section = MenuSection::Find,
          .places = {MenuBar, RowMenuOverDelete, ResultsMenu},
          .isListed =
              [](const KeyContext &c) {
@@ -100,6 +90,7 @@ QList<KeyCommand> KeyCommands::finding()
          .whyNot = [](const KeyContext &c) { return c.features().changes ? QString() : unchangeableText(); },
          .run = [](const KeyContext &c) { c.replace.replaceInKeys(); }},
     };
+    return withDefaults(commands, MenuSection::Find);
 }
 
 } // namespace etcdscope

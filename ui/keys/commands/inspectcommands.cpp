@@ -51,6 +51,12 @@ void startComparison(const KeyContext &context)
     context.navigator.focusValue();
 }
 
+void startWatch(const KeyContext &context)
+{
+    context.lead(ToWatch{
+        .item = context.target.bytes, .api = context.link.api(), .isFolder = context.target.isDirectory()});
+}
+
 void showAsTable(const KeyContext &context)
 {
     const QByteArray &key = context.target.bytes;
@@ -67,14 +73,15 @@ void showAsTable(const KeyContext &context)
 
 QList<KeyCommand> KeyCommands::inspecting()
 {
-    return {
+    const auto needsWatchableRow = [](const KeyContext &c) {
+        return c.features().changes ? needsRow(c) : tr("A snapshot cannot be watched.");
+    };
+    const QList<KeyCommand> commands{
         {.id = "keys.history",
          .text = tr("History"),
          .terms = tr("versions, restore a value"),
          .icon = Glyph::History,
          .shortcut = systemkeys::history,
-         .effect = Effect::Reads,
-         .section = MenuSection::Time,
          .places = {MenuBar, KeyMenus, FolderMenu, History},
          .whyNot =
              [](const KeyContext &c) {
@@ -93,44 +100,27 @@ QList<KeyCommand> KeyCommands::inspecting()
          .text = tr("Ti&me Travel"),
          .terms = tr("keys at a revision, restore a folder"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_H,
-         .effect = Effect::Reads,
-         .section = MenuSection::Time,
          .places = {MenuBar, ListMenu},
          .whyNot = needsPast,
          .run = [](const KeyContext &c) { c.lead(ToPast{.item = c.key.key()}); }},
         alsoForResults(ResultAction::Watch, {.id = "keys.watch",
                                              .text = tr("&Watch"),
                                              .terms = tr("Watch This"),
-                                             .effect = Effect::Reads,
-                                             .section = MenuSection::Time,
                                              .places = {MenuBar, KeyMenus},
-                                             .whyNot =
-                                                 [](const KeyContext &c) {
-                                                     return c.features().changes
-                                                                ? needsRow(c)
-                                                                : tr("A snapshot cannot be watched.");
-                                                 },
-                                             .run =
-                                                 [](const KeyContext &c) {
-                                                     c.lead(ToWatch{.item = c.target.bytes,
-                                                                    .api = c.link.api(),
-                                                                    .isFolder = c.target.isDirectory()});
-                                                 }}),
+                                             .whyNot = needsWatchableRow,
+                                             .run = startWatch}),
         {.id = "keys.compare",
          .text = tr("Compare With…"),
-         .effect = Effect::Reads,
-         .section = MenuSection::Time,
          .places = {MenuBar, KeyMenus},
          .whyNot = needsStoredKey,
          .run = startComparison},
         {.id = "keys.table",
          .text = tr("Show as Ta&ble"),
-         .effect = Effect::Reads,
-         .section = MenuSection::Time,
          .places = {MenuBar, KeyMenus, ShowTable},
          .whyNot = needsRow,
          .run = showAsTable},
     };
+    return withDefaults(commands, MenuSection::Time, Effect::Reads);
 }
 
 } // namespace etcdscope

@@ -39,6 +39,15 @@ QString KeyCommands::needsEditor(const KeyContext &context)
     return context.page.refusals().read;
 }
 
+QList<KeyCommand> KeyCommands::withDefaults(QList<KeyCommand> commands, MenuSection section, Effect effect)
+{
+    for (KeyCommand &command : commands) {
+        command.section = command.section == MenuSection::Other ? section : command.section;
+        command.effect = command.effect == Effect::Local ? effect : command.effect;
+    }
+    return commands;
+}
+
 KeyCommand KeyCommands::alsoForResults(ResultAction action, KeyCommand command)
 {
     command.whyNot = [action, otherwise = command.whyNot](const KeyContext &context) {

@@ -79,6 +79,9 @@ private:
     static QString needsStoredKey(const KeyContext &context);
     static QString needsEditor(const KeyContext &context);
 
+    /// The same commands, with `section` and `effect` wherever they name none.
+    static QList<KeyCommand> withDefaults(QList<KeyCommand> commands, MenuSection section,
+                                          Effect effect = Effect::Local);
     /// The same command, but while the results of a search are meant, it does `action` with them.
     static KeyCommand alsoForResults(ResultAction action, KeyCommand command);
 };

@@ -33,61 +33,46 @@ void closeOtherTabs(const KeyContext &context)
 
 QList<KeyCommand> KeyCommands::tabbing()
 {
-    return {
+    const QList<KeyCommand> commands{
         {.id = "keys.nextTab",
          .text = tr("&Next Key"),
          .shortcut = Qt::CTRL | Qt::Key_PageDown,
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .whyNot = needsTab,
          .run = [](const KeyContext &c) { c.tabs.step(1); }},
         {.id = "keys.previousTab",
          .text = tr("&Previous Key"),
          .shortcut = Qt::CTRL | Qt::Key_PageUp,
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .whyNot = needsTab,
          .run = [](const KeyContext &c) { c.tabs.step(-1); }},
         {.id = "keys.pinTab",
          .text = tr("&Keep Key Open"),
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .places = {TabMenu},
          .whyNot = needsOpenKey,
          .run = [](const KeyContext &c) { c.panel.tabBar().pin(c.key.key()); }},
         {.id = "keys.closeTab",
          .text = tr("&Close Key"),
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .places = {TabMenu},
          .whyNot = needsOpenKey,
          .run = [](const KeyContext &c) { c.tabs.close({c.key.key()}); }},
         {.id = "keys.closeOtherTabs",
          .text = tr("Close &Other Keys"),
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .places = {TabMenu},
          .whyNot = needsOpenKey,
          .run = closeOtherTabs},
         {.id = "keys.closeAllTabs",
          .text = tr("Close &All Keys"),
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .places = {TabMenu},
          .whyNot = needsTab,
          .run = [](const KeyContext &c) { c.tabs.close(c.panel.tabBar().keys()); }},
         {.id = "keys.reopenTab",
          .text = tr("&Reopen Closed Key"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_T,
-         .effect = Effect::Reads,
-         .section = MenuSection::KeyTabs,
          .places = {TabMenu},
          .whyNot =
              [](const KeyContext &c) { return c.tabs.canReopen() ? QString() : tr("No key was closed."); },
          .run = [](const KeyContext &c) { c.tabs.reopen(); }},
         {.id = "keys.undoDiscard",
          .text = tr("Undo Discard"),
-         .effect = Effect::Reads,
          .section = MenuSection::Undo,
          .places = {MenuBar},
          .whyNot =
@@ -96,6 +81,7 @@ QList<KeyCommand> KeyCommands::tabbing()
              },
          .run = [](const KeyContext &c) { c.tabs.undoDiscard(); }},
     };
+    return withDefaults(commands, MenuSection::KeyTabs, Effect::Reads);
 }
 
 } // namespace etcdscope

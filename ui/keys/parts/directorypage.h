@@ -15,7 +15,6 @@ class QPushButton;
 namespace etcdscope {
 
 class CommandPlaces;
-class EmptyView;
 class KeyHeader;
 class KeySpace;
 class MessageBar;
