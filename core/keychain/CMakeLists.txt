@@ -6,6 +6,7 @@ etcdscope_room(
   keychainsecretstore.cpp
   keychainsecretstore.h
   USES
+  base
   profiles
   LIBRARIES
   Qt6Keychain::Qt6Keychain
