@@ -95,7 +95,9 @@ foreach(
   set_source_files_properties("${source}" PROPERTIES UNITY_GROUP tests)
   string(REGEX REPLACE ".*/tst_" "" class ${class})
   add_test(NAME sanitized_${class} COMMAND test_sanitized tst_${class})
-  set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT ${SANITIZED_TIMEOUT})
+  # Recording the stack of each allocation is slow. Run test_sanitized itself to see them in a report.
+  set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT ${SANITIZED_TIMEOUT}
+                                                     ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0)
 endforeach()
 
 set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP

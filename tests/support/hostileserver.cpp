@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/hostileserver.h"
 
+#include <QTimer>
+
 #include <sys/socket.h>
 
 namespace etcdscope {
@@ -133,11 +135,19 @@ void HostileServer::pour(QTcpSocket *socket)
 {
     if (socket->bytesToWrite() > pourBound / 4)
         return;
-    QByteArray much;
-    while (much.size() < pourBound)
+    // Qt reads the head of an answer with a system call for each byte, and goes on with all that has arrived
+    // after the call has ended. So an endless head is a flood only at first.
+    const bool isHead = QByteArray(m_script.bytes + m_script.endless).startsWith("HTTP/1.1") &&
+                        !m_script.bytes.contains("\r\n\r\n");
+    const bool trickles = isHead && m_sent > pourBound;
+    QByteArray much = m_script.endless;
+    while (!trickles && much.size() < pourBound)
         much += m_script.endless;
     m_sent += much.size();
-    socket->write(much);
+    if (trickles)
+        QTimer::singleShot(20, socket, [socket, much] { socket->write(much); });
+    else
+        socket->write(much);
 }
 
 } // namespace etcdscope
