@@ -471,6 +471,7 @@ void KeyBrowser::focusFilter()
 
 void KeyBrowser::focusAddress(const QByteArray &key)
 {
+    m_fieldStandsIn = false;
     m_search->focusAddress(key);
 }
 

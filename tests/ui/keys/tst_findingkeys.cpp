@@ -39,6 +39,7 @@ private slots:
     void aFolderOpensByItsName();
     void escapeBringsBackTheTreeAsItWas();
     void theAddressIsTheCurrentKey();
+    void theFirstKeyDoesNotTakeTheFocusFromTheAddress();
     void f3WalksThroughTheMatches();
     void manyMatchesDoNotMakeTheWindowHigher();
     void valuesAreFoundOnRequest();
@@ -51,7 +52,7 @@ private slots:
     void aSearchInValuesLeavesTheWindowTime();
 
 private:
-    void openWindow(LoadMode mode);
+    void openWindow(LoadMode mode, const QByteArrayList &prefixes = {});
     [[nodiscard]] QLineEdit *field() const { return f->find<QLineEdit>("keyFilter"); }
     [[nodiscard]] QString note() const { return f->find<QLabel>("filterNote")->text(); }
     [[nodiscard]] QStringList found(const char *list) const;
@@ -88,9 +89,10 @@ void TestFindingKeys::init()
     openWindow(LoadMode::Everything);
 }
 
-void TestFindingKeys::openWindow(LoadMode mode)
+void TestFindingKeys::openWindow(LoadMode mode, const QByteArrayList &prefixes)
 {
     SessionSettings settings;
+    settings.prefixes = prefixes;
     settings.loadMode = mode;
     settings.name = QStringLiteral("playground");
     settings.endpoints = *EndpointSet::parse({QString::fromLatin1(m_server.endpoint())});
@@ -228,6 +230,18 @@ void TestFindingKeys::theAddressIsTheCurrentKey()
     f->press(Qt::Key_Return);
     QTRY_COMPARE(f->text()->toPlainText(), QStringLiteral("only a limited number"));
     QTRY_COMPARE(QApplication::focusWidget(), f->text());
+}
+
+void TestFindingKeys::theFirstKeyDoesNotTakeTheFocusFromTheAddress()
+{
+    f.reset();
+    openWindow(LoadMode::Everything, {"/empty/"});
+    f->press(Qt::Key_L, Qt::ControlModifier);
+    QCOMPARE(QApplication::focusWidget(), field());
+    const auto cleanUp = qScopeGuard([this] { m_server.etcdctl({"del", "/empty/first"}); });
+    m_server.etcdctl({"put", "/empty/first", "1"});
+    QTRY_VERIFY(f->tree()->isVisible());
+    QCOMPARE(QApplication::focusWidget(), field());
 }
 
 void TestFindingKeys::f3WalksThroughTheMatches()
