@@ -75,9 +75,11 @@ std::vector<bool> foreignEventsOf(const TimelineSources &sources)
     if (!sources.logs)
         return {};
     std::vector<bool> files;
+    files.reserve(sources.logs->files.size());
     for (const LogFileFacts &file : sources.logs->files)
         files.push_back(isForeignLog(file, sources.cluster));
     std::vector<bool> events;
+    events.reserve(sources.logs->events.size());
     for (const LogEvent &event : sources.logs->events)
         events.push_back(event.fileIndex < files.size() && files[event.fileIndex]);
     return events;

@@ -60,7 +60,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     {
     }
 
-    template<class Next> Call<void> list(const ListQuery &query, Next next)
+    template<class Next> Call<void> list(const ListQuery &query, const Next &next)
     {
         return chained<void>(listPage(store, query, owner), owner,
                              [self = shared_from_this(), next](const Result<ListedPage> &page) {

@@ -177,7 +177,7 @@ std::optional<QByteArray> FileNames::takePath(const QByteArray &folder, const QB
             name = mark + (++number == 1 ? QByteArray() : QByteArray::number(number)) + rest;
         while (m_taken.contains(foldedPath(folder + name)));
     }
-    const QByteArray path = folder + name;
+    QByteArray path = folder + name;
     if (name.size() > maxName || path.size() > maxPath)
         return std::nullopt;
     reserve(path);

@@ -69,8 +69,10 @@ private slots:
         RawFile file;
         QVERIFY(!file.open(writer.fileName()));
         std::atomic<int> wrong = 0;
+        constexpr quint32 threads = 4;
         std::vector<std::jthread> readers;
-        for (quint32 seed = 0; seed < 4; ++seed) {
+        readers.reserve(threads);
+        for (quint32 seed = 0; seed < threads; ++seed) {
             readers.emplace_back([&, seed] {
                 QRandomGenerator random(seed);
                 for (int i = 0; i < 2'000; ++i) {
