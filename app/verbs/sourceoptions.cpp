@@ -180,7 +180,7 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
             OptionText::tr("%1 cannot be used together with %2.", "two options").arg(one, other));
     };
     if (parser.isSet(u"snapshot"_s)) {
-        for (const QString &other : {u"profile"_s, u"api"_s}) {
+        for (const QString &other : {u"profile"_s, u"api"_s, u"quorum"_s}) {
             if (parser.isSet(other))
                 return refuse(u"--snapshot"_s, u"--"_s + other);
         }

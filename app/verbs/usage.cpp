@@ -296,8 +296,8 @@ Verb usageVerb()
          UsageRun::tr("Says what a compaction to this revision would free. Nothing is compacted."),
          u"REV"_s}};
     for (QCommandLineOption option : sourceOptions()) {
-        if (option.names().contains(u"rev") ||
-            option.names().contains(u"api")) // known, to be refused clearly
+        // These stay known, because the code that all subcommands share asks for them.
+        if (QStringList{u"rev"_s, u"api"_s, u"quorum"_s}.contains(option.names().constFirst()))
             option.setFlags(QCommandLineOption::HiddenFromHelp);
         options += option;
     }
