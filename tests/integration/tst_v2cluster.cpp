@@ -102,6 +102,10 @@ void TestV2Cluster::deadMemberIsLeft()
     V2_VERIFY_OK(read);
     QCOMPARE(*read->node.value, QByteArray("1"));
     QVERIFY(fixture.client->endpoint() != m_cluster.at(dead).url());
+    // The dead member may have been the leader. Only a quorum read waits for the next one.
+    const v2::GetOptions viaLeader{
+        .consistency = v2::Consistency::Quorum, .deadline = 30'000, .origin = CallOrigin::User};
+    V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/k", viaLeader), 40'000));
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->set("/k", {.value = "2", .deadline = 30'000}), 40'000));
     QVERIFY(m_cluster.restartMember(dead));
 }

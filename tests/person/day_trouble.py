@@ -98,6 +98,7 @@ def sleep_while_a_backup_without_v2_keys_is_restored(me):
     me.cluster.start()
     me.window.process.send_signal(signal.SIGCONT)
     me.has("new", "1")
+    me.sees("*This endpoint now has different data*")
     me.selects("new")
     me.compares()
     me.turns_to("v3")

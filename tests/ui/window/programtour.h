@@ -341,6 +341,8 @@ protected:
             one->trigger();
             if (id == "keys.history" || id == "keys.travel")
                 QTRY_VERIFY2_WITH_TIMEOUT(!isReading(), id.constData(), 30'000);
+            if (id == "session.signIn") // the dialog opens once the keychain has answered
+                QVERIFY(waitFor("secrets.cancel"));
             look(id);
             leave();
             prepare();

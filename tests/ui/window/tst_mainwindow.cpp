@@ -197,7 +197,8 @@ void TestMainWindow::menusFollowTheTab()
     addSession();
     QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
                                         "Update Endpoints from Member List|"
-                                        "Save This Connection…|Sign In As…|-|Read-Only"));
+                                        "Save This Connection…|Sign In As…|-|Read-Only|"
+                                        "Use v2 Quorum Reads|Allow v2 Writes…"));
     QVERIFY(menus[4]->isEnabled());
     m_window->showStartPage();
     QCOMPARE(entries(4), QString());

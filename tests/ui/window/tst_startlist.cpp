@@ -269,7 +269,7 @@ private slots:
         QVERIFY(server.start());
         save({at(u"kept"_s, server.port())});
         start({u"--profile"_s, u"kept"_s});
-        START_SOON(isLive() && view()->session().firstLink()->keys().workKeeper());
+        START_SOON(isLive() && view()->session().firstLink()->keys().drafts().isKept());
         view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
         m_run.reset();
         QVERIFY(QThreadPool::globalInstance()->waitForDone());

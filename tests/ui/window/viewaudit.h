@@ -15,7 +15,6 @@
 #include <QPainter>
 #include <QPlainTextEdit>
 #include <QPointer>
-#include <QScreen>
 #include <QSet>
 #include <QTest>
 
@@ -275,16 +274,9 @@ private:
         if (!QAccessible::queryAccessibleInterface(&widget)->state().focused)
             find(widget, QStringLiteral("does not say that it has the focus"));
         const QRect place(widget.mapTo(widget.window(), QPoint()), widget.size());
-        // QWidget::grab() would first walk through all widgets of the window, also the hidden ones.
-        const auto picture = [window = widget.window(), place] {
-            window->repaint(place);
-            return window->screen()
-                ->grabWindow(window->winId(), place.x(), place.y(), place.width(), place.height())
-                .toImage();
-        };
-        const QImage with = picture();
+        const QImage with = widget.window()->grab(place).toImage();
         widget.clearFocus();
-        const QImage without = picture();
+        const QImage without = widget.window()->grab(place).toImage();
         int pixels = 0;
         for (int y = 0; y < with.height() && pixels < leastPixels; ++y) {
             for (int x = 0; x < with.width(); ++x)
