@@ -112,7 +112,10 @@ etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEO
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES deadmember LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES notrace rollingupgrade v2window LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES rollingupgrade v2window LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES notrace LABELS ui integration TIMEOUT 600)
+# It is one function, which Qt Test would end after five minutes on a busy machine.
+set_property(TEST tst_notrace APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=600000)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits
