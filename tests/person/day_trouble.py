@@ -98,7 +98,8 @@ def sleep_while_a_backup_without_v2_keys_is_restored(me):
     me.cluster.start()
     me.window.process.send_signal(signal.SIGCONT)
     me.has("new", "1")
-    me.sees("*This endpoint now has different data*")
+    me.sees("*This endpoint now has different data*")  # the v3 tree may be the first to notice
+    me.compares()
     me.selects("new")
     me.compares()
     me.turns_to("v3")
