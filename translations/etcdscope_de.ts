@@ -828,10 +828,6 @@
         <translation>Vom Cluster abgelehnt:</translation>
     </message>
     <message>
-        <source>%1 already deleted by another client</source>
-        <translation>%1 schon von einem anderen Client gelöscht</translation>
-    </message>
-    <message>
         <source>%1 unknown (no response)</source>
         <translation>%1 unbekannt (keine Antwort)</translation>
     </message>
@@ -848,8 +844,12 @@
         <translation>Die übrigen Schreibvorgänge wurden abgebrochen. %1</translation>
     </message>
     <message>
-        <source>Already deleted by another client:</source>
-        <translation>Schon von einem anderen Client gelöscht:</translation>
+        <source>%1 already deleted or expired</source>
+        <translation>%1 bereits gelöscht oder abgelaufen</translation>
+    </message>
+    <message>
+        <source>Already deleted or expired:</source>
+        <translation>Bereits gelöscht oder abgelaufen:</translation>
     </message>
 </context>
 <context>
@@ -3611,6 +3611,23 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>ExitText</name>
+    <message numerus="yes">
+        <source>Secrets are in the clear in %Ln value(s).</source>
+        <translation>
+            <numerusform>%Ln Wert enthält Secrets im Klartext.</numerusform>
+            <numerusform>%Ln Werte enthalten Secrets im Klartext.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Secrets are masked in %Ln value(s).</source>
+        <translation>
+            <numerusform>In %Ln Wert sind Secrets maskiert.</numerusform>
+            <numerusform>In %Ln Werten sind Secrets maskiert.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FaultTopic</name>
     <message>
         <source>crash under load</source>
@@ -6175,6 +6192,11 @@ Lease %2, dezimal %3</translation>
         <source>[… %1 …]</source>
         <translation>[… %1 …]</translation>
     </message>
+    <message>
+        <source>‹changed›</source>
+        <comment>after the mask of a secret</comment>
+        <translation>‹geändert›</translation>
+    </message>
 </context>
 <context>
     <name>LineText</name>
@@ -8177,6 +8199,52 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>PendingText</name>
+    <message>
+        <source>This key has another value now, probably from a restored backup.</source>
+        <translation>Dieser Schlüssel hat jetzt einen anderen Wert, vermutlich aus einem wiederhergestellten Backup.</translation>
+    </message>
+    <message>
+        <source>You changed this key at %1.</source>
+        <translation>Sie haben diesen Schlüssel bei %1 geändert.</translation>
+    </message>
+    <message>
+        <source>You deleted or renamed this key.</source>
+        <translation>Sie haben diesen Schlüssel gelöscht oder umbenannt.</translation>
+    </message>
+    <message>
+        <source>Another client changed this key at %1.</source>
+        <translation>Ein anderer Client hat diesen Schlüssel bei %1 geändert.</translation>
+    </message>
+    <message>
+        <source>Another client deleted this key.</source>
+        <translation>Ein anderer Client hat diesen Schlüssel gelöscht.</translation>
+    </message>
+    <message>
+        <source>This key expired.</source>
+        <translation>Dieser Schlüssel ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>This key was changed at %1.</source>
+        <translation>Dieser Schlüssel wurde bei %1 geändert.</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>Dieser Schlüssel wurde gelöscht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change or an unsaved edit. Apply or discard those first.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit einer vorgemerkten oder ungespeicherten Änderung wurde übersprungen. Wenden Sie diese zuerst an oder verwerfen Sie sie.</numerusform>
+            <numerusform>%Ln Schlüssel mit einer vorgemerkten oder ungespeicherten Änderung wurden übersprungen. Wenden Sie diese zuerst an oder verwerfen Sie sie.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply or discard that first.</source>
+        <translation>Nichts wurde vorgemerkt: Das steht im Konflikt mit Ihrer ungespeicherten oder vorgemerkten Änderung an %1. Speichern oder verwerfen Sie diese zuerst, oder wenden Sie sie an.</translation>
+    </message>
+</context>
+<context>
     <name>PlanText</name>
     <message>
         <source>Step</source>
@@ -8553,6 +8621,17 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>App references</source>
         <translation>App-Verweise</translation>
+    </message>
+    <message>
+        <source>This key had a lease or a TTL. Without one it will never expire.</source>
+        <translation>Dieser Schlüssel hatte eine Lease oder eine TTL. Ohne sie läuft er nie ab.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln secret(s).</source>
+        <translation>
+            <numerusform>Das ändert %Ln Secret.</numerusform>
+            <numerusform>Das ändert %Ln Secrets.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11179,8 +11258,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>changed by others</source>
-        <translation>fremd geändert</translation>
+        <source>changed in the cluster</source>
+        <translation>im Cluster geändert</translation>
     </message>
 </context>
 <context>
@@ -12522,17 +12601,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
 </context>
 <context>
-    <name>ThreeWay</name>
-    <message>
-        <source>Only the first %1 lines are shown.</source>
-        <translation>Nur die ersten %1 Zeilen werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>Unchanged lines: %1</source>
-        <translation>Unveränderte Zeilen: %1</translation>
-    </message>
-</context>
-<context>
     <name>TlsText</name>
     <message>
         <source>This key needs a passphrase.</source>
@@ -13308,6 +13376,14 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
             <numerusform>%Ln Schlüssel überschreitet etcds Standardlimit von %1 Bytes je Anfrage und wird eventuell abgelehnt: %2 mit %3 Bytes.</numerusform>
             <numerusform>%Ln Schlüssel überschreiten etcds Standardlimit von %1 Bytes je Anfrage und werden eventuell abgelehnt. Der erste ist %2 mit %3 Bytes.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>conflicts unknown</source>
+        <translation>Konflikte unbekannt</translation>
+    </message>
+    <message>
+        <source>It is not known whether they were changed after the source was written.</source>
+        <translation>Ob sie nach dem Schreiben der Quelle geändert wurden, ist unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -16276,16 +16352,16 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie einen Eintrag im Änderungsverlauf.</translation>
     </message>
     <message>
-        <source>The undo is staged for review.</source>
-        <translation>Die Rücknahme wird zur Prüfung vorgemerkt.</translation>
-    </message>
-    <message>
         <source>Clear the change history and its previous values from this computer? These changes can no longer be undone.</source>
         <translation>Den Änderungsverlauf samt vorherigen Werten von diesem Rechner löschen? Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
     </message>
     <message>
         <source>Clear History</source>
         <translation>Verlauf leeren</translation>
+    </message>
+    <message>
+        <source>Undo stages the opposite change, for you to review and apply.</source>
+        <translation>Rückgängig merkt die umgekehrte Änderung vor, die Sie dann prüfen und anwenden.</translation>
     </message>
 </context>
 <context>
@@ -17395,113 +17471,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>To continue, type the cluster name (%1):</source>
         <translation>Geben Sie zum Fortfahren den Clusternamen ein (%1):</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictSheet</name>
-    <message>
-        <source>Merges all changes that do not conflict. You edit the rest, with both versions shown above.</source>
-        <translation>Führt alle konfliktfreien Änderungen zusammen. Den Rest bearbeiten Sie; beide Versionen stehen darüber.</translation>
-    </message>
-    <message>
-        <source>Merges both changes in the editor. You check the result and save it.</source>
-        <translation>Führt beide Änderungen im Editor zusammen. Sie prüfen das Ergebnis und speichern es.</translation>
-    </message>
-    <message>
-        <source>This key has another value now, probably from a restored backup. Your edit is kept but not saved.</source>
-        <translation>Dieser Schlüssel hat jetzt einen anderen Wert, wohl aus einem wiederhergestellten Backup. Ihre Änderung bleibt erhalten, ist aber nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Click Again to Overwrite %1</source>
-        <comment>revision 812</comment>
-        <translation>Erneuter Klick überschreibt %1</translation>
-    </message>
-    <message>
-        <source>Overwrite Theirs…</source>
-        <translation>Fremde überschreiben…</translation>
-    </message>
-    <message>
-        <source>Discards your edit. You can undo that.</source>
-        <translation>Verwirft Ihre Änderung. Das lässt sich rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>Konflikte lösen</translation>
-    </message>
-    <message>
-        <source>Merge Both Changes</source>
-        <translation>Beide mergen</translation>
-    </message>
-    <message>
-        <source>Back to Editor</source>
-        <translation>Zurück zum Editor</translation>
-    </message>
-    <message>
-        <source>Another client deleted this key after %1. Your edit is kept but not saved.</source>
-        <translation>Ein anderer Client hat diesen Schlüssel nach %1 gelöscht. Ihre Änderung bleibt erhalten, ist aber nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Another client created this key at %1. Your text is kept but not saved.</source>
-        <translation>Ein anderer Client hat diesen Schlüssel bei %1 angelegt. Ihr Text bleibt erhalten, ist aber nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Another client changed this key from %1 to %2. Your edit is kept but not saved.</source>
-        <translation>Ein anderer Client hat diesen Schlüssel von %1 auf %2 geändert. Ihre Änderung bleibt erhalten, ist aber nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Accept Theirs</source>
-        <translation>Fremde nehmen</translation>
-    </message>
-    <message>
-        <source>Accept Deletion</source>
-        <translation>Gelöscht lassen</translation>
-    </message>
-    <message>
-        <source>Recreate</source>
-        <translation>Neu anlegen</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictView</name>
-    <message>
-        <source>Alt+Down and Alt+Up move between changes.</source>
-        <translation>Alt+Ab und Alt+Auf springen zwischen Änderungen.</translation>
-    </message>
-    <message>
-        <source>Base</source>
-        <translation>Basis</translation>
-    </message>
-    <message>
-        <source>Mine</source>
-        <translation>Meine</translation>
-    </message>
-    <message>
-        <source>Theirs</source>
-        <translation>Fremde</translation>
-    </message>
-    <message>
-        <source>No conflicts: the changes do not overlap.</source>
-        <translation>Keine Konflikte: Die Änderungen überschneiden sich nicht.</translation>
-    </message>
-    <message>
-        <source>%1: %2.</source>
-        <comment>whose value, a line of it</comment>
-        <translation>%1: %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
-        <translation>
-            <numerusform>%Ln Konflikt: Zeilen mit „!“ haben beide Seiten geändert.</numerusform>
-            <numerusform>%Ln Konflikte: Zeilen mit „!“ haben beide Seiten geändert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Only one side changed the lines marked “*”.</source>
-        <translation>Zeilen mit „*“ hat nur eine Seite geändert.</translation>
-    </message>
-    <message>
-        <source>Both made the same change to the lines marked “=”.</source>
-        <translation>Zeilen mit „=“ haben beide gleich geändert.</translation>
     </message>
 </context>
 <context>
@@ -19619,6 +19588,13 @@ Nicht verfügbar: %2</translation>
         <source>Searched the new and previous value of each event.</source>
         <translation>Der neue und der vorherige Wert jedes Ereignisses wurden durchsucht.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln event(s) copied</source>
+        <translation>
+            <numerusform>%Ln Ereignis kopiert</numerusform>
+            <numerusform>%Ln Ereignisse kopiert</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -19736,14 +19712,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set TTL…</source>
         <translation>TTL setzen…</translation>
-    </message>
-    <message>
-        <source>Change TTL Anyway</source>
-        <translation>TTL trotzdem ändern</translation>
-    </message>
-    <message>
-        <source>The TTL of %1 was not changed, because you left the key during the check. Set it again.</source>
-        <translation>Die TTL von %1 wurde nicht geändert, weil Sie den Schlüssel während der Prüfung verlassen haben. Setzen Sie sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -19956,10 +19924,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 aus dem Produktionscluster %2 in eine temporäre Datei schreiben?</translation>
     </message>
     <message>
-        <source>The file is not encrypted, and only you can read it. It is removed when you save or discard the edit. Your editor may keep its own copies.</source>
-        <translation>Die Datei ist unverschlüsselt und nur für Sie lesbar. Sie wird entfernt, wenn Sie die Änderung speichern oder verwerfen. Ihr Editor behält möglicherweise eigene Kopien.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -20026,6 +19990,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Open in an external editor. Saving there updates this edit.</source>
         <translation>In einem externen Editor geöffnet. Speichern dort aktualisiert diese Änderung.</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
+        <translation>Die Datei ist nicht verschlüsselt, und nur Sie können sie lesen. Sie wird entfernt, wenn Sie den Tab des Schlüssels ohne ungespeicherte Änderung schließen. Ihr Editor kann eigene Kopien behalten.</translation>
     </message>
 </context>
 <context>
@@ -22411,10 +22379,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wert von %1 kopiert</translation>
     </message>
     <message>
-        <source>Keys at This Revision</source>
-        <translation>Schlüssel bei dieser Revision</translation>
-    </message>
-    <message>
         <source>Compare with previous</source>
         <translation>Gegen vorige</translation>
     </message>
@@ -22425,10 +22389,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
         <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Schlüssel bei dieser Revision“.</translation>
-    </message>
-    <message>
-        <source>Save or discard your edit first.</source>
-        <translation>Erst Ihre Änderung speichern oder verwerfen.</translation>
     </message>
     <message>
         <source>Restoring attaches the key to the lease it had then, %1.</source>
@@ -22494,6 +22454,18 @@ Nicht verfügbar: %2</translation>
         <source>Show in WAL</source>
         <translation>Im WAL zeigen</translation>
     </message>
+    <message>
+        <source>Replace your unsaved edit of this key with the selected version?</source>
+        <translation>Ihre ungespeicherte Änderung an diesem Schlüssel durch die gewählte Version ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace the staged change of this key with the selected version?</source>
+        <translation>Die vorgemerkte Änderung dieses Schlüssels durch die gewählte Version ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>
@@ -22523,10 +22495,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not saved. Open the key to see why: %1</source>
         <translation>Nicht gespeichert. Öffnen Sie den Schlüssel, um den Grund zu sehen: %1</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Vergleichen</translation>
     </message>
     <message>
         <source>Allow Writing…</source>
@@ -22569,18 +22537,6 @@ Nicht verfügbar: %2</translation>
         <translation>Konflikte lösen</translation>
     </message>
     <message>
-        <source>This key was changed at %1. Your edit, based on %2, is kept.</source>
-        <translation>Dieser Schlüssel wurde bei %1 geändert. Ihre Änderung auf Basis von %2 bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Not deleted because another client changed it: %1</source>
-        <translation>Nicht gelöscht, da von einem anderen Client geändert: %1</translation>
-    </message>
-    <message>
-        <source>Not saved because another client changed it: %1</source>
-        <translation>Nicht gespeichert, da von einem anderen Client geändert: %1</translation>
-    </message>
-    <message>
         <source>Unknown whether this key was deleted: %1</source>
         <translation>Unbekannt, ob dieser Schlüssel gelöscht wurde: %1</translation>
     </message>
@@ -22589,24 +22545,24 @@ Nicht verfügbar: %2</translation>
         <translation>Unbekannt, ob dieser Schlüssel gespeichert wurde: %1</translation>
     </message>
     <message>
-        <source>This key expired. Your edit is kept.</source>
-        <translation>Dieser Schlüssel ist abgelaufen. Ihre Änderung bleibt erhalten.</translation>
+        <source>Not deleted because it was changed meanwhile: %1</source>
+        <translation>Nicht gelöscht, weil er inzwischen geändert wurde: %1</translation>
     </message>
     <message>
-        <source>Another client deleted this key. Your edit is kept.</source>
-        <translation>Ein anderer Client hat diesen Schlüssel gelöscht. Ihre Änderung bleibt erhalten.</translation>
+        <source>Not saved because it was changed meanwhile: %1</source>
+        <translation>Nicht gespeichert, weil er inzwischen geändert wurde: %1</translation>
     </message>
     <message>
-        <source>Recreate</source>
-        <translation>Neu anlegen</translation>
+        <source>%1 Your edit is kept.</source>
+        <translation>%1 Ihre Änderung bleibt erhalten.</translation>
     </message>
     <message>
-        <source>Nothing was deleted: another client saved %1, which is shown now.</source>
-        <translation>Nichts gelöscht: Ein anderer Client hat %1 gespeichert. Dieser Stand wird angezeigt.</translation>
+        <source>Recreate…</source>
+        <translation>Neu anlegen…</translation>
     </message>
     <message>
-        <source>Another client already deleted this key.</source>
-        <translation>Ein anderer Client hat diesen Schlüssel bereits gelöscht.</translation>
+        <source>Nothing was deleted. %1</source>
+        <translation>Nichts wurde gelöscht. %1</translation>
     </message>
 </context>
 <context>
@@ -22728,6 +22684,14 @@ Nicht verfügbar: %2</translation>
         <source>Updated to %1 by another client</source>
         <translation>Von anderem Client auf %1 aktualisiert</translation>
     </message>
+    <message>
+        <source>This key is staged to be deleted or renamed. Stage your edit instead?</source>
+        <translation>Dieser Schlüssel ist zum Löschen oder Umbenennen vorgemerkt. Stattdessen Ihre Änderung vormerken?</translation>
+    </message>
+    <message>
+        <source>Replace Staged Change</source>
+        <translation>Vorgemerkte Änderung ersetzen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -22754,10 +22718,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You can copy, rename or delete them together.</source>
         <translation>Sie können sie gemeinsam kopieren, umbenennen oder löschen.</translation>
-    </message>
-    <message>
-        <source>Not staged, because another change is staged already: %1.</source>
-        <translation>Nicht vorgemerkt, da schon eine andere Änderung vorgemerkt ist: %1.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln change(s) staged. Keys created from now on are not included.</source>
@@ -23049,33 +23009,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restore a Namespace</source>
         <translation>Namespace wiederherstellen</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KubernetesQuestion</name>
-    <message>
-        <source>Kubernetes Objects</source>
-        <translation>Kubernetes-Objekte</translation>
-    </message>
-    <message>
-        <source>Write Anyway</source>
-        <translation>Trotzdem schreiben</translation>
-    </message>
-    <message>
-        <source>Bypass the Kubernetes API server in %1?</source>
-        <translation>Den Kubernetes-API-Server in %1 umgehen?</translation>
-    </message>
-    <message>
-        <source>Click, or press Space. Enter does not confirm.</source>
-        <translation>Klicken Sie, oder drücken Sie die Leertaste. Die Eingabetaste bestätigt nicht.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Delete Anyway</source>
-        <translation>Trotzdem löschen</translation>
     </message>
 </context>
 <context>
@@ -25290,6 +25223,25 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::MaskCopier</name>
+    <message>
+        <source>The secret was copied.</source>
+        <translation>Das Secret wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Value</source>
+        <translation>Wert &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>&amp;Alles auswählen</translation>
+    </message>
+    <message>
+        <source>Masked text is not copied. Choose Show Values first.</source>
+        <translation>Maskierter Text wird nicht kopiert. Wählen Sie zuerst „Werte zeigen“.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::MeasureSheet</name>
     <message>
         <source>Measure the database of %1 exactly?</source>
@@ -26171,10 +26123,6 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie eine TTL oder eine Lease ein, nicht beides. Eine TTL erzeugt eine neue Lease.</translation>
     </message>
     <message>
-        <source>This key already has a staged change. Your text is kept.</source>
-        <translation>Für diesen Schlüssel ist schon eine Änderung vorgemerkt. Ihr Text bleibt erhalten.</translation>
-    </message>
-    <message>
         <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
         <translation>Nichts geschrieben: Dieser Schlüssel existiert bereits, bei %1. Ihr Text bleibt erhalten.</translation>
     </message>
@@ -26201,6 +26149,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
         <translation>Der Cluster hat nicht geantwortet, aber „%1“ hat jetzt diesen Wert und stammt wohl von Ihnen. Ein neuer Versuch legt einen weiteren Schlüssel an.</translation>
+    </message>
+    <message>
+        <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
+        <translation>Dieser Schlüssel hat bereits eine vorgemerkte oder ungespeicherte Änderung. Ihr Text bleibt erhalten.</translation>
     </message>
 </context>
 <context>
@@ -28085,13 +28037,6 @@ Nicht verfügbar: %2</translation>
         <source>Nothing was staged, because %1 already has the same values.</source>
         <translation>Nichts wurde vorgemerkt, weil %1 schon dieselben Werte hat.</translation>
     </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::RecoveryBars</name>
@@ -28749,10 +28694,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 vorgemerkt. Unveränderte Schlüssel, Schlüssel von Sperren und leere Verzeichnisse wurden übersprungen.</translation>
     </message>
     <message>
-        <source>Skipped %1 with a change already staged.</source>
-        <translation>Übersprungen, weil schon eine Änderung vorgemerkt ist: %1.</translation>
-    </message>
-    <message>
         <source>Replay</source>
         <translation>Von vorn</translation>
     </message>
@@ -29173,6 +29114,18 @@ Nicht verfügbar: %2</translation>
         <source>This key changed again. That change is merged after you finish here.</source>
         <translation>Dieser Schlüssel wurde erneut geändert. Diese Änderung wird danach zusammengeführt.</translation>
     </message>
+    <message>
+        <source>Discard My Edit</source>
+        <translation>Meine Änderung verwerfen</translation>
+    </message>
+    <message>
+        <source>Overwrite Theirs…</source>
+        <translation>Fremde überschreiben…</translation>
+    </message>
+    <message>
+        <source>%1 Your edit is kept but not saved.</source>
+        <translation>%1 Ihre Änderung bleibt erhalten, ist aber nicht gespeichert.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoreCommandsView</name>
@@ -29335,10 +29288,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Staged %1. Skipped %2 with another staged change.</source>
-        <translation>%1 vorgemerkt. %2 mit einer anderen vorgemerkten Änderung übersprungen.</translation>
-    </message>
-    <message>
         <source>Check Only Selected</source>
         <translation>Nur Auswahl ankreuzen</translation>
     </message>
@@ -29357,6 +29306,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · restore preview</source>
         <translation>%1 · Vorschau</translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>%1 vorgemerkt.</translation>
     </message>
 </context>
 <context>
@@ -29564,12 +29517,12 @@ Nicht verfügbar: %2</translation>
         <translation>Diff</translation>
     </message>
     <message>
-        <source>%1 Their change does not conflict with yours.</source>
-        <translation>%1 Die fremde Änderung hat keinen Konflikt mit Ihrer.</translation>
-    </message>
-    <message>
         <source>Merge Both</source>
         <translation>Beide mergen</translation>
+    </message>
+    <message>
+        <source>%1 The two changes can be merged.</source>
+        <translation>%1 Die beiden Änderungen lassen sich zusammenführen.</translation>
     </message>
 </context>
 <context>
@@ -29710,13 +29663,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>Die neue Zeile ist noch nicht vorgemerkt.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RowTextView</name>
-    <message>
-        <source>Masked text is not copied. Choose Show Values first.</source>
-        <translation>Maskierter Text wird nicht kopiert. Wählen Sie zuerst „Werte zeigen“.</translation>
     </message>
 </context>
 <context>
@@ -29918,6 +29864,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The diff is not ready yet.</source>
         <translation>Der Diff ist noch nicht fertig.</translation>
+    </message>
+    <message>
+        <source>Overwrite Anyway</source>
+        <translation>Trotzdem überschreiben</translation>
+    </message>
+    <message>
+        <source>Overwrite in %1</source>
+        <translation>In %1 überschreiben</translation>
+    </message>
+    <message>
+        <source>Recreate Anyway</source>
+        <translation>Trotzdem neu anlegen</translation>
+    </message>
+    <message>
+        <source>Recreate in %1</source>
+        <translation>In %1 neu anlegen</translation>
+    </message>
+    <message>
+        <source>Saving overwrites that change.</source>
+        <translation>Speichern überschreibt diese Änderung.</translation>
+    </message>
+    <message>
+        <source>Saving creates it again.</source>
+        <translation>Speichern legt ihn neu an.</translation>
+    </message>
+    <message>
+        <source>To give it its lease or a TTL, choose Stage.</source>
+        <translation>Um ihm seine Lease oder eine TTL zu geben, wählen Sie „Vormerken“.</translation>
     </message>
 </context>
 <context>
@@ -30853,41 +30827,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::SettleSheet</name>
-    <message>
-        <source>Delete Theirs</source>
-        <translation>Fremde löschen</translation>
-    </message>
-    <message>
-        <source>Keep Mine</source>
-        <translation>Meine behalten</translation>
-    </message>
-    <message>
-        <source>%1 Your choice is staged, not written.</source>
-        <translation>%1 Ihre Wahl wird vorgemerkt, nicht geschrieben.</translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>Konflikte lösen</translation>
-    </message>
-    <message>
-        <source>Merge Both</source>
-        <translation>Beide mergen</translation>
-    </message>
-    <message>
-        <source>Accept Theirs</source>
-        <translation>Fremde nehmen</translation>
-    </message>
-    <message>
-        <source>Resolve the conflict in %1</source>
-        <translation>Konflikt in %1 lösen</translation>
-    </message>
-    <message>
-        <source>Recreate</source>
-        <translation>Neu anlegen</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::Sheet</name>
     <message>
         <source>Cancel</source>
@@ -31498,10 +31437,6 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben.</translation>
     </message>
     <message>
-        <source>Compare…</source>
-        <translation>Vergleichen…</translation>
-    </message>
-    <message>
         <source>Stage</source>
         <translation>Vormerken</translation>
     </message>
@@ -31599,6 +31534,26 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>The keys share one new lease, which expires %1 after you apply and is not kept alive.</source>
         <translation>Die Schlüssel teilen sich eine neue Lease, die %1 nach dem Anwenden abläuft und nicht erneuert wird.</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
+    </message>
+    <message>
+        <source>Delete Theirs</source>
+        <translation>Fremde löschen</translation>
+    </message>
+    <message>
+        <source>Keep Mine</source>
+        <translation>Meine behalten</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>Neu anlegen</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>Fremde nehmen</translation>
     </message>
 </context>
 <context>
@@ -31763,13 +31718,6 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>
             <numerusform>%Ln Datei übersprungen</numerusform>
             <numerusform>%Ln Dateien übersprungen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
         </translation>
     </message>
 </context>
@@ -32074,6 +32022,22 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
         <translation>Nichts wurde vorgemerkt. Dieses Feld von %1 ist kein String (%2). Mit Anführungszeichen wird es einer.</translation>
+    </message>
+    <message>
+        <source>Copy V&amp;alue</source>
+        <translation>&amp;Wert kopieren</translation>
+    </message>
+    <message>
+        <source>Select a cell of a value first.</source>
+        <translation>Wählen Sie zuerst eine Zelle eines Werts.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. This row has no such field.</source>
+        <translation>Nichts wurde kopiert. Diese Zeile hat kein solches Feld.</translation>
+    </message>
+    <message>
+        <source>Value copied</source>
+        <translation>Wert kopiert</translation>
     </message>
 </context>
 <context>
@@ -32597,33 +32561,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ThreeSides</name>
-    <message>
-        <source>Comparing…</source>
-        <translation>Vergleicht…</translation>
-    </message>
-    <message>
-        <source>Base, %1</source>
-        <translation>Basis, %1</translation>
-    </message>
-    <message>
-        <source>Mine</source>
-        <translation>Meine</translation>
-    </message>
-    <message>
-        <source>Theirs, %1</source>
-        <translation>Fremde, %1</translation>
-    </message>
-    <message>
-        <source>Theirs: deleted</source>
-        <translation>Fremde: gelöscht</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TimeSlider</name>
     <message>
         <source>compacted before r %1</source>
@@ -32728,10 +32665,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Nicht vorgemerkt: schon zum Löschen vorgemerkt</translation>
     </message>
     <message>
-        <source>Nothing was written: another client changed it first.</source>
-        <translation>Nichts geschrieben: Ein anderer Client hat den Eintrag vorher geändert.</translation>
-    </message>
-    <message>
         <source>Keep-alive stopped</source>
         <translation>Keep-Alive gestoppt</translation>
     </message>
@@ -32744,20 +32677,24 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Keep-Alive gestoppt: Der Eintrag ist abgelaufen oder wurde gelöscht.</translation>
     </message>
     <message>
-        <source>Keep-alive stopped: another client replaced it.</source>
-        <translation>Keep-Alive gestoppt: Ein anderer Client hat den Eintrag ersetzt.</translation>
-    </message>
-    <message>
-        <source>Keep-alive stopped: another client removed the TTL.</source>
-        <translation>Keep-Alive gestoppt: Ein anderer Client hat die TTL entfernt.</translation>
-    </message>
-    <message>
         <source>Keep-alive stopped: the cluster did not answer. It may expire.</source>
         <translation>Keep-Alive gestoppt: Der Cluster hat nicht geantwortet. Der Eintrag kann ablaufen.</translation>
     </message>
     <message>
         <source>Keep-alive stopped, so it will expire. %1</source>
         <translation>Keep-Alive gestoppt, der Eintrag wird also ablaufen. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was written because it was changed meanwhile.</source>
+        <translation>Nichts wurde geschrieben, weil er inzwischen geändert wurde.</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: it was replaced.</source>
+        <translation>Keep-Alive gestoppt: Der Eintrag wurde ersetzt.</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: its TTL was removed.</source>
+        <translation>Keep-Alive gestoppt: Die TTL wurde entfernt.</translation>
     </message>
 </context>
 <context>
@@ -33256,6 +33193,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>All comparisons succeeded. “Then” ran at %1.</source>
         <translation>Alle Vergleiche trafen zu. „Dann“ lief bei %1.</translation>
+    </message>
+    <message>
+        <source>Transaction copied</source>
+        <translation>Transaktion kopiert</translation>
     </message>
 </context>
 <context>
@@ -33898,13 +33839,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The key was modified concurrently.</source>
         <translation>Der Schlüssel wurde inzwischen geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
-            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung übersprungen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
-        </translation>
     </message>
     <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
@@ -35405,6 +35339,45 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Pages</source>
         <translation>Seiten</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WriteQuestion</name>
+    <message>
+        <source>Review</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Write Anyway</source>
+        <translation>Trotzdem schreiben</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>Trotzdem löschen</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>Schreiben</translation>
+    </message>
+    <message>
+        <source>This is a production cluster.</source>
+        <translation>Dies ist ein Produktionscluster.</translation>
+    </message>
+    <message>
+        <source>Bypass the Kubernetes API server in %1?</source>
+        <translation>Den Kubernetes-API-Server in %1 umgehen?</translation>
+    </message>
+    <message>
+        <source>Write to %1?</source>
+        <translation>In %1 schreiben?</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>Klicken Sie, oder drücken Sie die Leertaste. Die Eingabetaste bestätigt nicht.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>

@@ -147,6 +147,23 @@
     </message>
 </context>
 <context>
+    <name>ExitText</name>
+    <message numerus="yes">
+        <source>Secrets are in the clear in %Ln value(s).</source>
+        <translation>
+            <numerusform>Secrets are in the clear in %Ln value.</numerusform>
+            <numerusform>Secrets are in the clear in %Ln values.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Secrets are masked in %Ln value(s).</source>
+        <translation>
+            <numerusform>Secrets are masked in %Ln value.</numerusform>
+            <numerusform>Secrets are masked in %Ln values.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FilterFacts</name>
     <message numerus="yes">
         <source>%Ln match(es) as text</source>
@@ -447,6 +464,16 @@
     </message>
 </context>
 <context>
+    <name>PendingText</name>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change or an unsaved edit. Apply or discard those first.</source>
+        <translation>
+            <numerusform>Skipped %Ln key with a staged change or an unsaved edit. Apply or discard those first.</numerusform>
+            <numerusform>Skipped %Ln keys with a staged change or an unsaved edit. Apply or discard those first.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProblemText</name>
     <message numerus="yes">
         <source>%n key(s) with new problems.</source>
@@ -467,6 +494,13 @@
         <translation>
             <numerusform>%1 and %n more</numerusform>
             <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln secret(s).</source>
+        <translation>
+            <numerusform>This changes %Ln secret.</numerusform>
+            <numerusform>This changes %Ln secrets.</numerusform>
         </translation>
     </message>
 </context>
@@ -1251,16 +1285,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::ConflictView</name>
-    <message numerus="yes">
-        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
-        <translation>
-            <numerusform>%Ln conflict: both sides changed the lines marked “!”.</numerusform>
-            <numerusform>%Ln conflicts: both sides changed the lines marked “!”.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::Connections</name>
     <message numerus="yes">
         <source>Another program also changed %n connection(s). Where both changed the same field, your entry was kept: %1</source>
@@ -1374,6 +1398,13 @@
         <translation>
             <numerusform>Stopped after %Ln event. Later ones are not searched.</numerusform>
             <numerusform>Stopped after %Ln events. Later ones are not searched.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln event(s) copied</source>
+        <translation>
+            <numerusform>%Ln event copied</numerusform>
+            <numerusform>%Ln events copied</numerusform>
         </translation>
     </message>
 </context>
@@ -1847,13 +1878,6 @@
             <numerusform>%Ln keys had a lease, which is not restored.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::RecoveryBars</name>
@@ -2082,13 +2106,6 @@
             <numerusform>%Ln files skipped</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::TableActions</name>
@@ -2185,13 +2202,6 @@
         <translation>
             <numerusform>The undo is staged: %Ln change. Nothing is written until you apply.</numerusform>
             <numerusform>The undo is staged: %Ln changes. Nothing is written until you apply.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -827,10 +827,6 @@
         <translation>被集群拒绝：</translation>
     </message>
     <message>
-        <source>%1 already deleted by another client</source>
-        <translation>%1已被其他客户端删除</translation>
-    </message>
-    <message>
         <source>%1 unknown (no response)</source>
         <translation>%1结果未知（无响应）</translation>
     </message>
@@ -847,8 +843,12 @@
         <translation>其余写入已取消。%1</translation>
     </message>
     <message>
-        <source>Already deleted by another client:</source>
-        <translation>已被其他客户端删除：</translation>
+        <source>%1 already deleted or expired</source>
+        <translation>%1已被删除或已过期</translation>
+    </message>
+    <message>
+        <source>Already deleted or expired:</source>
+        <translation>已被删除或已过期：</translation>
     </message>
 </context>
 <context>
@@ -3593,6 +3593,21 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>ExitText</name>
+    <message numerus="yes">
+        <source>Secrets are in the clear in %Ln value(s).</source>
+        <translation>
+            <numerusform>%Ln 个值含有明文机密。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Secrets are masked in %Ln value(s).</source>
+        <translation>
+            <numerusform>%Ln 个值中的机密已遮盖。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FaultTopic</name>
     <message>
         <source>crash under load</source>
@@ -6145,6 +6160,11 @@ Lease %2, in decimal %3</source>
         <source>[… %1 …]</source>
         <translation>[… %1 …]</translation>
     </message>
+    <message>
+        <source>‹changed›</source>
+        <comment>after the mask of a secret</comment>
+        <translation>‹已更改›</translation>
+    </message>
 </context>
 <context>
     <name>LineText</name>
@@ -8123,6 +8143,51 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>PendingText</name>
+    <message>
+        <source>This key has another value now, probably from a restored backup.</source>
+        <translation>此键现在是另一个值，可能来自恢复的备份。</translation>
+    </message>
+    <message>
+        <source>You changed this key at %1.</source>
+        <translation>你在%1 修改了此键。</translation>
+    </message>
+    <message>
+        <source>You deleted or renamed this key.</source>
+        <translation>你已删除或重命名此键。</translation>
+    </message>
+    <message>
+        <source>Another client changed this key at %1.</source>
+        <translation>另一个客户端在%1 修改了此键。</translation>
+    </message>
+    <message>
+        <source>Another client deleted this key.</source>
+        <translation>另一个客户端删除了此键。</translation>
+    </message>
+    <message>
+        <source>This key expired.</source>
+        <translation>此键已过期。</translation>
+    </message>
+    <message>
+        <source>This key was changed at %1.</source>
+        <translation>此键在%1 被修改。</translation>
+    </message>
+    <message>
+        <source>This key was deleted.</source>
+        <translation>此键已被删除。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change or an unsaved edit. Apply or discard those first.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个有暂存变更或未保存编辑的键。请先应用或丢弃它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply or discard that first.</source>
+        <translation>未暂存任何内容：这与你对 %1 的未保存编辑或暂存变更冲突。请先保存、应用或丢弃它。</translation>
+    </message>
+</context>
+<context>
     <name>PlanText</name>
     <message>
         <source>Step</source>
@@ -8496,6 +8561,16 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>App references</source>
         <translation>应用引用</translation>
+    </message>
+    <message>
+        <source>This key had a lease or a TTL. Without one it will never expire.</source>
+        <translation>此键原来有租约或 TTL。没有它们，此键将永不过期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This changes %Ln secret(s).</source>
+        <translation>
+            <numerusform>这会更改 %Ln 个机密。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11104,8 +11179,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>changed by others</source>
-        <translation>已被他人修改</translation>
+        <source>changed in the cluster</source>
+        <translation>已在集群中更改</translation>
     </message>
 </context>
 <context>
@@ -12432,17 +12507,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
 </context>
 <context>
-    <name>ThreeWay</name>
-    <message>
-        <source>Only the first %1 lines are shown.</source>
-        <translation>只显示前 %1 行。</translation>
-    </message>
-    <message>
-        <source>Unchanged lines: %1</source>
-        <translation>未改动的行：%1</translation>
-    </message>
-</context>
-<context>
     <name>TlsText</name>
     <message>
         <source>This key needs a passphrase.</source>
@@ -13185,6 +13249,14 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <translation>
             <numerusform>%Ln 个键超过了 etcd 默认的请求上限 %1 字节，可能被拒绝。第一个是 %2，共 %3 字节。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>conflicts unknown</source>
+        <translation>冲突未知</translation>
+    </message>
+    <message>
+        <source>It is not known whether they were changed after the source was written.</source>
+        <translation>无法得知它们是否在来源写出之后被修改过。</translation>
     </message>
 </context>
 <context>
@@ -16131,16 +16203,16 @@ Not available: %2</source>
         <translation>请在变更历史中选择一项。</translation>
     </message>
     <message>
-        <source>The undo is staged for review.</source>
-        <translation>撤销会先暂存，供你检查。</translation>
-    </message>
-    <message>
         <source>Clear the change history and its previous values from this computer? These changes can no longer be undone.</source>
         <translation>从本机清除变更历史及其中的旧值？清除后，这些变更将无法撤销。</translation>
     </message>
     <message>
         <source>Clear History</source>
         <translation>清除历史</translation>
+    </message>
+    <message>
+        <source>Undo stages the opposite change, for you to review and apply.</source>
+        <translation>撤销会暂存相反的变更，供你检查并应用。</translation>
     </message>
 </context>
 <context>
@@ -17235,112 +17307,6 @@ Not available: %2</source>
     <message>
         <source>To continue, type the cluster name (%1):</source>
         <translation>要继续，请输入集群名称（%1）：</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictSheet</name>
-    <message>
-        <source>Merges all changes that do not conflict. You edit the rest, with both versions shown above.</source>
-        <translation>合并所有不冲突的修改。其余部分由你编辑，两个版本显示在上方。</translation>
-    </message>
-    <message>
-        <source>Merges both changes in the editor. You check the result and save it.</source>
-        <translation>在编辑器中合并双方的修改，由你检查结果并保存。</translation>
-    </message>
-    <message>
-        <source>This key has another value now, probably from a restored backup. Your edit is kept but not saved.</source>
-        <translation>此键现在是另一个值，可能来自恢复的备份。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Click Again to Overwrite %1</source>
-        <comment>revision 812</comment>
-        <translation>再次点击以覆盖%1</translation>
-    </message>
-    <message>
-        <source>Overwrite Theirs…</source>
-        <translation>覆盖对方的…</translation>
-    </message>
-    <message>
-        <source>Discards your edit. You can undo that.</source>
-        <translation>丢弃你的编辑。此操作可以撤销。</translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>解决冲突</translation>
-    </message>
-    <message>
-        <source>Merge Both Changes</source>
-        <translation>合并双方的修改</translation>
-    </message>
-    <message>
-        <source>Back to Editor</source>
-        <translation>返回编辑器</translation>
-    </message>
-    <message>
-        <source>Another client deleted this key after %1. Your edit is kept but not saved.</source>
-        <translation>其他客户端在%1 之后删除了此键。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Another client created this key at %1. Your text is kept but not saved.</source>
-        <translation>其他客户端在%1 创建了此键。你的文本仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Another client changed this key from %1 to %2. Your edit is kept but not saved.</source>
-        <translation>其他客户端已将此键从%1 修改为%2。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Accept Theirs</source>
-        <translation>采用对方的</translation>
-    </message>
-    <message>
-        <source>Accept Deletion</source>
-        <translation>接受删除</translation>
-    </message>
-    <message>
-        <source>Recreate</source>
-        <translation>重新创建</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ConflictView</name>
-    <message>
-        <source>Alt+Down and Alt+Up move between changes.</source>
-        <translation>按 Alt+Down 和 Alt+Up 在各处修改间跳转。</translation>
-    </message>
-    <message>
-        <source>Base</source>
-        <translation>基准</translation>
-    </message>
-    <message>
-        <source>Mine</source>
-        <translation>我的</translation>
-    </message>
-    <message>
-        <source>Theirs</source>
-        <translation>对方的</translation>
-    </message>
-    <message>
-        <source>No conflicts: the changes do not overlap.</source>
-        <translation>无冲突：双方的修改不重叠。</translation>
-    </message>
-    <message>
-        <source>%1: %2.</source>
-        <comment>whose value, a line of it</comment>
-        <translation>%1：%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln conflict(s): both sides changed the lines marked “!”.</source>
-        <translation>
-            <numerusform>%Ln 处冲突：标有“!”的行双方都修改了。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Only one side changed the lines marked “*”.</source>
-        <translation>标有“*”的行只有一方修改。</translation>
-    </message>
-    <message>
-        <source>Both made the same change to the lines marked “=”.</source>
-        <translation>标有“=”的行，双方做了相同的修改。</translation>
     </message>
 </context>
 <context>
@@ -19444,6 +19410,12 @@ Not available: %2</source>
         <source>Searched the new and previous value of each event.</source>
         <translation>已搜索每个事件的新值和旧值。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln event(s) copied</source>
+        <translation>
+            <numerusform>已复制 %Ln 个事件</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -19561,14 +19533,6 @@ Not available: %2</source>
     <message>
         <source>Set TTL…</source>
         <translation>设置 TTL…</translation>
-    </message>
-    <message>
-        <source>Change TTL Anyway</source>
-        <translation>仍然更改 TTL</translation>
-    </message>
-    <message>
-        <source>The TTL of %1 was not changed, because you left the key during the check. Set it again.</source>
-        <translation>%1 的 TTL 未更改，因为你在检查期间离开了该键。请重新设置。</translation>
     </message>
 </context>
 <context>
@@ -19781,10 +19745,6 @@ Not available: %2</source>
         <translation>要将生产集群 %2 中的 %1 写入临时文件吗？</translation>
     </message>
     <message>
-        <source>The file is not encrypted, and only you can read it. It is removed when you save or discard the edit. Your editor may keep its own copies.</source>
-        <translation>该文件未加密，仅您可读。保存或丢弃编辑后，文件即被删除。您的编辑器可能会保留自己的副本。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -19851,6 +19811,10 @@ Not available: %2</source>
     <message>
         <source>Open in an external editor. Saving there updates this edit.</source>
         <translation>已在外部编辑器中打开。在那里保存会更新此编辑。</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
+        <translation>该文件未加密，只有你能读取。在没有未保存编辑的情况下关闭该键的标签时，它会被删除。你的编辑器可能会保留自己的副本。</translation>
     </message>
 </context>
 <context>
@@ -22213,10 +22177,6 @@ Not available: %2</source>
         <translation>已复制%1的值</translation>
     </message>
     <message>
-        <source>Keys at This Revision</source>
-        <translation>此修订版本的键</translation>
-    </message>
-    <message>
         <source>Compare with previous</source>
         <translation>与上一版本比较</translation>
     </message>
@@ -22227,10 +22187,6 @@ Not available: %2</source>
     <message>
         <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
         <translation>只读取了最新的版本。更早的版本请使用“此修订版本的键”。</translation>
-    </message>
-    <message>
-        <source>Save or discard your edit first.</source>
-        <translation>请先保存或丢弃你的编辑。</translation>
     </message>
     <message>
         <source>Restoring attaches the key to the lease it had then, %1.</source>
@@ -22296,6 +22252,18 @@ Not available: %2</source>
         <source>Show in WAL</source>
         <translation>在 WAL 中显示</translation>
     </message>
+    <message>
+        <source>Replace your unsaved edit of this key with the selected version?</source>
+        <translation>要用所选版本替换你对此键的未保存编辑吗？</translation>
+    </message>
+    <message>
+        <source>Replace the staged change of this key with the selected version?</source>
+        <translation>要用所选版本替换此键的暂存变更吗？</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>
@@ -22325,10 +22293,6 @@ Not available: %2</source>
     <message>
         <source>Not saved. Open the key to see why: %1</source>
         <translation>未保存。打开此键可查看原因：%1</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比较</translation>
     </message>
     <message>
         <source>Allow Writing…</source>
@@ -22371,18 +22335,6 @@ Not available: %2</source>
         <translation>解决冲突</translation>
     </message>
     <message>
-        <source>This key was changed at %1. Your edit, based on %2, is kept.</source>
-        <translation>此键已在 %1 被修改。你基于 %2 的编辑已保留。</translation>
-    </message>
-    <message>
-        <source>Not deleted because another client changed it: %1</source>
-        <translation>已被其他客户端修改，未删除：%1</translation>
-    </message>
-    <message>
-        <source>Not saved because another client changed it: %1</source>
-        <translation>已被其他客户端修改，未保存：%1</translation>
-    </message>
-    <message>
         <source>Unknown whether this key was deleted: %1</source>
         <translation>无法确定此键是否已删除：%1</translation>
     </message>
@@ -22391,24 +22343,24 @@ Not available: %2</source>
         <translation>无法确定此键是否已保存：%1</translation>
     </message>
     <message>
-        <source>This key expired. Your edit is kept.</source>
-        <translation>此键已过期。你的编辑仍保留。</translation>
+        <source>Not deleted because it was changed meanwhile: %1</source>
+        <translation>未删除，因为它在此期间已被修改：%1</translation>
     </message>
     <message>
-        <source>Another client deleted this key. Your edit is kept.</source>
-        <translation>其他客户端删除了此键。你的编辑仍保留。</translation>
+        <source>Not saved because it was changed meanwhile: %1</source>
+        <translation>未保存，因为它在此期间已被修改：%1</translation>
     </message>
     <message>
-        <source>Recreate</source>
-        <translation>重新创建</translation>
+        <source>%1 Your edit is kept.</source>
+        <translation>%1你的编辑已保留。</translation>
     </message>
     <message>
-        <source>Nothing was deleted: another client saved %1, which is shown now.</source>
-        <translation>未删除：其他客户端保存了%1，现已显示。</translation>
+        <source>Recreate…</source>
+        <translation>重新创建…</translation>
     </message>
     <message>
-        <source>Another client already deleted this key.</source>
-        <translation>此键已被其他客户端删除。</translation>
+        <source>Nothing was deleted. %1</source>
+        <translation>未删除任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -22530,6 +22482,14 @@ Not available: %2</source>
         <source>Updated to %1 by another client</source>
         <translation>已被其他客户端更新到%1</translation>
     </message>
+    <message>
+        <source>This key is staged to be deleted or renamed. Stage your edit instead?</source>
+        <translation>此键已暂存为删除或重命名。要改为暂存你的编辑吗？</translation>
+    </message>
+    <message>
+        <source>Replace Staged Change</source>
+        <translation>替换暂存的变更</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -22556,10 +22516,6 @@ Not available: %2</source>
     <message>
         <source>You can copy, rename or delete them together.</source>
         <translation>可以一起复制、重命名或删除。</translation>
-    </message>
-    <message>
-        <source>Not staged, because another change is staged already: %1.</source>
-        <translation>因已有其他暂存的变更而未暂存：%1。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln change(s) staged. Keys created from now on are not included.</source>
@@ -22850,33 +22806,6 @@ Not available: %2</source>
     <message>
         <source>Restore a Namespace</source>
         <translation>恢复命名空间</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KubernetesQuestion</name>
-    <message>
-        <source>Kubernetes Objects</source>
-        <translation>Kubernetes 对象</translation>
-    </message>
-    <message>
-        <source>Write Anyway</source>
-        <translation>仍然写入</translation>
-    </message>
-    <message>
-        <source>Bypass the Kubernetes API server in %1?</source>
-        <translation>要在 %1 中绕过 Kubernetes API 服务器吗？</translation>
-    </message>
-    <message>
-        <source>Click, or press Space. Enter does not confirm.</source>
-        <translation>请点击或按空格键。回车键不会确认。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Delete Anyway</source>
-        <translation>仍然删除</translation>
     </message>
 </context>
 <context>
@@ -25081,6 +25010,25 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::MaskCopier</name>
+    <message>
+        <source>The secret was copied.</source>
+        <translation>机密已复制。</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Value</source>
+        <translation>复制值(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>全选(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Masked text is not copied. Choose Show Values first.</source>
+        <translation>不会复制已遮盖的文本。请先选择“显示值”。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::MeasureSheet</name>
     <message>
         <source>Measure the database of %1 exactly?</source>
@@ -25954,10 +25902,6 @@ Not available: %2</source>
         <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
     </message>
     <message>
-        <source>This key already has a staged change. Your text is kept.</source>
-        <translation>此键已有暂存的变更。你的文本仍保留。</translation>
-    </message>
-    <message>
         <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
         <translation>此键已存在（%1）。未写入任何内容，你的文本仍保留。</translation>
     </message>
@@ -25984,6 +25928,10 @@ Not available: %2</source>
     <message>
         <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
         <translation>集群未响应，但“%1”现在是这个值，很可能就是你创建的。重试会再创建一个键。</translation>
+    </message>
+    <message>
+        <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
+        <translation>此键已有暂存的变更或未保存的编辑。你的文本已保留。</translation>
     </message>
 </context>
 <context>
@@ -27854,12 +27802,6 @@ Not available: %2</source>
         <source>Nothing was staged, because %1 already has the same values.</source>
         <translation>未暂存任何内容，因为 %1 已有相同的值。</translation>
     </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::RecoveryBars</name>
@@ -28506,10 +28448,6 @@ Not available: %2</source>
         <translation>已暂存 %1。未变化的键、锁的键和空目录已跳过。</translation>
     </message>
     <message>
-        <source>Skipped %1 with a change already staged.</source>
-        <translation>已跳过 %1，因为已有暂存的更改。</translation>
-    </message>
-    <message>
         <source>Replay</source>
         <translation>重新播放</translation>
     </message>
@@ -28926,6 +28864,18 @@ Not available: %2</source>
         <source>This key changed again. That change is merged after you finish here.</source>
         <translation>此键再次被修改。在此完成后将合并该修改。</translation>
     </message>
+    <message>
+        <source>Discard My Edit</source>
+        <translation>丢弃我的编辑</translation>
+    </message>
+    <message>
+        <source>Overwrite Theirs…</source>
+        <translation>覆盖对方的…</translation>
+    </message>
+    <message>
+        <source>%1 Your edit is kept but not saved.</source>
+        <translation>%1你的编辑已保留，但尚未保存。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoreCommandsView</name>
@@ -29085,10 +29035,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Staged %1. Skipped %2 with another staged change.</source>
-        <translation>已暂存 %1。跳过了已有其他暂存更改的 %2。</translation>
-    </message>
-    <message>
         <source>Check Only Selected</source>
         <translation>仅勾选所选项</translation>
     </message>
@@ -29107,6 +29053,10 @@ Not available: %2</source>
     <message>
         <source>%1 · restore preview</source>
         <translation>%1 · 恢复预览</translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>已暂存 %1。</translation>
     </message>
 </context>
 <context>
@@ -29314,12 +29264,12 @@ Not available: %2</source>
         <translation>差异</translation>
     </message>
     <message>
-        <source>%1 Their change does not conflict with yours.</source>
-        <translation>%1对方的修改与你的不冲突。</translation>
-    </message>
-    <message>
         <source>Merge Both</source>
         <translation>合并两者</translation>
+    </message>
+    <message>
+        <source>%1 The two changes can be merged.</source>
+        <translation>%1这两处变更可以合并。</translation>
     </message>
 </context>
 <context>
@@ -29459,13 +29409,6 @@ Not available: %2</source>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>新行尚未暂存。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RowTextView</name>
-    <message>
-        <source>Masked text is not copied. Choose Show Values first.</source>
-        <translation>不会复制已遮盖的文本。请先选择“显示值”。</translation>
     </message>
 </context>
 <context>
@@ -29667,6 +29610,34 @@ Not available: %2</source>
     <message>
         <source>The diff is not ready yet.</source>
         <translation>仍在计算差异。</translation>
+    </message>
+    <message>
+        <source>Overwrite Anyway</source>
+        <translation>仍然覆盖</translation>
+    </message>
+    <message>
+        <source>Overwrite in %1</source>
+        <translation>在 %1 中覆盖</translation>
+    </message>
+    <message>
+        <source>Recreate Anyway</source>
+        <translation>仍然重新创建</translation>
+    </message>
+    <message>
+        <source>Recreate in %1</source>
+        <translation>在 %1 中重新创建</translation>
+    </message>
+    <message>
+        <source>Saving overwrites that change.</source>
+        <translation>保存会覆盖该变更。</translation>
+    </message>
+    <message>
+        <source>Saving creates it again.</source>
+        <translation>保存会重新创建它。</translation>
+    </message>
+    <message>
+        <source>To give it its lease or a TTL, choose Stage.</source>
+        <translation>要为它设置原租约或 TTL，请选择“暂存”。</translation>
     </message>
 </context>
 <context>
@@ -30602,41 +30573,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::SettleSheet</name>
-    <message>
-        <source>Delete Theirs</source>
-        <translation>删除对方的</translation>
-    </message>
-    <message>
-        <source>Keep Mine</source>
-        <translation>保留我的</translation>
-    </message>
-    <message>
-        <source>%1 Your choice is staged, not written.</source>
-        <translation>%1你的选择会被暂存，而不会写入。</translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts</source>
-        <translation>解决冲突</translation>
-    </message>
-    <message>
-        <source>Merge Both</source>
-        <translation>合并两者</translation>
-    </message>
-    <message>
-        <source>Accept Theirs</source>
-        <translation>采用对方的</translation>
-    </message>
-    <message>
-        <source>Resolve the conflict in %1</source>
-        <translation>解决 %1 的冲突</translation>
-    </message>
-    <message>
-        <source>Recreate</source>
-        <translation>重新创建</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::Sheet</name>
     <message>
         <source>Cancel</source>
@@ -31244,10 +31180,6 @@ These steps restore it:</source>
         <translation>此用户无权写入此键。</translation>
     </message>
     <message>
-        <source>Compare…</source>
-        <translation>比较…</translation>
-    </message>
-    <message>
         <source>Stage</source>
         <translation>暂存</translation>
     </message>
@@ -31343,6 +31275,26 @@ These steps restore it:</source>
     <message>
         <source>The keys share one new lease, which expires %1 after you apply and is not kept alive.</source>
         <translation>这些键共用一个新租约，它在应用后 %1 过期，且不会续约。</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>Delete Theirs</source>
+        <translation>删除对方的</translation>
+    </message>
+    <message>
+        <source>Keep Mine</source>
+        <translation>保留我的</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>采用对方的</translation>
     </message>
 </context>
 <context>
@@ -31505,12 +31457,6 @@ These steps restore it:</source>
         <source>%Ln file(s) skipped</source>
         <translation>
             <numerusform>已跳过 %Ln 个文件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
         </translation>
     </message>
 </context>
@@ -31812,6 +31758,22 @@ These steps restore it:</source>
     <message>
         <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
         <translation>未暂存任何内容。%1 的此字段不是字符串（%2）。要改为字符串，请加上引号。</translation>
+    </message>
+    <message>
+        <source>Copy V&amp;alue</source>
+        <translation>复制值(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Select a cell of a value first.</source>
+        <translation>请先选择值的单元格。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. This row has no such field.</source>
+        <translation>未复制任何内容。此行没有该字段。</translation>
+    </message>
+    <message>
+        <source>Value copied</source>
+        <translation>值已复制</translation>
     </message>
 </context>
 <context>
@@ -32330,33 +32292,6 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ThreeSides</name>
-    <message>
-        <source>Comparing…</source>
-        <translation>正在比较…</translation>
-    </message>
-    <message>
-        <source>Base, %1</source>
-        <translation>基准，%1</translation>
-    </message>
-    <message>
-        <source>Mine</source>
-        <translation>我的</translation>
-    </message>
-    <message>
-        <source>Theirs, %1</source>
-        <translation>对方的，%1</translation>
-    </message>
-    <message>
-        <source>Theirs: deleted</source>
-        <translation>对方的：已删除</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TimeSlider</name>
     <message>
         <source>compacted before r %1</source>
@@ -32461,10 +32396,6 @@ The certificate claims, without proof: %3</source>
         <translation>未暂存：已暂存对它的删除</translation>
     </message>
     <message>
-        <source>Nothing was written: another client changed it first.</source>
-        <translation>未写入：其他客户端已抢先修改。</translation>
-    </message>
-    <message>
         <source>Keep-alive stopped</source>
         <translation>保活已停止</translation>
     </message>
@@ -32477,20 +32408,24 @@ The certificate claims, without proof: %3</source>
         <translation>保活已停止：它已过期或被删除。</translation>
     </message>
     <message>
-        <source>Keep-alive stopped: another client replaced it.</source>
-        <translation>保活已停止：它已被其他客户端替换。</translation>
-    </message>
-    <message>
-        <source>Keep-alive stopped: another client removed the TTL.</source>
-        <translation>保活已停止：TTL 已被其他客户端移除。</translation>
-    </message>
-    <message>
         <source>Keep-alive stopped: the cluster did not answer. It may expire.</source>
         <translation>保活已停止：集群未响应。它可能会过期。</translation>
     </message>
     <message>
         <source>Keep-alive stopped, so it will expire. %1</source>
         <translation>保活已停止，它将会过期。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was written because it was changed meanwhile.</source>
+        <translation>未写入任何内容，因为它在此期间已被修改。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: it was replaced.</source>
+        <translation>保活已停止：它已被替换。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: its TTL was removed.</source>
+        <translation>保活已停止：它的 TTL 已被移除。</translation>
     </message>
 </context>
 <context>
@@ -32988,6 +32923,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>All comparisons succeeded. “Then” ran at %1.</source>
         <translation>比较全部成立。已在%1 执行“则”分支。</translation>
+    </message>
+    <message>
+        <source>Transaction copied</source>
+        <translation>事务已复制</translation>
     </message>
 </context>
 <context>
@@ -33628,12 +33567,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The key was modified concurrently.</source>
         <translation>该键在此期间已被修改。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
-        </translation>
     </message>
     <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
@@ -35122,6 +35055,45 @@ Not available: %2</source>
     <message>
         <source>Pages</source>
         <translation>页面</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WriteQuestion</name>
+    <message>
+        <source>Review</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Write Anyway</source>
+        <translation>仍然写入</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>仍然删除</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>This is a production cluster.</source>
+        <translation>这是生产集群。</translation>
+    </message>
+    <message>
+        <source>Bypass the Kubernetes API server in %1?</source>
+        <translation>要在 %1 中绕过 Kubernetes API 服务器吗？</translation>
+    </message>
+    <message>
+        <source>Write to %1?</source>
+        <translation>要写入 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>请点击或按空格键。回车键不会确认。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>

@@ -193,7 +193,7 @@ void WorkOffer::takeOver(const QString &path)
             }
             if (WorkKeeper *const keeper = m_keys.workKeeper())
                 keeper->addStoredSecrets(*work);
-            if (!restoreWork(*work, m_keys.drafts(), m_keys.journal(), m_keys.stage(), m_keys.templates()))
+            if (!m_keys.pending().restore(*work, m_keys.templates()))
                 return m_view.showInformation(
                     tr("Some edits were restored. The rest stay on disk, because this tab has other edits of "
                        "the same keys or no space for the previous values."));

@@ -180,7 +180,7 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
     const auto restore = [this, &space, path, left, topic] {
         m_view.messages().dismiss(topic);
         // A key that is edited here keeps this edit, and the other one stays on disk.
-        bool isAllBack = space.stage().restore(left.staged) == 0;
+        bool isAllBack = space.pending().restoreStaged(left.staged) == 0;
         for (const Draft &draft : left.drafts)
             isAllBack = space.drafts().restore(draft) && isAllBack;
         if (space.drafts().restoreNewKey(left.newKey) && isAllBack)

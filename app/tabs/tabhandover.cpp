@@ -31,7 +31,7 @@ bool moveWork(KeySpace &from, KeySpace &to)
     for (const QByteArray &key : from.drafts().keys())
         work.drafts += *from.drafts().find(key);
     work.newKey = from.drafts().newKey();
-    if (!restoreWork(work, to.drafts(), to.journal(), to.stage(), to.templates()))
+    if (!to.pending().restore(work, to.templates()))
         return false;
     if (WorkKeeper *const keeper = to.workKeeper()) {
         if (!from.workPath().isEmpty())
@@ -43,7 +43,7 @@ bool moveWork(KeySpace &from, KeySpace &to)
     for (const Draft &draft : work.drafts)
         from.drafts().remove(draft.key);
     from.drafts().setNewKey({});
-    from.stage().dropIf([](const StagedChange &) { return true; });
+    from.pending().discardStaged([](const StagedChange &) { return true; });
     return true;
 }
 

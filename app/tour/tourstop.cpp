@@ -123,7 +123,8 @@ TourStop changesStop()
                           return;
                       const QByteArray value =
                           QByteArray(read->entry->value).replace("\"percent\":25", "\"percent\":50");
-                      keys.stage().restore({sharedChange({.write = Write::save(*read->entry, value)})});
+                      keys.pending().restoreStaged(
+                          {sharedChange({.write = Write::save(*read->entry, value)})});
                   });
     };
     return {.workspace = "changes",

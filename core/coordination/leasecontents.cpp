@@ -77,14 +77,13 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
 {
     std::vector<Write> removals;
     std::ranges::transform(seen.entries, std::back_inserter(removals), &Write::remove);
-    CheckedWrites checked = CheckedWrites::of(std::move(removals));
-    checked.isRevocation = true;
-    checked.isPart = seen.entries.size() < seen.keys.size();
-    auto reading = afterCheck<LeaseContents>(checkWrites(keys.store(), keys.guard(), {}, std::move(checked)),
-                                             &board, [&board, &keys, id = seen.id] {
-                                                 return readContents(board.leases(), keys.store(), id,
-                                                                     LeaseBoard::mostLastKeys);
-                                             });
+    const CheckedWrites checked{.writes = WriteList::apart(std::move(removals)),
+                                .isPart = seen.entries.size() < seen.keys.size(),
+                                .isRevocation = true};
+    auto reading = afterCheck<LeaseContents>(
+        checkWrites(keys.store(), keys.guard(), checked, {}), &board, [&board, &keys, id = seen.id] {
+            return readContents(board.leases(), keys.store(), id, LeaseBoard::mostLastKeys);
+        });
     return chained<qint64>(
         std::move(reading), &board, [&board, &keys, seenKeys = seen.keys](const Result<LeaseContents> &now) {
             if (!now) {

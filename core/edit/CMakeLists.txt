@@ -1,6 +1,8 @@
 etcdscope_room(
   edit
   SOURCES
+  author.cpp
+  author.h
   bulk/bulkcopy.cpp
   bulk/bulkcopy.h
   bulk/bulkdelete.cpp
@@ -23,10 +25,13 @@ etcdscope_room(
   draft.cpp
   draft.h
   guard/appchecker.h
+  guard/consent.h
   guard/writecheck.cpp
   guard/writecheck.h
   guard/writeguard.cpp
   guard/writeguard.h
+  guard/writereview.cpp
+  guard/writereview.h
   guard/writevalidation.cpp
   guard/writevalidation.h
   journal.cpp
@@ -41,6 +46,8 @@ etcdscope_room(
   openkey.h
   orderedcreation.cpp
   orderedcreation.h
+  pendingchanges.cpp
+  pendingchanges.h
   removal.cpp
   removal.h
   renewal.cpp
@@ -59,8 +66,6 @@ etcdscope_room(
   stage/stagedchange.h
   stage/staging.cpp
   stage/staging.h
-  stage/unstage.cpp
-  stage/unstage.h
   templatestore.h
   uploadwindow.cpp
   uploadwindow.h

@@ -13,8 +13,17 @@ Write Draft::write() const
     if (!saving.expected) {
         saving.lease = lease;
         saving.timeToLive = timeToLive;
+        saving.hadExpiry = base.lease != 0 || base.timeToLive;
     }
     return saving;
+}
+
+Draft Draft::rebased(const std::optional<Entry> &now) const
+{
+    Draft next = *this;
+    next.base = now.value_or(Entry{.key = key, .lease = base.lease, .timeToLive = base.timeToLive});
+    next.isNew = !now;
+    return next;
 }
 
 DraftStore::DraftStore(QObject *parent)

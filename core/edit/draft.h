@@ -16,7 +16,7 @@ struct Draft
 {
     QByteArray key;
     Entry base;         ///< the key as it was when the edit began; saving compares the key with it
-    bool isNew = false; ///< the key did not exist; `base` is empty
+    bool isNew = false; ///< the key did not exist; `base` has only the expiry that it had before
     QByteArray value;
     /// For a new key that was unstaged: how it was to expire.
     LeaseChoice lease = {};
@@ -27,6 +27,8 @@ struct Draft
 
     /// The write that saves the edit.
     [[nodiscard]] Write write() const;
+    /// Returns the edit as one of `now`, which it then overwrites; empty = it creates the key again.
+    [[nodiscard]] Draft rebased(const std::optional<Entry> &now) const;
 };
 
 /// The fields of the New Key form, as typed. They need not be valid.

@@ -82,6 +82,22 @@ RunTag Journal::newRun(RunTag::Kind kind, quint64 undoes)
     return {m_lastId, kind, undoes};
 }
 
+const JournalEntry *Journal::lastWriteOf(const QByteArray &key, qint64 revision) const
+{
+    for (auto one = m_runs.rbegin(); one != m_runs.rend(); ++one) {
+        const JournalRun &run = one->second;
+        const JournalRun::Summary &sum = run.summary();
+        if (sum.position.value <= revision ||
+            !(key.startsWith(sum.prefix) || (sum.renamed > 0 && key.startsWith(sum.newPrefix))))
+            continue;
+        for (qsizetype i = 0; i < run.size(); ++i) {
+            if (run.at(i).key == key && run.at(i).position.value > revision)
+                return &run.at(i);
+        }
+    }
+    return nullptr;
+}
+
 const JournalRun *Journal::find(quint64 id) const
 {
     const auto found = m_runs.find(id);

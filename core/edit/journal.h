@@ -144,6 +144,8 @@ public:
     [[nodiscard]] const std::map<quint64, JournalRun> &runs() const { return m_runs; }
     /// Null if the run has written nothing, or is forgotten. Valid until changed().
     [[nodiscard]] const JournalRun *find(quint64 id) const;
+    /// The newest entry of `key` that was written after `revision`, or null. Valid until changed().
+    [[nodiscard]] const JournalEntry *lastWriteOf(const QByteArray &key, qint64 revision) const;
     [[nodiscard]] qsizetype byteSize() const { return m_bytes; }
     [[nodiscard]] qsizetype byteLimit() const { return m_limit; }
     /// Returns how many runs would be forgotten to make room for a new one of this size.
@@ -155,6 +157,8 @@ public:
 signals:
     /// A run has written something. A large run emits this very often.
     void added(quint64 id);
+    /// A run has renamed a key, also if the journal does not keep that. The position may be invalid.
+    void renamed(const QByteArray &from, const QByteArray &to, etcdscope::Position position);
     void changed();
     /// After restore().
     void restored();

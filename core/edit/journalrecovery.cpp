@@ -173,16 +173,16 @@ void JournalRecovery::removeWrittenWork()
         const JournalEntry &entry = m_settled.at(*place);
         return entry.after == value && revision <= (entry.before ? entry.before->modRevision : 0);
     };
-    std::vector<Stage::Replacement> written;
+    StagedChanges written;
     for (const SharedChange &change : m_keys.stage().changes()) {
         const Write &write = change->write;
         const bool wasApplied =
             m_run.tag.kind == RunTag::Kind::Staged || m_run.tag.kind == RunTag::Kind::Undo;
         if ((wasApplied || !write.changesExpiry()) &&
             wasWritten(write.key, write.expected ? write.expected->modRevision : 0, write.valueAfter()))
-            written.emplace_back(change, nullptr);
+            written += change;
     }
-    m_keys.stage().update(std::move(written));
+    m_keys.pending().removeWritten(written);
     for (const QByteArray &key : m_keys.drafts().keys()) {
         const Draft *const draft = m_keys.drafts().find(key);
         if (draft && wasWritten(key, draft->base.modRevision, draft->value))

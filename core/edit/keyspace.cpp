@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 
-#include "core/edit/bulk/bulkcopy.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/journalrecovery.h"
 #include "core/edit/renewal.h"
 #include "core/edit/savedwork.h"
@@ -12,31 +12,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// Unsaved edits go along with the keys that were renamed, unless there is an edit under the new name.
-void moveDrafts(DraftStore &drafts, const BulkRun &run)
-{
-    const BulkPlan &plan = run.plan();
-    const BulkMapping &mapping = static_cast<const BulkCopy &>(run).mapping();
-    const QList<QByteArray> edited = drafts.keys();
-    for (const QByteArray &key : edited) {
-        const quint32 number = plan.lowerBound(key);
-        if (number == plan.size() || plan.key(number) != key || run.outcomeOf(number) != KeyOutcome::Done)
-            continue;
-        Draft draft = *drafts.find(key);
-        // A run can rest several times. An edit that began after it is one of a new key with the old name.
-        if (draft.base.modRevision > plan.position().value)
-            continue;
-        draft.key = mapping.nameFor(plan, number);
-        draft.base.key = draft.key;
-        if (drafts.restore(draft))
-            drafts.remove(key);
-    }
-}
-
-} // namespace
-
 KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *parent)
     : QObject(parent)
     , m_store(std::move(store))
@@ -45,18 +20,18 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_writer(*m_store, m_journal, m_guard)
     , m_bulk(*m_store, m_journal, m_guard)
     , m_preferences(std::make_unique<Preferences>())
-    , m_apply(std::make_unique<StageApply>(*this))
+    , m_pending(m_journal, *m_preferences)
+    , m_apply(std::make_unique<StageApply>(*this, m_pending.m_stage))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
     useJobs(m_ownJobs);
     followQuietRefreshes(*this);
+    m_guard.setValidator(
+        [this](std::shared_ptr<const Writes> writes) { return validateRun(*this, std::move(writes)); });
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
-        BulkRun *const run = m_bulk.current();
-        if (run)
+        if (BulkRun *const run = m_bulk.current())
             m_jobs->add(*run, this);
-        if (run && run->kind() == BulkKind::Rename)
-            connect(run, &Job::finished, this, [this, run] { moveDrafts(m_drafts, *run); });
     });
 }
 
@@ -70,7 +45,8 @@ KeySpace::~KeySpace()
 WorkKeeper &KeySpace::keepWork(const QString &path)
 {
     Q_ASSERT(!m_work);
-    m_work = std::make_unique<WorkKeeper>(m_drafts, m_journal, m_stage, m_templates, path);
+    m_work =
+        std::make_unique<WorkKeeper>(m_pending.m_drafts, m_journal, m_pending.m_stage, m_templates, path);
     const auto passRules = [this] { m_work->setSecretRules(m_preferences->rules().secrets()); };
     connect(m_preferences.get(), &Preferences::changed, m_work.get(), passRules);
     passRules();
@@ -90,12 +66,12 @@ void KeySpace::stopKeepingWork()
 
 qsizetype KeySpace::draftsInMemoryOnly() const
 {
-    const NewKeyDraft &newKey = m_drafts.newKey();
-    if (!m_drafts.isKept() || !m_work)
-        return m_drafts.isKept() ? 0 : m_drafts.size() + (newKey.isEmpty() ? 0 : 1);
+    const NewKeyDraft &newKey = m_pending.m_drafts.newKey();
+    if (!m_pending.m_drafts.isKept() || !m_work)
+        return m_pending.m_drafts.isKept() ? 0 : m_pending.m_drafts.size() + (newKey.isEmpty() ? 0 : 1);
     const SecretFilter &secrets = m_work->secrets();
-    const qsizetype withheld = std::ranges::count_if(m_drafts.keys(), [&](const QByteArray &key) {
-        const Draft &draft = *m_drafts.find(key);
+    const qsizetype withheld = std::ranges::count_if(m_pending.m_drafts.keys(), [&](const QByteArray &key) {
+        const Draft &draft = *m_pending.m_drafts.find(key);
         return secrets.withholds(draft) || hasDecryptedText(draft);
     });
     return withheld + (secrets.withholds(newKey.name.toUtf8(), newKey.value) ? 1 : 0);
@@ -103,16 +79,16 @@ qsizetype KeySpace::draftsInMemoryOnly() const
 
 qsizetype KeySpace::changesInMemoryOnly() const
 {
-    if (!m_drafts.isKept() || !m_work)
-        return m_drafts.isKept() ? 0 : m_stage.counts().changes;
-    return m_stage.counts().changes -
-           std::ranges::count_if(m_work->secrets().passed(m_stage.changes()),
+    if (!m_pending.m_drafts.isKept() || !m_work)
+        return m_pending.m_drafts.isKept() ? 0 : m_pending.m_stage.counts().changes;
+    return m_pending.m_stage.counts().changes -
+           std::ranges::count_if(m_work->secrets().passed(m_pending.m_stage.changes()),
                                  [](const SharedChange &change) { return !change->isNewName(); });
 }
 
 bool KeySpace::keepsTemplate(const QString &text) const
 {
-    return m_drafts.isKept() && !(m_work && m_work->secrets().withholdsTemplate(text));
+    return m_pending.m_drafts.isKept() && !(m_work && m_work->secrets().withholdsTemplate(text));
 }
 
 void KeySpace::useJobs(JobList &jobs)

@@ -7,6 +7,7 @@
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
+#include "core/edit/pendingchanges.h"
 #include "core/edit/stage/stage.h"
 #include "core/edit/templatestore.h"
 #include "core/edit/workkeeper.h"
@@ -47,12 +48,13 @@ public:
     [[nodiscard]] KeyIndex &index() { return m_index; }
     [[nodiscard]] LiveFeed &feed() { return m_feed; }
     [[nodiscard]] const LiveFeed &feed() const { return m_feed; }
-    [[nodiscard]] DraftStore &drafts() { return m_drafts; }
+    [[nodiscard]] PendingChanges &pending() { return m_pending; }
+    [[nodiscard]] DraftStore &drafts() { return m_pending.drafts(); }
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] WriteGuard &guard() { return m_guard; }
     [[nodiscard]] KeyWriter &writer() { return m_writer; }
     [[nodiscard]] BulkRunner &bulk() { return m_bulk; }
-    [[nodiscard]] Stage &stage() { return m_stage; }
+    [[nodiscard]] const Stage &stage() const { return m_pending.stage(); }
     [[nodiscard]] StageApply &apply() { return *m_apply; }
     [[nodiscard]] TemplateStore &templates() { return m_templates; }
     [[nodiscard]] Preferences &preferences() { return *m_preferences; }
@@ -101,14 +103,13 @@ private:
     std::unique_ptr<KeyStore> m_store;
     KeyIndex m_index;
     LiveFeed m_feed;
-    DraftStore m_drafts;
     Journal m_journal;
     WriteGuard m_guard;
     KeyWriter m_writer;
     BulkRunner m_bulk;
-    Stage m_stage;
     TemplateStore m_templates;
     std::unique_ptr<Preferences> m_preferences;
+    PendingChanges m_pending;
     AppServices m_appServices;
     Leases *m_leases = nullptr;
     std::unique_ptr<StageApply> m_apply;

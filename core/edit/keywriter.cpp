@@ -46,66 +46,64 @@ KeyWriter::KeyWriter(KeyStore &store, Journal &journal, WriteGuard &guard, QObje
 
 KeyWriter::~KeyWriter() = default;
 
-quint64 KeyWriter::start(const Write &write)
+quint64 KeyWriter::start(const Write &write, const Consent &consent)
 {
-    return startAll({write});
+    return startAll({write}, consent);
 }
 
-quint64 KeyWriter::startAll(std::vector<Write> writes)
+quint64 KeyWriter::startAll(std::vector<Write> writes, const Consent &consent)
 {
-    return begin(m_journal.newRun(), std::move(writes));
+    return begin(m_journal.newRun(), std::move(writes), consent);
 }
 
-quint64 KeyWriter::startUndo(const Write &write, quint64 undone)
+quint64 KeyWriter::startUndo(const Write &write, quint64 undone, const Consent &consent)
 {
     Write strict = write;
+    strict.isUndo = isUndoOf(m_journal, undone);
+    strict.isVerbatim = true;
     if (write.wanted == Write::Wanted::Gone) // the same value with another lease is somebody else's key
         strict.lease = LeaseChoice::detach();
-    return begin(m_journal.newRun(RunTag::Kind::Undo, undone), {strict});
+    return begin(m_journal.newRun(RunTag::Kind::Undo, undone), {strict}, consent);
 }
 
-quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes)
+quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes, const Consent &consent)
 {
     const quint64 id = tag.id;
     const QByteArray key = writes.front().key;
     const TimeToLive timeToLive = writes.front().timeToLive;
+    const WriteReview review(m_store, m_guard, tag, WriteList::apart(std::move(writes)), consent);
     m_runs.push_back({id, key, nullptr, {}});
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
-        // The time of the lease would run while the guard asks.
-        m_runs.back().granting =
-            afterCheck<LeaseState>(
-                checkWrites(m_store, m_guard, tag, CheckedWrites::of(writes).in(m_journal, tag)), this,
-                [this, timeToLive] { return m_leases->grant(timeToLive.seconds); })
-                .then(this, [this, tag, id, key, writes](const Result<LeaseState> &lease) {
-                    if (lease)
-                        commit(tag, writes, lease->id);
-                    else
-                        end(id, {.kind = WriteOutcome::Kind::Failed, .key = key, .error = lease.error()});
-                });
+        m_runs.back().granting = afterCheck<LeaseState>(review.pass(), this, [this, timeToLive] {
+                                     return m_leases->grant(timeToLive.seconds);
+                                 }).then(this, [this, review, id, key](const Result<LeaseState> &lease) {
+            if (lease)
+                commit(review, key, lease->id);
+            else
+                end(id, {.kind = WriteOutcome::Kind::Failed, .key = key, .error = lease.error()});
+        });
     } else {
-        commit(tag, std::move(writes), 0);
+        commit(review, key, 0);
     }
     emit started(key);
     return id;
 }
 
-void KeyWriter::commit(const RunTag &tag, std::vector<Write> writes, qint64 newLease)
+void KeyWriter::commit(WriteReview review, const QByteArray &key, qint64 newLease)
 {
-    const QByteArray key = writes.front().key;
-    std::vector<std::vector<Write>> groups;
-    for (Write &write : writes) {
-        if (newLease != 0) {
-            write.lease = LeaseChoice::attach(newLease);
-            write.timeToLive = TimeToLive::keep();
-        } else if (m_leases && write.timeToLive.kind == TimeToLive::Kind::None &&
-                   write.lease.kind == LeaseChoice::Kind::Keep) {
-            write.lease = LeaseChoice::detach();
-        }
-        groups.push_back({std::move(write)});
-    }
-    auto work = std::make_unique<WriteRun>(
-        m_store, m_journal, m_guard, std::make_unique<WriteList>(std::move(groups)),
-        writes.size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone, nullptr, tag);
+    if (m_leases)
+        review.assignLeases([newLease](quint32, LeaseChoice &lease, TimeToLive &time) {
+            if (newLease != 0) {
+                lease = LeaseChoice::attach(newLease);
+                time = TimeToLive::keep();
+            } else if (time.kind == TimeToLive::Kind::None && lease.kind == LeaseChoice::Kind::Keep) {
+                lease = LeaseChoice::detach();
+            }
+        });
+    const RunTag tag = review.tag();
+    const auto persistence =
+        review.writes()->size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone;
+    auto work = std::make_unique<WriteRun>(std::move(review), m_journal, persistence);
     WriteRun *const run = work.get();
     connect(run, &Job::finished, this, [this, tag, run, key, newLease] {
         const WriteOutcome outcome = summaryOf(*run, key);
@@ -121,15 +119,28 @@ void KeyWriter::commit(const RunTag &tag, std::vector<Write> writes, qint64 newL
     run->start();
 }
 
-quint64 KeyWriter::createInOrder(const QByteArray &directory, const QByteArray &value, TimeToLive timeToLive)
+quint64 KeyWriter::createInOrder(const QByteArray &directory, const QByteArray &value, TimeToLive timeToLive,
+                                 const Consent &consent)
 {
-    const quint64 id = m_journal.newRun().id;
-    auto work = std::make_unique<OrderedCreation>(m_store, m_journal, directory, value, timeToLive);
-    connect(work.get(), &OrderedCreation::finished, this,
-            [this, id](const WriteOutcome &outcome) { end(id, outcome); });
-    m_runs.push_back({id, directory, std::move(work), {}});
+    const RunTag tag = m_journal.newRun();
+    const auto create = [this, id = tag.id, directory, value, timeToLive](const Result<void> &passed) {
+        if (!passed)
+            return end(id, {.kind = WriteOutcome::Kind::Failed, .key = directory, .error = passed.error()});
+        auto work = std::make_unique<OrderedCreation>(m_store, m_journal, directory, value, timeToLive);
+        connect(work.get(), &OrderedCreation::finished, this,
+                [this, id](const WriteOutcome &outcome) { end(id, outcome); });
+        std::ranges::find(m_runs, id, &Run::id)->work = std::move(work);
+    };
+    const Write write = Write::create(directory, value, LeaseChoice::detach(), timeToLive);
+    m_runs.push_back({tag.id, directory, nullptr, {}});
+    Call<void> &reviewing = m_runs.back().reviewing;
+    reviewing = WriteReview(m_store, m_guard, tag, WriteList::apart({write}), consent).pass();
+    if (reviewing.isActive())
+        reviewing.then(this, create);
+    else
+        create({});
     emit started(directory);
-    return id;
+    return tag.id;
 }
 
 Call<WriteOutcome> KeyWriter::outcomeOf(quint64 run) const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/guard/writereview.h"
 #include "core/edit/journal.h"
 #include "core/edit/write.h"
 #include "core/edit/writeoutcome.h"
@@ -14,8 +15,6 @@
 #include <vector>
 
 namespace etcdscope {
-
-class WriteGuard;
 
 /// Writes single keys for the panels of a window. Each write has a WriteRun of its own, which belongs to this
 /// object. So closing a panel never cancels a write.
@@ -33,20 +32,20 @@ public:
     void useLeases(Leases *leases) { m_leases = leases; }
 
     /// Sends a write, and never sends it a second time. Returns the id of its run.
-    quint64 start(const Write &write);
+    quint64 start(const Write &write, const Consent &consent = {});
     /// The same for the write that takes back the run `undone`.
-    quint64 startUndo(const Write &write, quint64 undone);
+    quint64 startUndo(const Write &write, quint64 undone, const Consent &consent = {});
     /// Writes one key or more, all with the same time to live. A key that somebody else has changed is left
     /// alone. The outcome is that of the first key that was not written, if there is one; see
     /// WriteOutcome::written.
-    quint64 startAll(std::vector<Write> writes);
+    quint64 startAll(std::vector<Write> writes, const Consent &consent = {});
     /// Creates a key in `directory`. The server chooses the name, and WriteOutcome::key tells it. Returns the
     /// id of the run. Nothing can be compared here, so a second call creates a second key.
     ///
     /// If no answer came, the outcome is Unknown and its key is the directory. If the directory has a new key
     /// with this value, that key is `theirs`. It may be the key that this call created.
     quint64 createInOrder(const QByteArray &directory, const QByteArray &value,
-                          TimeToLive timeToLive = TimeToLive::none());
+                          TimeToLive timeToLive = TimeToLive::none(), const Consent &consent = {});
     /// Waits for the end of a run. Call it at most once for each run, right after the run was started.
     /// Cancelling the call does not cancel the write.
     [[nodiscard]] Call<WriteOutcome> outcomeOf(quint64 run) const;
@@ -68,10 +67,11 @@ private:
         std::unique_ptr<QObject> work;
         Promise<WriteOutcome> promise;
         Call<LeaseState> granting = {};
+        Call<void> reviewing = {}; // of a key whose name the server chooses
     };
 
-    quint64 begin(const RunTag &tag, std::vector<Write> writes);
-    void commit(const RunTag &tag, std::vector<Write> writes, qint64 newLease);
+    quint64 begin(const RunTag &tag, std::vector<Write> writes, const Consent &consent);
+    void commit(WriteReview review, const QByteArray &key, qint64 newLease);
     void end(quint64 run, WriteOutcome outcome);
 
     KeyStore &m_store;

@@ -12,16 +12,6 @@ namespace etcdscope {
 namespace {
 constexpr int restTime = 60; // milliseconds without another choice: longer than the repeat of a key held down
 constexpr int readingPause = 150; // milliseconds between two readings of a key that changes all the time
-/// What stays staged after the value of a key was saved: the change of its lease, or nothing.
-SharedChange restOf(Write staged, const QByteArray &saved)
-{
-    if (!staged.expected || !staged.changesExpiry())
-        return nullptr;
-    staged.wanted = Write::Wanted::Unchanged;
-    staged.expected->value = saved;
-    return sharedChange({staged});
-}
-
 } // namespace
 
 OpenKey::OpenKey(KeySpace &keys, QObject *parent)
@@ -83,6 +73,12 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
         if (bool(before) != bool(m_staged) || (before && before->write.value != m_staged->write.value))
             emit opened();
     });
+    const auto followAuthor = [this] {
+        if (m_state == State::Absent || isOvertaken())
+            emit factsChanged();
+    };
+    connect(&keys.writer(), &KeyWriter::finished, this, followAuthor, Qt::QueuedConnection);
+    connect(&keys.jobs(), &JobList::changed, this, followAuthor, Qt::QueuedConnection);
     // After a renaming the draft has another key, and nothing is left to show. Queued, because a save also
     // removes the draft, and only then changes the state.
     const auto draftChanged = [this](const QByteArray &changed) {
@@ -111,6 +107,7 @@ void OpenKey::open(const QByteArray &key, const std::optional<Entry> &known)
     m_error.reset();
     m_readAt = {};
     m_wasDeleted = false;
+    m_last = {.key = key};
     m_readAgain = false;
     m_isInDoubt = false;
     const bool rested = !m_sinceChoice.isValid() || m_sinceChoice.elapsed() > 2 * restTime;
@@ -226,13 +223,13 @@ void OpenKey::take(const std::optional<Entry> &entry, Position at)
     const bool sameFacts = m_current == entry;
     // Services write the same value again and again to renew a lease or a time to live.
     const bool sameValue = entry && m_current && entry->value == m_current->value;
+    m_last = m_current.value_or(m_last);
     m_current = entry;
     const bool settled = settleUnknown();
     followSameValue();
     const State next = entry ? State::Present : State::Absent;
     if (first || next != m_state) {
         m_wasDeleted = !first && hadEntry && !entry;
-        m_lastRevision = before;
         setState(next);
         return;
     }
@@ -256,9 +253,34 @@ void OpenKey::take(const std::optional<Entry> &entry, Position at)
         emit followed(before);
 }
 
-bool OpenKey::hasExpired() const
+/// The key as the user knew it before it was changed or deleted.
+Entry OpenKey::former() const
 {
-    return m_wasDeleted && m_lastRevision > 0 && m_keys.index().expiredAt(m_key) >= m_lastRevision;
+    const Draft *const edited = draft();
+    return m_wasDeleted || !edited ? m_last : edited->base;
+}
+
+Author OpenKey::author() const
+{
+    const Author author = authorOf(m_keys, former(), m_current);
+    if (author == Author::You || m_current || former().lease == 0)
+        return author;
+    return !m_hasLeaseEnded ? Author::Unknown : *m_hasLeaseEnded ? Author::Expiry : author;
+}
+
+void OpenKey::askForLease()
+{
+    m_hasLeaseEnded.reset();
+    m_askingLease.cancel();
+    const qint64 lease = former().lease.idIfKnown();
+    if (m_state != State::Absent || lease == 0 || !m_keys.leases())
+        return;
+    m_askingLease = m_keys.leases()->state(lease, false);
+    m_askingLease.then(this, [this](const Result<LeaseState> &state) {
+        if (state)
+            m_hasLeaseEnded = !state->exists();
+        emit factsChanged();
+    });
 }
 
 /// A newer revision of the value that an edit started from is nothing that the edit could collide with.
@@ -341,6 +363,7 @@ void OpenKey::pollIfBehind()
 void OpenKey::setState(State state)
 {
     m_state = state;
+    askForLease();
     emit opened();
 }
 
@@ -453,22 +476,19 @@ void OpenKey::rebase()
     const Draft *edited = draft();
     if (!edited)
         return;
-    Draft next = *edited;
-    next.base = m_current.value_or(Entry{.key = m_key});
-    next.isNew = !m_current;
-    m_keys.drafts().put(next);
+    m_keys.drafts().put(edited->rebased(m_current));
     m_troubles.remove(m_key);
     emit factsChanged();
 }
 
 /// Other writes of the same key may end meanwhile, such as the renewal of its time to live: each outcome
 /// comes through the call of its own write. It comes also when another key is open by then.
-quint64 OpenKey::write(const Write &write)
+quint64 OpenKey::write(const Write &write, const Consent &consent)
 {
     KeyWriter &writer = m_keys.writer();
     Writing &writing = m_writing[write.key];
-    const quint64 run = writer.start(write);
-    writing = {write.valueAfter(), writer.outcomeOf(run), write.valueAfter() ? m_staged : nullptr};
+    const quint64 run = writer.start(write, consent);
+    writing = {write, writer.outcomeOf(run), write.valueAfter() ? m_staged : nullptr};
     writing.outcome.then(this, [this](const Result<WriteOutcome> &result) {
         if (result)
             writeFinished(*result);
@@ -476,86 +496,75 @@ quint64 OpenKey::write(const Write &write)
     return run;
 }
 
-quint64 OpenKey::save()
+Write OpenKey::saving(bool overwrites) const
 {
-    const Draft *edited = draft();
-    if (!edited || isWriting())
+    Write write = (overwrites ? draft()->rebased(m_current) : *draft()).write();
+    if (write.expected)
+        return write;
+    if (staged() && staged()->changesExpiry() && !staged()->expected) {
+        write.lease = staged()->lease;
+        write.timeToLive = staged()->timeToLive;
+    } else if (!write.changesExpiry()) {
+        write.lease = LeaseChoice::detach();
+        write.timeToLive = TimeToLive::none();
+    }
+    return write;
+}
+
+quint64 OpenKey::save(const Consent &consent)
+{
+    if (!draft() || isWriting())
         return 0;
     m_troubles.remove(m_key);
-    Write saving = edited->isNew || edited->base.modRevision == 0 ? Write::create(m_key, edited->value)
-                                                                  : Write::save(edited->base, edited->value);
-    if (staged() && !saving.expected) {
-        saving.lease = staged()->lease;
-        saving.timeToLive = staged()->timeToLive;
-    } else if (edited->write().changesExpiry()) {
-        saving = edited->write();
-    }
-    const quint64 run = write(saving);
+    const quint64 run = write(saving(), consent);
     emit factsChanged();
     return run;
 }
 
-void OpenKey::stage()
+bool OpenKey::stage(bool isVerbatim)
 {
-    const Draft *edited = draft();
-    if (!edited || isWriting())
-        return;
-    m_keys.stage().put({edited->write()});
-    m_keys.drafts().remove(m_key);
+    if (!draft() || isWriting())
+        return true;
+    if (!m_keys.pending().stageEdits({m_key}, isVerbatim).isEmpty())
+        return false;
     m_troubles.remove(m_key);
     emit opened();
+    return true;
 }
 
-void OpenKey::remove(const Entry &entry)
+void OpenKey::remove(const Entry &entry, const Consent &consent)
 {
     if (m_writing.contains(entry.key))
         return;
-    write(Write::remove(entry));
+    write(Write::remove(entry), consent);
+    emit factsChanged();
+}
+
+void OpenKey::removeUnread(const QByteArray &key, const Consent &consent)
+{
+    if (m_writing.contains(key))
+        return;
+    write(Write::removeUnread(key), consent);
     emit factsChanged();
 }
 
 void OpenKey::writeFinished(const WriteOutcome &outcome)
 {
     const auto it = m_writing.find(outcome.key);
-    const std::optional<QByteArray> wrote = std::move(it->second.value);
+    const Write sent = std::move(it->second.write);
     const SharedChange included = it->second.staged;
     m_writing.erase(it);
+
+    const bool isSaved = outcome.kind == WriteOutcome::Kind::Done && sent.valueAfter();
     if (outcome.kind != WriteOutcome::Kind::Done)
         m_troubles.insert(outcome.key, outcome);
-    else if (wrote)
-        settleDraft(outcome, *wrote);
+    else if (isSaved)
+        m_keys.pending().settleEdit(sent, outcome.position);
     if (outcome.key == m_key && m_state != State::Nothing)
-        takeOutcome(outcome, wrote);
-    const SharedChange left = m_keys.stage().find(outcome.key);
-    if (outcome.kind == WriteOutcome::Kind::Done && included && left &&
-        left->write.valueAfter() == included->write.value)
-        m_keys.stage().update({{left, restOf(left->write, *wrote)}});
-    emit written(outcome, !wrote);
-}
-
-void OpenKey::removeUnread(const QByteArray &key)
-{
-    if (m_writing.contains(key))
-        return;
-    write(Write::removeUnread(key));
-    emit factsChanged();
-}
-
-void OpenKey::settleDraft(const WriteOutcome &outcome, const QByteArray &wrote)
-{
-    const Draft *edited = m_keys.drafts().find(outcome.key);
-    if (!edited)
-        return;
-    if (edited->value == wrote) {
-        m_keys.drafts().remove(outcome.key);
-        return;
-    }
-    // Edited on while the write was under way: what was written is where the rest starts from.
-    Draft next = *edited;
-    next.isNew = false;
-    next.base.value = wrote;
-    next.base.modRevision = outcome.position.value;
-    m_keys.drafts().put(next);
+        takeOutcome(outcome, sent.valueAfter());
+    if (isSaved) // only now, or the editor would show the former value for a moment
+        m_keys.pending().settleStaged(sent, included);
+    emit written(outcome, !sent.valueAfter());
 }
 
 void OpenKey::takeOutcome(const WriteOutcome &outcome, const std::optional<QByteArray> &wrote)
@@ -565,7 +574,7 @@ void OpenKey::takeOutcome(const WriteOutcome &outcome, const std::optional<QByte
     const bool known = done || outcome.kind == WriteOutcome::Kind::Conflict;
     if (known) {
         const State before = m_state;
-        m_lastRevision = m_current ? m_current->modRevision : 0;
+        m_last = m_current.value_or(m_last);
         if (done && wrote) {
             Entry entry = m_current.value_or(Entry{.key = m_key, .createRevision = outcome.position.value});
             entry.value = *wrote;
@@ -579,7 +588,7 @@ void OpenKey::takeOutcome(const WriteOutcome &outcome, const std::optional<QByte
         m_wasDeleted = !m_current && before == State::Present;
         m_state = m_current ? State::Present : State::Absent;
         if (m_state != before)
-            emit opened();
+            setState(m_state);
         else if (!draft())
             emit valueReplaced();
     }

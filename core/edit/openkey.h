@@ -2,11 +2,14 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/author.h"
 #include "core/edit/draft.h"
+#include "core/edit/guard/consent.h"
 #include "core/edit/keywriter.h"
 #include "core/edit/stage/stagedchange.h"
 #include "core/store/accessrights.h"
 #include "core/store/keystore.h"
+#include "core/store/leases.h"
 
 #include <QElapsedTimer>
 #include <QHash>
@@ -69,8 +72,8 @@ public:
     [[nodiscard]] StoreFeatures features() const;
     /// Whether the key was deleted while it was open.
     [[nodiscard]] bool wasDeleted() const { return m_wasDeleted; }
-    /// Whether the key was deleted because its time to live ran out.
-    [[nodiscard]] bool hasExpired() const;
+    /// Who has deleted the key, or else has changed it since the draft began.
+    [[nodiscard]] Author author() const;
 
     /// The unsaved edit, or null.
     [[nodiscard]] const Draft *draft() const;
@@ -108,15 +111,17 @@ public:
     /// Accepts the present key of the cluster as the base of the draft. The next save() overwrites that key.
     void rebase();
 
+    /// The write that save() would send. Requires a draft. With `overwrites`, it is as after rebase().
+    [[nodiscard]] Write saving(bool overwrites = false) const;
     /// Writes the draft if the key in the cluster still equals base(). Creates the key if it did not exist.
     /// Returns the id of the run; 0 = nothing is written.
-    quint64 save();
-    /// Moves the draft to the stage.
-    void stage();
+    quint64 save(const Consent &consent = {});
+    /// Moves the draft to the stage. Returns false if it stays; see PendingChanges::stageEdits().
+    bool stage(bool isVerbatim = false);
     /// Deletes a key if the cluster still has it with the revision of `entry`.
-    void remove(const Entry &entry);
+    void remove(const Entry &entry, const Consent &consent = {});
     /// Deletes a key that the user may not read, whatever its value is.
-    void removeUnread(const QByteArray &key);
+    void removeUnread(const QByteArray &key, const Consent &consent = {});
 
 signals:
     /// Another key was opened, or everything about the open key may have changed.
@@ -136,7 +141,7 @@ private:
     /// A write that was started here.
     struct Writing
     {
-        std::optional<QByteArray> value; ///< empty for a deletion
+        Write write;
         Call<WriteOutcome> outcome;
         SharedChange staged; ///< the write includes this change
     };
@@ -152,10 +157,11 @@ private:
     void compareWithIndex();
     void feedChanged();
     void pollIfBehind();
+    [[nodiscard]] Entry former() const;
+    void askForLease();
     void setState(State state);
-    quint64 write(const Write &write);
+    quint64 write(const Write &write, const Consent &consent);
     void writeFinished(const WriteOutcome &outcome);
-    void settleDraft(const WriteOutcome &outcome, const QByteArray &wrote);
     void takeOutcome(const WriteOutcome &outcome, const std::optional<QByteArray> &wrote);
 
     KeySpace &m_keys;
@@ -168,7 +174,9 @@ private:
     Position m_readAt;
     qint64 m_readTime = 0;
     bool m_wasDeleted = false;
-    qint64 m_lastRevision = 0; // of the key before it was deleted
+    Entry m_last;                        // the key before it was deleted
+    std::optional<bool> m_hasLeaseEnded; // of the deleted key
+    Call<LeaseState> m_askingLease;
     bool m_readAgain = false;
     bool m_isShown = true;
     bool m_isInDoubt = false; // the feed was interrupted, and a restored backup can have the same revisions

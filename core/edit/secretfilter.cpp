@@ -5,7 +5,6 @@
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
-#include "core/values/valuedecoder.h"
 
 #include <QRegularExpression>
 
@@ -15,31 +14,6 @@
 namespace etcdscope {
 
 namespace {
-
-const std::shared_ptr<const SecretRules> &rulesOrBuiltIn(const std::shared_ptr<const SecretRules> &rules)
-{
-    static const auto builtIn = std::make_shared<const SecretRules>();
-    return rules ? rules : builtIn;
-}
-
-/// Also decodes a small binary value, such as gzip or MessagePack. The GUI thread calls this for drafts.
-bool valueHoldsSecret(const std::shared_ptr<const SecretRules> &rules, const QByteArray &key,
-                      const QByteArray &value)
-{
-    constexpr qsizetype maxDecoded = qsizetype(64) * 1024;
-    if (rules->holdsSecret(key, value))
-        return true;
-    const QByteArrayView start = QByteArrayView(value).first(std::min<qsizetype>(value.size(), 16));
-    const bool isBinary = uchar(value.front()) >= 0x80 ||
-                          std::ranges::any_of(start, [](char byte) { return uchar(byte) < '\t'; });
-    if (!isBinary || value.size() > maxDecoded || hasObjectMagic(value))
-        return false;
-    Encoding encoding;
-    encoding.key = key;
-    encoding.secrets = rules;
-    return !decodeValue(value, encoding, {.bytes = maxDecoded, .needsTree = false}).error &&
-           hasSecretParts(value, encoding);
-}
 
 /// A transaction has its values in quotes, and each of them follows its key.
 bool transactionHoldsSecret(const SecretRules &rules, const QString &text)
@@ -62,7 +36,7 @@ bool SecretFilter::withholds(const QByteArray &name, const QByteArray &value) co
 {
     if (keepsAll || value.isEmpty() || isEncrypted(value))
         return false;
-    return (isClearSecret(name, value) || (!key && valueHoldsSecret(rulesOrBuiltIn(rules), name, value))) &&
+    return (isClearSecret(name, value) || (!key && holdsSecretQuickly(rules, name, value))) &&
            !stored.contains(value);
 }
 
@@ -81,7 +55,7 @@ bool SecretFilter::withholds(const JournalEntry &entry) const
 bool SecretFilter::withholdsTemplate(const QString &text) const
 {
     return !keepsAll &&
-           (quotesSecret(text) || (!key && transactionHoldsSecret(*rulesOrBuiltIn(rules), text))) &&
+           (quotesSecret(text) || (!key && transactionHoldsSecret(rules ? *rules : SecretRules(), text))) &&
            !stored.contains(text.toUtf8());
 }
 

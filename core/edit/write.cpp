@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/write.h"
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -73,9 +74,35 @@ bool Write::changesExpiry() const
     return lease.kind != LeaseChoice::Kind::Keep || timeToLive.kind != TimeToLive::Kind::Keep;
 }
 
+bool Write::losesExpiry() const
+{
+    if (wanted != Wanted::Value || timeToLive.kind == TimeToLive::Kind::Seconds || lease.id != 0)
+        return false;
+    if (!expected)
+        return hadExpiry;
+    const bool losesLease = expected->lease != 0 && changesExpiry();
+    return losesLease || (expected->timeToLive && timeToLive.kind == TimeToLive::Kind::None);
+}
+
+void Write::restoreExpiry(const Entry &former)
+{
+    if (former.timeToLive)
+        timeToLive = TimeToLive::of(std::max<qint64>(*former.timeToLive, 1));
+    else if (former.lease != 0)
+        lease = LeaseChoice::of(former.lease);
+}
+
 qint64 Write::leaseAfter() const
 {
     return lease.kind == LeaseChoice::Kind::Keep && expected ? expected->lease.stored() : lease.id;
+}
+
+std::shared_ptr<const Writes> WriteList::apart(std::vector<Write> writes)
+{
+    std::vector<std::vector<Write>> groups(writes.size());
+    for (size_t i = 0; i < writes.size(); ++i)
+        groups[i].push_back(std::move(writes[i]));
+    return std::make_shared<WriteList>(std::move(groups));
 }
 
 } // namespace etcdscope

@@ -4,6 +4,7 @@
 #include "core/store/change.h"
 #include "core/store/entry.h"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -43,9 +44,11 @@ struct Write
     /// A renaming is two writes: one deletes the old key, one creates the new key. Each names the other key
     /// here.
     QByteArray partner = {};
-    /// The value is copied to a new key, or restored from an older version. The validator skips it on the
-    /// stage.
+    /// The value is copied to a new key, or restored from an older version. The validator skips it.
     bool isVerbatim = false;
+    // These two are for the review, and are not saved.
+    bool isUndo = false;    ///< it takes back a write of this program, and is no redo
+    bool hadExpiry = false; ///< it brings back a key that had a lease or a time to live
 
     /// Changes the value of a key. The key keeps its lease and its time to live.
     [[nodiscard]] static Write save(const Entry &base, const QByteArray &value);
@@ -77,6 +80,10 @@ struct Write
     [[nodiscard]] bool isDirectory() const;
     /// Whether the write gives the key another lease or time to live, or none.
     [[nodiscard]] bool changesExpiry() const;
+    /// Whether a key that had a lease or a time to live gets a value, and neither of them.
+    [[nodiscard]] bool losesExpiry() const;
+    /// Lets a write that brings back `former` give it its lease or its time to live again.
+    void restoreExpiry(const Entry &former);
     /// Returns the lease that the key has afterwards; 0 = none.
     [[nodiscard]] qint64 leaseAfter() const;
     /// Returns the value that the key has afterwards; empty = the key is gone.
@@ -107,6 +114,9 @@ public:
         : m_groups(std::move(groups))
     {
     }
+
+    /// Each write is a group.
+    [[nodiscard]] static std::shared_ptr<const Writes> apart(std::vector<Write> writes);
 
     [[nodiscard]] quint32 size() const override { return quint32(m_groups.size()); }
     [[nodiscard]] std::vector<Write> at(quint32 group) const override { return m_groups[group]; }

@@ -2,7 +2,6 @@
 #include "core/edit/writerun.h"
 
 #include "core/base/diagnosticlog.h"
-#include "core/edit/guard/writecheck.h"
 #include "core/edit/uploadwindow.h"
 #include "core/edit/writebatch.h"
 
@@ -53,15 +52,14 @@ struct WriteRun::Flight
     qint64 bytesInFlight = 0; // of all flights at that moment
 };
 
-WriteRun::WriteRun(KeyStore &store, Journal &journal, WriteGuard &guard, std::unique_ptr<const Writes> writes,
-                   Persistence persistence, QObject *parent, const RunTag &tag)
+WriteRun::WriteRun(WriteReview review, Journal &journal, Persistence persistence, QObject *parent)
     : Job(Type::Bulk, State::Ready, parent)
-    , m_store(store)
+    , m_store(review.store())
     , m_journal(journal)
-    , m_guard(guard)
-    , m_writes(std::move(writes))
+    , m_review(std::move(review))
+    , m_writes(m_review.writes())
     , m_persistence(persistence)
-    , m_tag(tag.id != 0 ? tag : journal.newRun())
+    , m_tag(m_review.tag())
     , m_outcomes(m_writes->size(), quint8(Outcome::Pending))
     , m_largestBatch(std::numeric_limits<size_t>::max())
 {
@@ -100,7 +98,7 @@ void WriteRun::start()
     pump();
 }
 
-/// The guard asks first. Then the former values go to the disk.
+/// The review comes first. Then the former values go to the disk.
 void WriteRun::checkAndKeep()
 {
     const auto keep = [this] {
@@ -109,12 +107,7 @@ void WriteRun::checkAndKeep()
             m_keeping.then(this, [this](const Result<void> &) { pump(); });
         }
     };
-    const auto pending = [this](quint32 group) {
-        return outcomeOf(group) == Outcome::Pending ? m_writes->at(group) : std::vector<Write>();
-    };
-    m_keeping =
-        checkWrites(m_store, m_guard, m_tag,
-                    CheckedWrites{m_writes->size(), pending, m_writes->hasValues()}.in(m_journal, m_tag));
+    m_keeping = m_review.pass();
     if (!m_keeping.isActive())
         return keep();
     m_keeping.then(this, [this, keep](const Result<void> &checked) {
@@ -457,6 +450,10 @@ void WriteRun::done(quint32 group, const std::vector<Write> &writes, Position po
         m_journal.add(writes, m_tag, position);
     else
         m_journal.addMissing(m_tag, 1);
+    for (const Write &write : writes) {
+        if (write.wanted == Write::Wanted::Gone && !write.partner.isEmpty())
+            emit m_journal.renamed(write.key, write.partner, position);
+    }
 }
 
 void WriteRun::answeredAt(Position position)

@@ -3,6 +3,7 @@
 
 #include "core/base/backoff.h"
 #include "core/base/job.h"
+#include "core/edit/guard/writereview.h"
 #include "core/edit/journal.h"
 #include "core/edit/write.h"
 #include "core/edit/writeoutcome.h"
@@ -20,7 +21,6 @@
 namespace etcdscope {
 
 class UploadWindow;
-class WriteGuard;
 struct WriteBatch;
 
 /// Commits any number of writes. All of them go in one transaction if it has room for them, otherwise in
@@ -63,9 +63,8 @@ public:
     };
     static constexpr size_t mostExceptions = 1'000; ///< in exceptions(); count() has no such limit
 
-    /// `tag` names the run in the journal. Without one, the run takes a new one.
-    WriteRun(KeyStore &store, Journal &journal, WriteGuard &guard, std::unique_ptr<const Writes> writes,
-             Persistence persistence, QObject *parent = nullptr, const RunTag &tag = {});
+    /// `journal` is borrowed.
+    WriteRun(WriteReview review, Journal &journal, Persistence persistence, QObject *parent = nullptr);
     ~WriteRun() override;
 
     /// Sends a transaction only after the one before has ended. Call it before start().
@@ -75,7 +74,7 @@ public:
     /// Makes the run one part of a larger job, whose parts share `window`. Even writes that fit into one
     /// transaction may then take several. Call it before start().
     void shareWindow(std::shared_ptr<UploadWindow> window);
-    /// Sends the first writes before it returns, unless the journal is kept on disk or checkWrites() takes
+    /// Sends the first writes before it returns, unless the journal is kept on disk or the review takes
     /// longer. If the user declines its question, the run fails; resume() asks again.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
@@ -176,7 +175,7 @@ private:
     void rest(State state);
 
     Journal &m_journal;
-    WriteGuard &m_guard;
+    const WriteReview m_review;
     const std::shared_ptr<const Writes> m_writes;
     const Persistence m_persistence;
     const RunTag m_tag;
@@ -190,7 +189,7 @@ private:
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost
     std::vector<std::unique_ptr<Flight>> m_flights;
     std::shared_ptr<UploadWindow> m_window; // null unless the run takes several transactions on a remote link
-    Call<void> m_keeping;                   // the check of the guard, then the former values
+    Call<void> m_keeping;                   // the review, then the former values
     QTimer m_progress;
     QTimer m_retry;
     QTimer m_patience; // until a cancelled run stops waiting

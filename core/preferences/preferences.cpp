@@ -267,6 +267,18 @@ void Preferences::setEncryptionKeys(std::shared_ptr<const EncryptionKeys> keys)
     emit changed();
 }
 
+qint64 Preferences::revisionOfFolder(const QString &path, const QByteArray &place) const
+{
+    const QStringList saved = m_entries.value(entryName("folderRevision", path.toUtf8())).toStringList();
+    return saved.value(0) == QLatin1String(place.toHex()) ? saved.value(1).toLongLong() : 0;
+}
+
+void Preferences::setRevisionOfFolder(const QString &path, const QByteArray &place, qint64 revision)
+{
+    set(entryName("folderRevision", path.toUtf8()),
+        QStringList{QString::fromLatin1(place.toHex()), QString::number(revision)});
+}
+
 QVariant Preferences::tableChoice(const QByteArray &prefix, const char *name) const
 {
     return m_entries.value(entryName(name, prefix));

@@ -79,6 +79,11 @@ public:
     [[nodiscard]] QVariant tableChoice(const QByteArray &prefix, const char *name) const;
     void setTableChoice(const QByteArray &prefix, const char *name, const QVariant &choice);
 
+    /// The revision at which the keys were equal to a folder of files; 0 = unknown. `place` names the cluster
+    /// and the prefix.
+    [[nodiscard]] qint64 revisionOfFolder(const QString &path, const QByteArray &place) const;
+    void setRevisionOfFolder(const QString &path, const QByteArray &place, qint64 revision);
+
     [[nodiscard]] QByteArrayList favourites() const; ///< keys and folders, in byte order
     [[nodiscard]] bool isFavourite(const QByteArray &key) const;
     void setFavourite(const QByteArray &key, bool isFavourite);

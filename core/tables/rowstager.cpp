@@ -24,6 +24,7 @@ struct RowStager::Plan
     std::vector<Write> writes;
     std::vector<Link> links;
     std::optional<Refusal> refusal;
+    StagedChanges seen;
 
     void add(const Edit &edit, const Entry &row, const SharedChange &staged, const QList<TableIndex> &indexes)
     {
@@ -114,6 +115,7 @@ void RowStager::plan(const QList<TableIndex> &indexes)
         this,
         [edit = m_edits.front(), staged = m_keys.stage().changes(), indexes] {
             Plan made;
+            made.seen = staged;
             for (size_t i = 0; i < edit.rows.size() && !made.refusal; ++i)
                 made.add(edit, edit.rows[i], changeOf(staged, edit.rows[i].key), indexes);
             return made;
@@ -163,8 +165,9 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
     std::vector<Write> writes = plan.writes;
     for (const auto &[key, write] : linked)
         writes.push_back(write);
-    if (!writes.empty())
-        m_keys.stage().put(writes, indexedRows);
+    if (const QByteArray key = m_keys.pending().put(writes, plan.seen, indexedRows).blockedKey;
+        !key.isEmpty())
+        return finish(Refusal{.key = key, .isPending = true});
     emit staged(qint64(plan.writes.size()), qint64(linked.size()),
                 m_edits.front().kind == Edit::Kind::Create);
     finish({});

@@ -44,6 +44,7 @@ public:
         std::optional<Error> reading = {};
         bool isRenamed = false;    ///< `key` is a half of a staged renaming
         bool breaksObject = false; ///< `encoding` says why a Kubernetes API server could not read the row
+        bool isPending = false;    ///< the edit does not merge with what is pending for `key`
     };
 
     /// `keys` is borrowed.

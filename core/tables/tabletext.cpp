@@ -30,6 +30,12 @@ QByteArray tableLine(QByteArrayList cells, TableFormat format)
     return format == TableFormat::Markdown ? "| " + cells.join(" | ") + " |\n" : cells.join(separator) + '\n';
 }
 
+DecodedValue decodedForCopy(const TableLayout &layout, const TableRow &row)
+{
+    return row.problem ? DecodedValue{.datum = Datum::ofTextOrBytes(row.value())}
+                       : layout.decode(row.entry.key, row.value());
+}
+
 } // namespace
 
 std::optional<TableText> tableText(const TableContents &table, const std::vector<int> &places,
@@ -41,7 +47,8 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         const QByteArray name = path.isEmpty() ? "value" : columnName(path);
         names += names.contains(name) ? "value." + name : name;
     }
-    TableText written;
+    TableText written{.exit = ValueExit(format == TableFormat::Markdown ? ValueExit::Purpose::Reading
+                                                                        : ValueExit::Purpose::Data)};
     const auto lineOf = [&written, format](const QByteArrayList &cells) {
         if (format != TableFormat::Markdown)
             written.formulas += int(std::ranges::count_if(cells, looksLikeFormula));
@@ -58,8 +65,8 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         const TableRow &row = *table.rows[table.shown[place]];
         if (row.isFolder())
             continue;
-        const DecodedValue decoded = row.problem ? DecodedValue{.datum = Datum::ofTextOrBytes(row.value())}
-                                                 : layout.decode(row.entry.key, row.value());
+        DecodedValue decoded = decodedForCopy(layout, row);
+        written.exit.pass(decoded, row.value(), layout.encodingOf(row.entry.key));
         const std::optional<DecodedValue> expanded = layout.expand(decoded);
         QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
         Datum object{Datum::Kind::Map};
@@ -82,6 +89,22 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
     }
     written.text = format == TableFormat::Json ? '[' + lines.join(',') + "\n]\n" : lines.join();
     return written;
+}
+
+TableText cellText(const TableContents &table, int place, const FieldPath &path)
+{
+    const TableRow &row = *table.rows[table.shown[place]];
+    const DecodedValue decoded = decodedForCopy(table.layout, row);
+    const std::optional<DecodedValue> expanded = table.layout.expand(decoded);
+    const Datum *const field = findField(expanded && !path.isEmpty() ? expanded->datum : decoded.datum, path);
+    if (!field)
+        return {};
+    TableText copied{.text = fieldText(*field), .rows = 1};
+    Encoding encoding = table.layout.encodingOf(row.entry.key);
+    if (!path.isEmpty()) // the field is judged by its own name
+        encoding.key += '/' + path.last();
+    copied.exit.passExact(copied.text, encoding);
+    return copied;
 }
 
 } // namespace etcdscope

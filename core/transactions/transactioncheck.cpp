@@ -121,7 +121,7 @@ Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transactio
             [&store, &guard, range, examiner] { return examineRange(store, guard, range, examiner); });
     return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
         if (read)
-            return examiner->finish(store, 0);
+            return examiner->finish(store, {});
         Error error = read.error();
         error.fate = RequestFate::NotSent; // the transaction was not
         return answered<void>(error);

@@ -72,7 +72,10 @@ std::vector<Write> putsOf(const Transaction &transaction)
                 std::ranges::move(putsOf(*nested->transaction), std::back_inserter(writes));
             else if (const auto *const put = std::get_if<PutStep>(&step);
                      put && !put->keepValue && !put->isDirectory)
-                writes.push_back({.key = put->key, .value = put->value});
+                writes.push_back({.key = put->key,
+                                  .value = put->value,
+                                  .lease = put->lease,
+                                  .timeToLive = put->timeToLive});
         }
     }
     return writes;

@@ -23,6 +23,8 @@ etcdscope_room(
   filesource.h
   folderexport.cpp
   folderexport.h
+  foldermemory.cpp
+  foldermemory.h
   folderwriter.cpp
   folderwriter.h
   import/bundlereader.cpp
@@ -58,8 +60,6 @@ etcdscope_room(
   import/recognition.h
   import/repeatcheck.cpp
   import/repeatcheck.h
-  import/settingstext.cpp
-  import/settingstext.h
   import/textformat.cpp
   import/textreaders.h
   import/v2dumpreader.cpp

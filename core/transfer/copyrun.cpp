@@ -12,6 +12,7 @@
 #include "core/edit/uploadwindow.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
+#include "core/transfer/copyvalidation.h"
 
 #include <QDir>
 #include <QFile>
@@ -34,10 +35,11 @@ QString jobPath(const KeySpace &to)
 
 } // namespace
 
-CopyRun::CopyRun(CopyJob job, KeySpace &to)
+CopyRun::CopyRun(CopyJob job, KeySpace &to, Consent consent)
     : Job(Type::Copy, State::Ready)
     , m_job(std::move(job))
     , m_to(to)
+    , m_consent(std::move(consent))
     , m_path(jobPath(to))
     , m_isLeftOver(m_job.run != 0)
     , m_mayFindOwnWrites(m_job.run != 0)
@@ -258,15 +260,10 @@ void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
     m_step.then(this, [this, taken, fail](const Result<void> &read) {
         if (!read && read.error().kind != ErrorKind::Compacted) // then the keys count as new
             return fail(read.error());
-        // The guard asks first, so that no lease runs out meanwhile.
-        const CheckedWrites writes{
-            .groups = quint32(taken->size()),
-            .at = [this, taken](quint32 i) { return std::vector{m_job.choices.writeOf((*taken)[i])}; },
-            .isPart = m_afterPart.passed < m_job.total};
-        m_step = afterCheck<void>(checkWrites(m_to.store(), m_to.guard(), {m_job.run}, writes), this,
-                                  [this, taken] { return grantLeases(*taken); });
-        m_step.then(this, [this, taken, fail](const Result<void> &granted) {
-            granted ? write(*taken) : fail(granted.error());
+        const WriteReview review = reviewOf(*taken);
+        m_step = afterCheck<void>(review.pass(), this, [this, taken] { return grantLeases(*taken); });
+        m_step.then(this, [this, review, taken, fail](const Result<void> &granted) {
+            granted ? write(review, *taken) : fail(granted.error());
         });
     });
 }
@@ -310,22 +307,40 @@ Call<void> CopyRun::grantLeases(const std::vector<KeyPair> &pairs)
                        });
 }
 
-void CopyRun::write(const std::vector<KeyPair> &pairs)
+WriteReview CopyRun::reviewOf(const std::vector<KeyPair> &pairs) const
 {
-    std::vector<std::vector<Write>> groups;
+    const ValueOrigin origin = !m_job.source.file.isEmpty()                   ? ValueOrigin::File
+                               : m_from && m_from->store().features().changes ? ValueOrigin::Cluster
+                                                                              : ValueOrigin::Past;
+    std::vector<Write> writes;
+    writes.reserve(pairs.size());
+    for (const KeyPair &pair : pairs)
+        writes.emplace_back(m_job.choices.writeOf(pair)).isVerbatim =
+            isVerbatim(origin, pair.there.has_value());
+    return {m_to.store(),      m_to.guard(),
+            RunTag{m_job.run}, WriteList::apart(std::move(writes)),
+            m_consent,         m_afterPart.passed < m_job.total};
+}
+
+void CopyRun::write(WriteReview review, const std::vector<KeyPair> &pairs)
+{
+    std::vector<qint64> granted;
     m_originals.clear();
-    groups.reserve(pairs.size());
     for (const KeyPair &pair : pairs) {
         if (m_copied)
             m_originals.emplace_back(pair.source.key,
                                      CopiedKeys::Version::of(pair.source.modRevision, pair.source.value));
-        Write &write = groups.emplace_back().emplace_back(m_job.choices.writeOf(pair));
-        if (m_to.leases() && std::exchange(write.timeToLive, TimeToLive::none()).seconds > 0)
-            write.lease = LeaseChoice::attach(m_leases[{pair.source.lease.stored(), pair.seconds}].id);
+        const auto lease = m_leases.find({pair.source.lease.stored(), pair.seconds});
+        granted.push_back(lease == m_leases.end() ? 0 : lease->second.id);
     }
-    m_writes = std::make_unique<WriteRun>(m_to.store(), m_to.journal(), m_to.guard(),
-                                          std::make_unique<WriteList>(std::move(groups)),
-                                          WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
+    if (m_to.leases())
+        review.assignLeases(
+            [granted = std::move(granted)](quint32 group, LeaseChoice &lease, TimeToLive &time) {
+                if (std::exchange(time, TimeToLive::none()).seconds > 0)
+                    lease = LeaseChoice::attach(granted[group]);
+            });
+    m_writes =
+        std::make_unique<WriteRun>(std::move(review), m_to.journal(), WriteRun::Persistence::UntilDone);
     connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
     // A copy that is a single part stays one transaction if it fits.
     const bool hasSeveralParts = m_job.passed > 0 || m_afterPart.passed < m_job.total;

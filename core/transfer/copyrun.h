@@ -32,8 +32,9 @@ class CopyRun final : public Job
     Q_DISABLE_COPY_MOVE(CopyRun)
 
 public:
-    /// `to` is borrowed. resume() starts the copy.
-    CopyRun(CopyJob job, KeySpace &to);
+    /// `to` is borrowed. resume() starts the copy. The consent is not stored, so a copy that is left over is
+    /// reviewed again.
+    CopyRun(CopyJob job, KeySpace &to, Consent consent = {});
     ~CopyRun() override;
 
     /// Returns the copy that an earlier session has left unfinished; null if there is none, or if another tab
@@ -90,7 +91,8 @@ private:
     [[nodiscard]] Call<void> recoverJournal(const std::vector<KeyPair> &pairs);
     [[nodiscard]] Call<void> leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> &pairs);
     [[nodiscard]] Call<void> grantLeases(const std::vector<KeyPair> &pairs);
-    void write(const std::vector<KeyPair> &pairs);
+    [[nodiscard]] WriteReview reviewOf(const std::vector<KeyPair> &pairs) const;
+    void write(WriteReview review, const std::vector<KeyPair> &pairs);
     void takeOutcomes();
     void repeatPart();
     void forgetHistory();
@@ -100,6 +102,7 @@ private:
     CopyJob m_job;
     CopyJob m_afterPart; // the job once the part in hand is written, without that part's outcomes
     KeySpace &m_to;
+    const Consent m_consent;
     QPointer<KeySpace> m_from;
     const QString m_path; // empty = nothing is kept on disk
     std::unique_ptr<FileClaim> m_claim;

@@ -14,24 +14,18 @@ namespace etcdscope {
 
 namespace {
 
-struct CopiedValue
-{
-    QByteArray key;
-    QByteArray value;
-    std::optional<QByteArray> previous;
-};
-
 struct CopiedBatch
 {
     std::vector<Write> withSiblings;
-    std::vector<CopiedValue> alone;
+    std::vector<Write> alone;
 };
 
-ProblemReport validateAlone(const std::vector<CopiedValue> &values, const FormatRules &rules)
+ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules &rules)
 {
     ProblemReport report;
-    for (const auto &[key, value, previous] : values)
-        report.add(key, validate({value, rules.ruleOf(key).encoding, previous}).problems);
+    AppProblems none;
+    for (const Write &write : writes)
+        judgeWrite(write, rules.ruleOf(write.key).encoding, {}, none, report);
     return report;
 }
 
@@ -48,15 +42,15 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
         m_reports.try_emplace({pair.standing, pair.sort});
         m_firstKey = m_firstKey.isEmpty() ? pair.name : std::min(m_firstKey, pair.name);
         m_lastKey = std::max(m_lastKey, pair.name);
-        if (pair.source.kind != Entry::Kind::Value || isVerbatim(m_origin, pair.there.has_value()) ||
-            (pair.there && pair.there->value == value))
+        if (pair.source.kind != Entry::Kind::Value ||
+            (pair.there ? pair.there->value == value : m_origin != ValueOrigin::File))
             continue;
         CopiedBatch &batch = batches[{pair.standing, pair.sort}];
-        if (m_withSiblings++ < maxWithSiblings)
-            batch.withSiblings.push_back({.key = pair.name, .expected = pair.there, .value = value});
-        else
-            batch.alone.push_back(
-                {pair.name, value, pair.there ? std::optional(pair.there->value) : std::nullopt});
+        (m_withSiblings++ < maxWithSiblings ? batch.withSiblings : batch.alone)
+            .push_back({.key = pair.name,
+                        .expected = pair.there,
+                        .value = value,
+                        .isVerbatim = isVerbatim(m_origin, pair.there.has_value())});
     }
     const FormatRules &rules = destination.preferences().rules();
     for (auto &[group, batch] : batches) {

@@ -28,6 +28,8 @@ struct ExportRun::Writing
             counts.expiring += part->seconds[size_t(i)] != 0;
             counts.bytes += part->keys.value(i).size();
         }
+        if (part)
+            part->passThrough(exit, order.rules);
         Result<void> written = file->append(text);
         if (written && !part)
             written = file->replaceStart(order.format->head(facts, counts));
@@ -41,6 +43,7 @@ struct ExportRun::Writing
     Order order;
     std::optional<WholeFile::Writer> file;
     ExportCounts counts;
+    ValueExit exit;
     std::atomic<bool> isDecided = false; // by whoever comes first: stop(), or giving the file its name
 };
 
@@ -59,6 +62,11 @@ ExportRun::~ExportRun()
     m_writing->isDecided = true;
     QThreadPool::globalInstance()->start(
         [last = std::move(m_writing)] {}); // deleting a large file takes long
+}
+
+const ValueExit &ExportRun::exit() const
+{
+    return m_writing->exit;
 }
 
 void ExportRun::stop()

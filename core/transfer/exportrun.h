@@ -2,7 +2,9 @@
 #pragma once
 
 #include "core/base/job.h"
+#include "core/preferences/formatrules.h"
 #include "core/transfer/exportformat.h"
+#include "core/values/valueexit.h"
 
 #include <memory>
 
@@ -22,6 +24,7 @@ public:
         QByteArray prefix; ///< for the head
         std::shared_ptr<ExportFormat> format;
         qint64 expectedKeys = 0; ///< for total()
+        FormatRules rules = {};  ///< for exit()
     };
 
     /// Starts at once.
@@ -32,6 +35,7 @@ public:
     void stop() override;
 
     [[nodiscard]] const ExportCounts &counts() const { return m_counts; } ///< of what was written so far
+    [[nodiscard]] const ValueExit &exit() const;                          ///< once the job has finished
     [[nodiscard]] qint64 progress() const override { return facts().lookedAt(m_keysRead); }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
     [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); }

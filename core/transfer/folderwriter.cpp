@@ -48,6 +48,7 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
         return failureOfFolder(*m_listing->fault);
     if (!part)
         return finishPlan();
+    part->passThrough(m_plan.exit, m_order.rules);
     for (const QByteArray &key : part->leftOut) {
         if (key.startsWith(m_order.prefix))
             noteKey(key.sliced(m_order.prefix.size()));

@@ -4,6 +4,7 @@
 #include "core/transfer/import/diskfolder.h"
 #include "core/transfer/import/folderlisting.h"
 #include "core/transfer/keysource.h"
+#include "core/values/valueexit.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
@@ -32,6 +33,7 @@ struct FolderPlan
 
     qint64 written = 0;
     qint64 deleted = 0;
+    ValueExit exit = {}; ///< of all `keys`
 
     [[nodiscard]] qint64 writes() const { return created + replaced.size(); }
 };
@@ -52,6 +54,7 @@ public:
         /// Whether the source would give this key if it existed. Otherwise its file is not unmatched. Null =
         /// yes.
         std::function<bool(const QByteArray &key)> isListed = {};
+        FormatRules rules = {}; ///< for FolderPlan::exit
     };
 
     explicit FolderWriter(Order order);

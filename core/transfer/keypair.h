@@ -54,6 +54,9 @@ struct Mapping
     /// A key of the destination that was written later is Conflicting. Invalid = the position of the source
     /// if that is the same cluster, and otherwise the destination's position now.
     Position unchangedSince = {};
+    /// `unchangedSince` is where the source was read. Otherwise it is not known which keys have changed
+    /// since.
+    bool knowsConflicts = false;
 };
 
 /// What the user has decided about the keys of a copy.

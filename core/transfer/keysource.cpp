@@ -6,6 +6,7 @@
 #include "core/transfer/filesource.h"
 #include "core/transfer/matchingsource.h"
 #include "core/transfer/storesource.h"
+#include "core/values/valueexit.h"
 
 namespace etcdscope {
 
@@ -23,6 +24,15 @@ bool readsValues(const Query &query, const StoreFeatures &features)
     const bool needsLeases =
         query.uses(QuerySubject::Kind::Lease) || query.uses(QuerySubject::Kind::TimeToLive);
     return !features.pages || query.needsValues() || (needsLeases && !features.leasesWithoutValues);
+}
+
+void SourcePart::passThrough(ValueExit &exit, const FormatRules &rules) const
+{
+    Encoding encoding{.encryptionKeys = rules.encryptionKeys(), .secrets = rules.secrets()};
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        encoding.key = QByteArray::fromRawData(keys.key(i).data(), keys.key(i).size());
+        exit.passExact(QByteArray::fromRawData(keys.value(i).data(), keys.value(i).size()), encoding);
+    }
 }
 
 quint64 identityOf(KeySpace &keys)

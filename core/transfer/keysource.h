@@ -24,6 +24,7 @@ namespace etcdscope {
 
 class KeySpace;
 class Query;
+class ValueExit;
 struct StoreFeatures;
 
 /// Which keys are to be read: those of an exported file, or some of a key space.
@@ -94,6 +95,8 @@ struct SourcePart
     /// With SourceChoice::findsAppProblems: what FormatRules::withAppProblems() needs for these keys.
     std::shared_ptr<const StoredAppProblems> appProblems = {};
 
+    /// Call it on a worker when the values leave the program.
+    void passThrough(ValueExit &exit, const FormatRules &rules) const;
     /// Whether the key has a lease of which the source knows nothing, not even that it has ended.
     [[nodiscard]] bool isTtlUnknown(qsizetype i) const
     {

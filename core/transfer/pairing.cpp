@@ -106,6 +106,7 @@ void Pairing::readPart()
                                    facts.api == m_destination->store().api();
         if (!m_mapping.unchangedSince.isValid())
             m_mapping.unchangedSince = isSameHistory ? std::min(facts.position, m_startedAt) : m_startedAt;
+        m_mapping.knowsConflicts |= isSameHistory && m_mapping.unchangedSince <= facts.position;
         if (*part)
             pair(**part);
         else

@@ -75,9 +75,7 @@ UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
     const Difference plain = pair.difference();
     if (plain.isEmpty())
         return {.isSameText = key.values[0] && key.values[1]};
-    const std::optional<Difference> masked = coveredVersions({pair.values[0], pair.values[1]}, encoding)
-                                                 ? coveredDifference(pair.values[0], pair.values[1], encoding)
-                                                 : maskedDifference(plain, pair);
+    const std::optional<Difference> masked = maskedDifference(plain, pair);
     const Difference &shown = masked ? *masked : plain;
     return {.hunks = unifiedHunks(shown), .isBinary = shown.binary, .isMasked = masked.has_value()};
 }

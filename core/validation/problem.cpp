@@ -59,6 +59,8 @@ QString problemFacts(const Problem &problem)
     case Problem::Kind::AppRule:
     case Problem::Kind::AppReference:
         return appFacts(problem.app);
+    case Problem::Kind::LostLease:
+        return QStringLiteral("no longer expires");
     case Problem::Kind::NotChecked:
         break;
     }
@@ -104,7 +106,7 @@ QByteArray checkId(Problem::Kind kind)
 {
     static constexpr std::array ids{"syntax",        "duplicate-key",       "changed-type", "near-miss-name",
                                     "whitespace",    "invisible-character", "smart-quotes", "app-rule",
-                                    "app-reference", "not-checked"};
+                                    "app-reference", "not-checked",         "lost-lease"};
     return ids[size_t(kind)];
 }
 
@@ -139,6 +141,7 @@ void ProblemReport::add(const ProblemReport &other)
     problemKeys += other.problemKeys;
     uncheckedKeys += other.uncheckedKeys;
     omittedRows += other.omittedRows;
+    changedSecrets += other.changedSecrets;
 }
 
 void ProblemReport::addRow(const Row &row)

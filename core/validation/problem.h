@@ -90,6 +90,7 @@ struct Problem
         AppReference, ///< see `app`
         NotChecked,   ///< no problem, but no verdict either: `error` is a limit or Encrypted, unless
                       ///< `isTemplate` or `app` says why
+        LostLease,    ///< the key had a lease or a time to live, and the write makes it permanent
     };
     enum class Type { Unknown, String, Number, Boolean, List, Object };
 
@@ -148,7 +149,8 @@ struct ProblemReport
     QList<Row> rows = {};   ///< the first problems, and after them the first values that were not checked
     qint64 problemKeys = 0; ///< keys with a problem that interrupts
     qint64 uncheckedKeys = 0;
-    qint64 omittedRows = 0; ///< beyond maxRows
+    qint64 omittedRows = 0;    ///< beyond maxRows
+    qint64 changedSecrets = 0; ///< they do not interrupt, but a mask hides them
 
     /// Takes the problems that interrupt, and NotChecked.
     void add(const QByteArray &key, const Problems &problems);

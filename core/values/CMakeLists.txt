@@ -15,10 +15,10 @@ etcdscope_room(
   configfields.h
   configline.cpp
   configline.h
-  datum.cpp
-  datum.h
   conflicts.cpp
   conflicts.h
+  datum.cpp
+  datum.h
   datummerge.cpp
   datummerge.h
   decodingerror.cpp
@@ -91,6 +91,8 @@ etcdscope_room(
   kubernetesobject.h
   linematch.cpp
   linematch.h
+  maskedlines.cpp
+  maskedlines.h
   merge.cpp
   merge.h
   notation.cpp
@@ -111,6 +113,8 @@ etcdscope_room(
   secretrules.h
   secretscan.cpp
   secretscan.h
+  settingstext.cpp
+  settingstext.h
   syntaxdetection.cpp
   syntaxdetection.h
   textconversion.cpp
@@ -123,6 +127,8 @@ etcdscope_room(
   valuedecoder.h
   valuedetector.cpp
   valuedetector.h
+  valueexit.cpp
+  valueexit.h
   valueline.cpp
   valueline.h
   valuemerge.cpp

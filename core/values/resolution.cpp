@@ -58,14 +58,11 @@ QByteArray Resolution::draftText() const
     QByteArray text;
     qsizetype copied = 0;
     for (const Conflict &conflict : m_conflicts) {
-        const QByteArrayView mine = m_merge.mine.range(conflict.chunk.mine);
-        if (!conflict.isOpen && (conflict.isChosen || linesOf(conflict).contains(mine)))
+        if (!conflict.isOpen)
             continue;
         text += m_text.sliced(copied, conflict.from - copied);
-        text += mine;
-        if (!conflict.isOpen && !mine.endsWith('\n'))
-            text += '\n';
-        copied = conflict.isOpen ? conflict.to : conflict.from;
+        text += m_merge.mine.range(conflict.chunk.mine);
+        copied = conflict.to;
     }
     return text + m_text.sliced(copied);
 }
@@ -74,7 +71,6 @@ void Resolution::accept(qsizetype index, Choice choice)
 {
     Conflict &conflict = m_conflicts[index];
     conflict.isOpen = false;
-    conflict.isChosen = true;
     if (choice == Choice::AsIs)
         return;
     QByteArray lines;

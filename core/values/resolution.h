@@ -22,7 +22,6 @@ public:
         qsizetype from = 0; ///< byte offsets in text()
         qsizetype to = 0;
         bool isOpen = true;
-        bool isChosen = false; ///< resolved by accept(), and not only by typing
     };
 
     Resolution() = default;
@@ -33,8 +32,6 @@ public:
     [[nodiscard]] const QList<Conflict> &conflicts() const { return m_conflicts; }
     [[nodiscard]] int openCount() const;
     /// Returns text() with my lines in the open conflicts. Merging it again finds those conflicts again.
-    /// Where typing alone has resolved a conflict, my lines precede the typed ones, so that a stray key loses
-    /// nothing.
     [[nodiscard]] QByteArray draftText() const;
 
     void accept(qsizetype index, Choice choice);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/secret.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encryption.h"
 #include "core/values/formats/yaml.h"
+#include "core/values/maskedlines.h"
 #include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuedetector.h"
-#include "core/values/valuemerge.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -65,8 +66,14 @@ bool isRevealed(const Encoding &encoding)
     return encoding.secrets && encoding.secrets->revealsAll();
 }
 
-/// Returns the decoded Secret; Null if it cannot be decoded.
-std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
+struct DecodedSecret
+{
+    Datum datum = {};      ///< Null if it cannot be decoded
+    bool isInText = false; ///< the value is a text with more than the Secret, such as a bundle of manifests
+};
+
+std::optional<DecodedSecret> readSecret(const QByteArray &value, const Encoding &encoding,
+                                        DecodingLimits limits)
 {
     if (isRevealed(encoding) || !mayBeSecretObject(value, encoding))
         return std::nullopt;
@@ -85,13 +92,15 @@ std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encodin
     if (!looksLikeSecret(decoded.layers.last()))
         return std::nullopt;
     Datum object = std::move(decoded.datum);
-    if (holdsSecretObject(object))
-        return object;
     const QByteArray &format = decoded.encoding.format;
+    if (holdsSecretObject(object)) {
+        const bool isInText = !decoded.error && decoderOf(format).isText && !isSecretObject(object);
+        return DecodedSecret{std::move(object), isInText};
+    }
     const bool isSound = !decoded.error && !isProtobufSecret(bytes) &&
                          (format == "json" || format == "cbor" || format == "kubernetes" ||
                           (format == "yaml" && !endsBeforeKind(bytes)));
-    return isSound ? std::nullopt : std::optional(Datum());
+    return isSound ? std::nullopt : std::optional(DecodedSecret());
 }
 
 /// Puts masks into one or several versions of a Secret. It numbers the different values at each place, and
@@ -101,6 +110,7 @@ class SecretMasker
 public:
     void mask(Datum &datum, const std::string &place)
     {
+        m_spans.push_back({datum.begin, datum.end});
         std::vector<Datum> &seen = m_seen[place];
         const auto number = size_t(std::ranges::find(seen, datum) - seen.begin());
         if (number == seen.size())
@@ -115,6 +125,9 @@ public:
         for (size_t i = 0; i < datum.items.size(); ++i)
             coverAll(datum.items[i], place + '/' + std::to_string(i));
     }
+
+    /// Where the masked parts stood in their text.
+    [[nodiscard]] const std::vector<SecretSpan> &spans() const { return m_spans; }
 
 private:
     /// A wrong length makes a text swallow the fields behind it, whose tags are control characters.
@@ -172,6 +185,7 @@ private:
     }
 
     std::map<std::string, std::vector<Datum>> m_seen;
+    std::vector<SecretSpan> m_spans;
 };
 
 void numberMasks(Datum &datum)
@@ -231,74 +245,120 @@ bool hasSecretBytes(const DecodedValue &value, const Encoding &encoding)
            !secretsInText(value.layers.last(), encoding).empty();
 }
 
-/// Keeps the lines and their indentation: a secret of several lines gets a mask in each.
-QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans)
+/// Returns the parts of `text` that get masks. `text` is how `value` is shown.
+std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &value, const Encoding &encoding)
 {
-    QByteArray masked;
-    qsizetype done = 0;
-    for (const SecretSpan span : spans) {
-        for (qsizetype at = span.begin; at < span.end; ++at) {
-            if (std::string_view(" \t\r\n").find(text[at]) != std::string_view::npos)
-                continue;
-            masked.append(QByteArrayView(text).sliced(done, at - done)).append(secretMask);
-            while (at < span.end && text[at] != '\n' && text[at] != '\r')
-                ++at;
-            done = at;
+    std::vector<SecretSpan> spans;
+    if (mayHaveSecretParts(value, encoding)) {
+        spans = secretsInText(text, encoding);
+        if (spans.empty() &&
+            hasSecretParts(value, encoding)) // it was not decoded, and is shown as Base64, say
+            return {{0, text.size()}};
+    }
+    std::optional<DecodedSecret> secret =
+        isRevealed(encoding) || !looksLikeSecret(text) ? std::nullopt : readSecret(text, {}, {});
+    if (!secret)
+        return spans;
+    if (secret->datum.kind == Datum::Kind::Null)
+        return {{0, text.size()}};
+    SecretMasker masker;
+    masker.coverAll(secret->datum, {});
+    for (const SecretSpan span : masker.spans())
+        spans.push_back({std::min(span.begin, text.size()), std::min(span.end, text.size())});
+    return spans;
+}
+
+/// Masks each of the decoded versions; see coveredVersions().
+std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> decoded,
+                                  const QByteArrayList &versions, const Encoding &encoding)
+{
+    std::vector<Datum> objects;
+    SecretMasker masker;
+    for (size_t i = 0; i < decoded.size(); ++i) {
+        Datum &object = objects.emplace_back(std::move(decoded[i]).value_or(DecodedSecret()).datum);
+        if (object.kind != Datum::Kind::Null) {
+            // The name of a Secret's key would mask its kind and its metadata too.
+            const QByteArray key = isSecretObject(object) ? QByteArray() : encoding.key;
+            masker.coverAll(object, {});
+            if (encoding.secrets && !encoding.secrets->isExempt(encoding.key))
+                maskFields(object, {.key = key, .secrets = encoding.secrets});
+        } else if (const QByteArray &bytes = versions[qsizetype(i)]; !bytes.isEmpty()) {
+            object = Datum::ofBytes(bytes);
+            masker.mask(object, {});
         }
     }
-    return masked.append(QByteArrayView(text).sliced(done));
+    return objects;
 }
 
-/// Masks the text that a comparison has made of `value`. Returns whether it has a secret.
-bool maskSide(QByteArray &text, QList<LineSpan> &lines, const QByteArray &value, const Encoding &encoding)
+/// Appends the field behind each mask.
+void collectHidden(const Datum &masked, const Datum &clear, QByteArrayList &hidden)
 {
-    if (!mayHaveSecretParts(value, encoding))
-        return false;
-    std::vector<SecretSpan> spans = secretsInText(text, encoding);
-    if (spans.empty() && hasSecretParts(value, encoding)) // it was not decoded, and is shown as Base64, say
-        spans.push_back({0, text.size()});
-    if (spans.empty())
-        return false;
-    text = withMaskedLines(text, spans);
-    lines = splitLines(text);
-    return true;
+    for (qsizetype masks = masked.bytes().count(secretMask); masks > 0; --masks)
+        hidden += clear.isScalar() ? clear.bytes() : QByteArray();
+    for (size_t i = 0; i < std::min(masked.items.size(), clear.items.size()); ++i)
+        collectHidden(masked.items[i], clear.items[i], hidden);
 }
 
-std::optional<ValueText> textWithMaskedParts(const QByteArray &value, const Encoding &encoding)
+/// Compares two texts with numbered masks. On the right, the number 1 stands for another value than on the
+/// left.
+Difference differenceOfNumbered(const QByteArray &left, const QByteArray &right)
 {
-    if (!mayHaveSecretParts(value, encoding))
-        return std::nullopt;
-    ValueText shown = textOfValue(value, encoding);
-    const std::vector<SecretSpan> spans = secretsInText(shown.text, encoding);
-    if (spans.empty() && !hasSecretBytes(shown.value, encoding))
-        return std::nullopt;
-    shown.text = spans.empty() ? QByteArray(secretMask) : withMaskedLines(shown.text, spans);
-    shown.isEditable = false;
-    return shown;
+    Difference difference = differenceOf(left, right);
+    const QByteArray changed = QByteArray(numberedMask.data(), qsizetype(numberedMask.size())) + '1';
+    difference.changedSecrets = right.count(changed);
+    difference.right.replace(changed, changed + changedSecretMark);
+    restoreMasks(difference.left);
+    restoreMasks(difference.right);
+    if (!difference.binary)
+        difference.rightLines = splitLines(difference.right);
+    return difference;
 }
 
-std::optional<Merge> mergeWithMaskedParts(const QByteArrayList &values, const Encoding &encoding)
+Difference differenceOfWholeMasks(const ValuePair &pair)
 {
-    if (maskingRules(encoding) == nullptr || std::ranges::none_of(values, [&](const QByteArray &value) {
-            return hasSecretParts(value, encoding);
-        }))
+    const bool isChanged = !pair.values[0].isEmpty() && pair.values[0] != pair.values[1];
+    return differenceOfNumbered(wholeMask(pair.values[0], 0), wholeMask(pair.values[1], isChanged ? 1 : 0));
+}
+
+/// Returns std::nullopt unless a side is a Secret that has to be shown as an object.
+std::optional<Difference> differenceOfSecretObjects(const ValuePair &pair)
+{
+    if (std::ranges::all_of(pair.encodings, isRevealed))
         return std::nullopt;
-    Merge merge = mergeValues(values[0], values[1], values[2], encoding).shown;
-    const bool isBinary = merge.binary;
-    if (isBinary) {
-        const auto maskOf = [&values](const QByteArray &value) {
-            return wholeMask(value, quint32(values.indexOf(value)));
+    std::vector<std::optional<DecodedSecret>> decoded;
+    for (const size_t side : {0, 1})
+        decoded.push_back(readSecret(pair.values[side], withoutSecretRules(pair.encodings[side]), {}));
+    const auto isInText = [](const std::optional<DecodedSecret> &one) { return one && one->isInText; };
+    const auto isObject = [](const std::optional<DecodedSecret> &one) {
+        return one && !one->isInText && one->datum.kind != Datum::Kind::Null;
+    };
+    if ((!decoded[0] && !decoded[1]) ||
+        (std::ranges::any_of(decoded, isInText) && std::ranges::none_of(decoded, isObject)))
+        return std::nullopt;
+    const std::vector<Datum> objects =
+        maskedVersions(std::move(decoded), {pair.values[0], pair.values[1]}, pair.encodings[1]);
+    const Difference difference =
+        differenceOfNumbered(textWithNumberedMasks(objects[0]), textWithNumberedMasks(objects[1]));
+    // The bytes can differ in a way that decoding does not show.
+    return difference.isEmpty() && pair.values[0] != pair.values[1] ? differenceOfWholeMasks(pair)
+                                                                    : difference;
+}
+
+std::optional<Difference> differenceWithMaskedParts(Difference difference, const ValuePair &pair)
+{
+    if (difference.binary) {
+        const auto hasSecret = [&pair](size_t side) {
+            const Encoding &encoding = pair.encodings[side];
+            return (maskingRules(encoding) && hasSecretParts(pair.values[side], encoding)) ||
+                   readSecret(pair.values[side], encoding, {});
         };
-        merge = mergeOf(maskOf(values[0]), maskOf(values[1]), maskOf(values[2]));
+        return hasSecret(0) || hasSecret(1) ? std::optional(differenceOfWholeMasks(pair)) : std::nullopt;
     }
-    qsizetype index = 0;
-    for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs}) {
-        if (isBinary)
-            restoreMasks(side->bytes);
-        else
-            maskSide(side->bytes, side->lines, values[index++], encoding);
-    }
-    return merge;
+    const std::vector<SecretSpan> left = spansToMask(difference.left, pair.values[0], pair.encodings[0]);
+    const std::vector<SecretSpan> right = spansToMask(difference.right, pair.values[1], pair.encodings[1]);
+    if (left.empty() && right.empty())
+        return std::nullopt;
+    return withMaskedLines(std::move(difference), left, right);
 }
 
 } // namespace
@@ -368,47 +428,20 @@ std::string secretPathOf(const Datum &map, const std::string &name, const std::s
 
 std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair)
 {
-    const auto hasSecret = [&pair](size_t side) {
-        return maskingRules(pair.encodings[side]) && hasSecretParts(pair.values[side], pair.encodings[side]);
-    };
-    if (difference.binary) {
-        if (!hasSecret(0) && !hasSecret(1))
-            return std::nullopt;
-        difference = differenceOf(wholeMask(pair.values[0], 0),
-                                  wholeMask(pair.values[1], pair.values[0] == pair.values[1] ? 0 : 1));
-        restoreMasks(difference.left);
-        restoreMasks(difference.right);
-        return difference;
-    }
-    const bool isLeftMasked =
-        maskSide(difference.left, difference.leftLines, pair.values[0], pair.encodings[0]);
-    const bool isRightMasked =
-        maskSide(difference.right, difference.rightLines, pair.values[1], pair.encodings[1]);
-    return isLeftMasked || isRightMasked ? std::optional(std::move(difference)) : std::nullopt;
+    if (std::optional<Difference> ofObjects = differenceOfSecretObjects(pair))
+        return ofObjects;
+    return differenceWithMaskedParts(std::move(difference), pair);
 }
 
 std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions, const Encoding &encoding,
                                                   const DecodingLimits &limits)
 {
-    std::vector<Datum> objects;
-    bool hasSecret = false;
-    for (const QByteArray &version : versions) {
-        std::optional<Datum> object = readSecret(version, encoding, limits);
-        hasSecret = hasSecret || object.has_value();
-        objects.push_back(std::move(object).value_or(Datum()));
-    }
-    if (!hasSecret)
+    std::vector<std::optional<DecodedSecret>> decoded;
+    for (const QByteArray &version : versions)
+        decoded.push_back(readSecret(version, encoding, limits));
+    if (std::ranges::none_of(decoded, [](const auto &one) { return one.has_value(); }))
         return std::nullopt;
-    SecretMasker masker;
-    for (size_t i = 0; i < objects.size(); ++i) {
-        if (objects[i].kind != Datum::Kind::Null) {
-            masker.coverAll(objects[i], {});
-        } else if (const QByteArray &bytes = versions[qsizetype(i)]; !bytes.isEmpty()) {
-            objects[i] = Datum::ofBytes(bytes);
-            masker.mask(objects[i], {});
-        }
-    }
-    return objects;
+    return maskedVersions(std::move(decoded), versions, encoding);
 }
 
 std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding,
@@ -430,46 +463,64 @@ bool masksDiffer(const Datum &one, const Datum &other)
 
 std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding)
 {
-    std::optional<Datum> object = coveredSecret(value, encoding);
-    if (!object)
-        return textWithMaskedParts(value, encoding);
-    ValueText shown{.value = {.encoding = {"kubernetes"}, .layers = {value}},
-                    .text = textWithNumberedMasks(std::move(*object)),
-                    .syntax = TextSyntax::Yaml};
-    restoreMasks(shown.text);
+    const std::optional<DecodedSecret> secret = readSecret(value, encoding, {});
+    if (secret && !secret->isInText) {
+        const Datum object = maskedVersions({secret}, {value}, encoding).front();
+        ValueText shown{.value = {.encoding = {"kubernetes"}, .layers = {value}},
+                        .text = textWithNumberedMasks(object),
+                        .syntax = TextSyntax::Yaml};
+        restoreMasks(shown.text);
+        collectHidden(object, secret->datum, shown.hidden);
+        return shown;
+    }
+    if (!secret && !mayHaveSecretParts(value, encoding))
+        return std::nullopt;
+    ValueText shown = textOfValue(value, encoding);
+    shown.isEditable = false;
+    const std::vector<SecretSpan> spans = spansToMask(shown.text, value, encoding);
+    const bool isOpaque = shown.text.isEmpty() || shown.value.encoding.format == "binary";
+    if (spans.empty() && !secret)
+        return std::nullopt;
+    shown.text =
+        spans.empty() || isOpaque ? QByteArray(secretMask) : withMaskedLines(shown.text, spans, shown.hidden);
     return shown;
 }
 
 std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
                                             const Encoding &encoding)
 {
-    const auto objects = coveredVersions({left, right}, encoding);
-    if (!objects) {
-        if (!mayHaveSecretParts(left, encoding) && !mayHaveSecretParts(right, encoding))
-            return std::nullopt;
-        return maskedDifference(readableDifference(left, right, encoding),
-                                {{left, right}, {encoding, encoding}});
-    }
-    Difference difference =
-        differenceOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)));
-    if (difference.isEmpty() && left != right) // the bytes differ in a way that decoding does not show
-        difference = differenceOf(wholeMask(left, 0), wholeMask(right, 1));
-    restoreMasks(difference.left);
-    restoreMasks(difference.right);
-    return difference;
+    const ValuePair pair{{left, right}, {encoding, encoding}};
+    if (!mayBeSecret(left, encoding) && !mayBeSecret(right, encoding))
+        return std::nullopt;
+    if (std::optional<Difference> ofObjects = differenceOfSecretObjects(pair))
+        return ofObjects;
+    return differenceWithMaskedParts(readableDifference(left, right, encoding), pair);
 }
 
-std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                                  const Encoding &encoding)
+qsizetype countChangedSecrets(const QByteArray &before, const QByteArray &after, const Encoding &encoding)
 {
-    const auto objects = coveredVersions({base, mine, theirs}, encoding);
-    if (!objects)
-        return mergeWithMaskedParts({base, mine, theirs}, encoding);
-    Merge merge = mergeOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)),
-                          textWithNumberedMasks(objects->at(2)));
-    for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs})
-        restoreMasks(side->bytes);
-    return merge;
+    if (before == after || !mayBeSecret(before, encoding) || !mayBeSecret(after, encoding))
+        return 0;
+    const std::optional<Difference> difference = coveredDifference(before, after, encoding);
+    return difference ? difference->changedSecrets : 0;
+}
+
+bool holdsSecretQuickly(const std::shared_ptr<const SecretRules> &chosen, const QByteArray &key,
+                        const QByteArray &value)
+{
+    constexpr qsizetype maxDecoded = qsizetype(64) * 1024;
+    static const auto builtIn = std::make_shared<const SecretRules>();
+    const std::shared_ptr<const SecretRules> &rules = chosen ? chosen : builtIn;
+    if (value.isEmpty() || rules->holdsSecret(key, value))
+        return !value.isEmpty();
+    const QByteArrayView start = QByteArrayView(value).first(std::min<qsizetype>(value.size(), 16));
+    const bool isBinary = uchar(value.front()) >= 0x80 ||
+                          std::ranges::any_of(start, [](char byte) { return uchar(byte) < '\t'; });
+    if (!isBinary || value.size() > maxDecoded || hasObjectMagic(value))
+        return false;
+    const Encoding encoding{.key = key, .secrets = rules};
+    return !decodeValue(value, encoding, {.bytes = maxDecoded, .needsTree = false}).error &&
+           hasSecretParts(value, encoding);
 }
 
 } // namespace etcdscope

@@ -6,7 +6,6 @@
 #include "core/values/datum.h"
 #include "core/values/difference.h"
 #include "core/values/encoding.h"
-#include "core/values/merge.h"
 #include "core/values/valuepair.h"
 #include "core/values/valuetext.h"
 
@@ -25,13 +24,16 @@ namespace etcdscope {
 // cannot be decoded is one mask as a whole.
 //
 // The secrets of other applications are masked if the encoding has SecretRules. Only the secret parts of such
-// a value are masked. If the rules reveal all, nothing is masked, not even a Secret.
+// a value are masked, and so are the Secrets in a text that has more. If the rules reveal all, nothing is
+// masked, not even a Secret.
 //
 // What these functions return is only for the screen. They run on any thread. All that take an encoding and
 // return an optional may decode the whole value, and return std::nullopt if there is nothing to mask.
 
 /// Has this length whatever it stands for.
 inline constexpr char secretMask[] = "••••••••";
+/// Follows a mask on the right side of a diff if the left side has another secret there.
+inline constexpr char changedSecretMark[] = "‹changed›";
 
 /// False if the value certainly has nothing to mask. Quick enough for the GUI thread.
 [[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
@@ -49,15 +51,23 @@ coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const 
 
 /// Returns textOfValue() with masks; a Secret as YAML. It is not editable.
 [[nodiscard]] std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding = {});
-/// Both compare the texts with masks. A line whose hidden value differs counts as changed.
+/// Returns readableDifference() with masks. A line whose hidden value differs counts as changed, and has the
+/// changedSecretMark.
 [[nodiscard]] std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
                                                           const Encoding &encoding = {});
-[[nodiscard]] std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine,
-                                                const QByteArray &theirs, const Encoding &encoding = {});
-
-/// Puts masks into a diff of the pair's values. Its blocks stay, so a changed secret is a changed line. This
-/// and the functions below do not look for Kubernetes Secrets.
+/// The same for a diff of the pair's values. Its blocks stay, unless a side is a Kubernetes Secret.
 [[nodiscard]] std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair);
+/// The Difference::changedSecrets of coveredDifference().
+[[nodiscard]] qsizetype countChangedSecrets(const QByteArray &before, const QByteArray &after,
+                                            const Encoding &encoding);
+
+// The functions below do not look for Kubernetes Secrets.
+
+/// As hasSecretParts(), but quick enough for the GUI thread and for millions of values. It also finds a
+/// secret in half-typed text, and decodes only small binary values. `chosen` may be null for the built-in
+/// rules.
+[[nodiscard]] bool holdsSecretQuickly(const std::shared_ptr<const SecretRules> &chosen, const QByteArray &key,
+                                      const QByteArray &value);
 /// Whether the decoded value has a secret by the encoding's rules, even if they reveal all.
 [[nodiscard]] bool hasSecretParts(const QByteArray &value, const Encoding &encoding);
 /// Returns the text of a whole value with one mask for each secret part.

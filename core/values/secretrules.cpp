@@ -116,9 +116,12 @@ private:
             return NameRole::Chosen;
         if (m_key.endsWith('/'))
             return NameRole::None;
+        if (m_key.endsWith("pgpass") || m_key.endsWith("pgpass.conf"))
+            return NameRole::PasswordLines;
+        const QByteArrayView name = QByteArrayView(m_key).chopped(m_key.endsWith(".txt") ? 4 : 0);
         const NameRole role = m_key.contains("/secrets/") || m_key.startsWith("secrets/")
                                   ? NameRole::Secret
-                                  : builtInRole(namesInPath(m_key, "/"));
+                                  : builtInRole(namesInPath(name, "/"));
         // The name of a Kubernetes object says nothing about its content.
         return role != NameRole::None && usualResourceFolder(m_key).isEmpty() ? role : NameRole::None;
     }

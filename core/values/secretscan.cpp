@@ -75,18 +75,40 @@ private:
     size_t m_lastWord = 0;
 };
 
+/// `${VAR}` and its kin say where the secret is. A default value, as in `${VAR:-x}`, is a secret.
+bool isReference(std::string_view value)
+{
+    constexpr std::string_view inVariable = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    if (value.size() > 1 && value[0] == '$' && isUpper(value[1]))
+        return value.find_first_not_of(inVariable, 1) == nowhere || value.starts_with("$ENV://");
+    if (value.size() > 2 && value.starts_with('%') && value.ends_with('%'))
+        return value.find_first_not_of(inVariable, 1) == value.size() - 1;
+    if (startsWithOneOf(value, {"{{", "${{"}) && value.ends_with("}}"))
+        return true;
+    if (!startsWithOneOf(value, {"${", "$("}))
+        return startsWithOneOf(value, {"$secret://", "$env://"});
+    if (value.find_first_of("})") != value.size() - 1)
+        return false;
+    const size_t colon = value.find(':');
+    return colon == nowhere || isOneOf(value.substr(colon), {":}", ":-}"}) || value[colon + 1] == '?' ||
+           startsWithOneOf(value, {"${env:", "${file:", "${vault:"});
+}
+
 bool isHarmless(std::string_view value, NameRole role)
 {
-    if (isOneOf(value, {"true", "false", "True", "False", "null", "None", "~", "yes", "no", "on", "off"}))
-        return true;
-    const bool isVariable = value.size() > 1 && value[0] == '$' && isUpper(value[1]) &&
-                            value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_", 1) == nowhere;
-    if (isVariable || (value.starts_with("{{") && value.ends_with("}}")) ||
-        (startsWithOneOf(value, {"${", "$("}) && value.find_first_of(":})") == value.size() - 1))
+    if (isOneOf(value, {"true", "false", "True", "False", "null", "None", "~", "yes", "no", "on", "off"}) ||
+        isReference(value))
         return true;
     // Base64 can begin with a slash too.
     return role == NameRole::KeyOrPath && startsWithOneOf(value, {"/", "./", "~/"}) &&
            (value.find('.') != nowhere || std::ranges::none_of(value, isUpper));
+}
+
+/// Whoever knows the path of such a URL can post to it.
+bool isWebhook(std::string_view host, std::string_view path)
+{
+    return host.starts_with("hooks.") || host.find(".webhook.") != nowhere ||
+           startsWithOneOf(path, {"/api/webhooks/", "/hooks/"});
 }
 
 /// Finds secrets by the names before them, and then by their own form. Every step moves forward.
@@ -101,6 +123,8 @@ public:
 
     std::vector<SecretSpan> run()
     {
+        if (m_scan.role == NameRole::PasswordLines)
+            return takePasswordLines();
         add(m_scan.role, 0, m_text.size());
         if (!m_found.empty() || m_scan.role == NameRole::Exempt)
             return m_found;
@@ -192,6 +216,26 @@ private:
                 .push_back({qsizetype(end - value.size()), qsizetype(end)});
     }
 
+    std::vector<SecretSpan> takePasswordLines()
+    {
+        for (size_t at = 0; at < m_text.size(); at = until(at, "\n") + 1) {
+            const size_t end = until(at, "\n");
+            size_t begin = at;
+            for (int field = 0; field < 4 && until(begin, ":\n") < end; ++field)
+                begin = until(begin, ":") + 1;
+            add(byte(at) == '#' ? NameRole::None : NameRole::Secret, begin, end);
+        }
+        return m_found;
+    }
+
+    /// In prose and in comments, `<PASSWORD>` is a placeholder.
+    [[nodiscard]] bool beginsTag(size_t bracket) const
+    {
+        if (byte(bracket) != '<' || byte(m_firstInLine) == '#' || byte(m_firstInLine) == ';')
+            return false;
+        return bracket == m_firstInLine || m_hasEndTags;
+    }
+
     NameRole roleOf(std::string_view name)
     {
         constexpr size_t maxLevels = 12;
@@ -243,7 +287,9 @@ private:
         if (c == '\n' || (c == '\\' && byte(at + 1) == 'n')) {
             m_isInString = m_isInString && c == '\\';
             m_isFirstWord = true;
-            return m_lineStart = at + (c == '\n' ? 1 : 2);
+            m_lineStart = at + (c == '\n' ? 1 : 2);
+            m_firstInLine = skip(m_lineStart, " \t");
+            return m_lineStart;
         }
         if (c == '\\')
             return at + (byte(at + 1) == '\n' ? 1 : 2);
@@ -287,7 +333,7 @@ private:
         if (name == "-" || name == "export")
             return end;
         const bool isFirst = std::exchange(m_isFirstWord, false);
-        if (byte(begin - 1) == '<') {
+        if (beginsTag(begin - 1)) {
             if (byte(end) == ':') { // a namespace
                 begin = end + 1;
                 end = endOfName(begin);
@@ -406,7 +452,8 @@ private:
             stops = ";";
         else if (field.before == '?' || field.before == '&')
             stops = "& \t";
-        size_t end = at;
+        size_t end = from(at).starts_with("${") ? until(at, "} \n\"") : at; // a reference has its own bracket
+        end += end > at && byte(end) == '}' ? 1 : 0;
         while (end < m_text.size() && m_text[end] != '\n' && stops.find(m_text[end]) == nowhere &&
                !(m_isInString && (m_text[end] == '"' || from(end).starts_with("\\n"))))
             end += m_text[end] == '\\' && end + 1 < m_text.size() ? 2 : 1;
@@ -467,6 +514,10 @@ private:
             const size_t end = until(at, ends);
             add(end - at >= 20 ? NameRole::Secret : NameRole::None, at, end);
             return end;
+        } else if (c == 'A' && from(at).starts_with("Authorization")) { // as an argument, as in nginx
+            const size_t scheme = skip(at + 13, " \t\"'\\");
+            if (startsWithOneOf(from(scheme), {"Bearer ", "Basic "}))
+                add(NameRole::Secret, scheme, until(until(scheme, " ") + 1, " ;\r\n\"'\\"));
         } else if (c == 'e' && byte(at + 1) == 'y' && byte(at + 2) == 'J') { // a JWT
             const size_t end = endOfName(at);
             const bool isToken = end - at >= 40 && std::ranges::count(part(at, end), '.') >= 2;
@@ -480,6 +531,11 @@ private:
     size_t takeUrl(size_t begin)
     {
         const size_t colon = until(begin, ":/[ \t\r\n\"'`<>\\");
+        if (byte(colon) == '/' && isWebhook(part(begin, colon), from(colon))) {
+            const size_t end = until(colon, " \t\r\n\"'`<>\\");
+            add(NameRole::Secret, colon + 1, end);
+            return end;
+        }
         const size_t afterDigits = skip(colon + 1, digits);
         if (byte(colon) != ':' || beginsUrl(colon) ||
             (afterDigits > colon + 1 && std::string_view("/,").find(byte(afterDigits)) != nowhere))
@@ -508,6 +564,9 @@ private:
     std::string_view m_section;
     size_t m_brackets = 0; // in m_levels
     size_t m_lineStart = 0;
+    size_t m_firstInLine = skip(0, " \t"); // that is no blank
+    const bool m_hasEndTags =
+        m_text.starts_with('<') || m_text.find("</") != nowhere || m_text.find("/>") != nowhere;
     NameRole m_announced = NameRole::None;
     NameRole m_element = NameRole::None;
     bool m_isFirstWord = true;
@@ -521,7 +580,8 @@ NameRole roleOfName(std::string_view name, std::string_view parent)
     const std::string_view all = letters.all();
     if (endsWithOneOf(all, {"password", "passwords", "passwd", "passphrase", "passwordhash", "secret",
                             "token", "credential", "credentials", "authorization", "requirepass",
-                            "masterauth", "secretkeybase", "clientkeydata"}))
+                            "masterauth", "secretkeybase", "clientkeydata", "webhookurl", "slackapiurl",
+                            "authheader", "dockerconfigjson"}))
         return NameRole::Secret;
     if (isOneOf(letters.lastWord(), {"pass", "pwd", "pw", "psk"}))
         return endsWithOneOf(all, {"proxypass", "cgipass"}) ? NameRole::None : NameRole::KeyOrPath;
@@ -533,7 +593,8 @@ NameRole roleOfName(std::string_view name, std::string_view parent)
         if (noun == "users")
             return kind.ends_with("auth") ? NameRole::Logins : NameRole::None;
         if (endsWithOneOf(kind, {"api", "secret", "private", "access", "signing", "encryption", "master",
-                                 "account", "license", "shared", "auth", "credentials", "tls", "ssl", "jwt"}))
+                                 "account", "license", "shared", "auth", "credentials", "tls", "ssl", "jwt",
+                                 "routing", "integration", "csrf", "jwedecrypt"}))
             return NameRole::KeyOrPath;
     }
     return NameRole::None;
@@ -545,8 +606,16 @@ NameRole roleOfName(std::string_view name, std::string_view parent)
 
 NameRole builtInRole(const SecretPath &path)
 {
-    return path.empty() ? NameRole::None
-                        : secretscan::roleOfName(path.back(), path.size() > 1 ? path[path.size() - 2] : "");
+    if (path.empty())
+        return NameRole::None;
+    const auto isBelow = [&path](std::string_view name) {
+        return std::ranges::find(path, name) != path.end();
+    };
+    // These names are secrets only in the files of Docker and of Alertmanager.
+    if ((path.back() == "auth" && isBelow("auths")) ||
+        (path.back() == "service_key" && isBelow("pagerduty_configs")))
+        return NameRole::Secret;
+    return secretscan::roleOfName(path.back(), path.size() > 1 ? path[path.size() - 2] : "");
 }
 
 std::vector<SecretSpan> scanForSecrets(const SecretScan &scan)

@@ -15,10 +15,11 @@ namespace etcdscope {
 /// What a name says about its value. Of two roles, the later one wins.
 enum class NameRole {
     None,
-    Logins,    ///< `user:hash`
-    KeyOrPath, ///< a secret, unless it is the path of a file
-    Secret,    ///< a secret, unless it is a boolean or a placeholder
-    Chosen,    ///< the user has added it
+    Logins,        ///< `user:hash`
+    PasswordLines, ///< `host:port:database:user:password`
+    KeyOrPath,     ///< a secret, unless it is the path of a file
+    Secret,        ///< a secret, unless it is a boolean or a placeholder
+    Chosen,        ///< the user has added it
     Exempt,
 };
 

@@ -21,6 +21,7 @@ struct ValueText
     QString subject = {};              ///< of a Kubernetes object: "Pod default/web"
     QByteArrayList unknownFields = {}; ///< of a Kubernetes object, see ApiObject
     bool isKindUnknown = false;
+    QByteArrayList hidden = {}; ///< of coveredText(): what each mask stands for; an empty one is not known
 };
 
 /// Decodes a value and lays it out. Call it on a worker.

@@ -31,12 +31,12 @@ std::shared_ptr<const BulkPlan> planOfAll(WorkspaceBench &bench)
 
 void measureReview(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObject &figures)
 {
-    Stage &stage = bench.link().keys().stage();
+    PendingChanges &pending = bench.link().keys().pending();
     const auto plan = planOfAll(bench);
     std::vector<Write> writes;
     for (quint32 i = 0; i < std::min(plan->size(), 10'000U); ++i)
         writes.push_back(Write::save(plan->entry(i), plan->entry(i).value + "\nmore"));
-    stage.put(writes);
+    (void)pending.put(writes);
     bench.begin();
     QTimer::singleShot(0, &workspace, &QWidget::show);
     figures[u"review_ms"] = bench.waitFor(
@@ -48,7 +48,7 @@ void measureReview(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObje
         bench.live(100);
     }
     figures[u"review_gap_ms"] = bench.longestGap();
-    stage.dropIf([](const StagedChange &) { return true; });
+    pending.discardStaged([](const StagedChange &) { return true; });
 }
 
 const BulkRun *deleteAll(WorkspaceBench &bench)
@@ -65,7 +65,7 @@ void measureUndo(WorkspaceBench &bench, ChangesWorkspace &workspace, QJsonObject
     KeySpace &keys = bench.link().keys();
     const BulkRun *const run = deleteAll(bench);
     bench.begin();
-    workspace.actUnseen({"changes", {}, Api::V3, run->id()});
+    workspace.actUnseen(ToUndo{run->id(), Api::V3});
     bench.waitFor([&] { return keys.stage().counts().changes == run->total(); });
     keys.apply().start(StageApply::Manner::InParts);
     figures[u"undo_ms"] = bench.waitFor([&] { return keys.stage().changes().isEmpty(); });

@@ -51,7 +51,7 @@ etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
   import/etcdctlreader import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
-  import/jsonstream import/linereaders import/plainjsonreader import/settingstext import/textformat import/v2dumpreader
+  import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
   import/yamlevents import/yamlreader import/yamltext)
 etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)

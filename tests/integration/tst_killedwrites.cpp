@@ -12,6 +12,7 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/putonstage.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -154,7 +155,7 @@ private slots:
             QCOMPARE(keys.drafts().size(), act == u"save" ? 1 - qsizetype(entries.size()) : 0);
             QCOMPARE(keys.stage().counts().changes,
                      act == u"apply" ? killedKeys - qint64(entries.size()) : 0);
-            keys.stage().dropIf([](const StagedChange &) { return true; });
+            keys.pending().discardStaged([](const StagedChange &) { return true; });
             QVERIFY(entries.empty() || undo(keys));
             QCOMPARE(all(), before);
             close();
@@ -257,11 +258,11 @@ private slots:
         KeySpace &keys = restart();
         const QByteArray before = all();
         const Entry old = *awaited(keys.store().get("/k/1000"))->entry;
-        keys.stage().put({Write::save(old, "new"), Write::create("/k/new", "new")});
+        putOnStage(keys, {Write::save(old, "new"), Write::create("/k/new", "new")});
         const auto staging = connect(&keys.apply(), &StageApply::stateChanged, this, [&] {
             if (keys.apply().isSending())
-                keys.stage().put(
-                    {Write::save(old, old.value), {.key = "/k/new", .wanted = Write::Wanted::Gone}});
+                putOnStage(keys,
+                           {Write::save(old, old.value), {.key = "/k/new", .wanted = Write::Wanted::Gone}});
         });
         QVERIFY(apply(keys));
         disconnect(staging);
@@ -285,7 +286,7 @@ private:
     static bool undo(KeySpace &keys)
     {
         return keys.journal().runs().size() == 1 &&
-               keys.stage().add(undoOf(keys.journal().runs().begin()->second)) == 0 && apply(keys);
+               keys.pending().add(undoOf(keys.journal().runs().begin()->second)) == 0 && apply(keys);
     }
 
     static void writeUntilKilled(const QString &act, int step, const QUrl &url, const QString &path,
@@ -311,8 +312,8 @@ private:
                 awaited(keys.writer().outcomeOf(keys.writer().start(Write::save(plan->entry(0), "new")))));
         } else if (act == u"apply") {
             for (quint32 i = 0; i < plan->size(); ++i)
-                keys.stage().put(
-                    {i % 2 ? Write::save(plan->entry(i), "new") : Write::remove(plan->entry(i))});
+                putOnStage(keys,
+                           {i % 2 ? Write::save(plan->entry(i), "new") : Write::remove(plan->entry(i))});
             QVERIFY(awaited(keeper.save()) && apply(keys));
         } else if (act == u"copy") {
             keys.feed().start(KeyRanges({KeyRange::all()}));

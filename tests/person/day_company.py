@@ -29,10 +29,10 @@ def type_into_a_key_that_somebody_changes(me):
     me.presses("ctrl+End")
     me.types("er")
     me.somebody_writes("key", "new")
-    me.sees("*This key was changed at *")
+    me.sees("*Another client changed this key at *")
     me.sees_value("older")
     me.presses("ctrl+s")
-    me.clicks("Accept Theirs")
+    me.clicks("Discard My Edit")
     me.expects("key", "new")
 
 
@@ -41,10 +41,10 @@ def overwrite_theirs(me):
     me.opens("key")
     me.replaces_all("mine")
     me.somebody_writes("key", "theirs")
-    me.sees("*This key was changed at *")
+    me.sees("*Another client changed this key at *")
     me.presses("ctrl+s")
     me.clicks("Overwrite Theirs…")
-    me.clicks("Click Again to Overwrite*")
+    me.clicks("Overwrite in *")
     me.is_saved()
     me.expects("key", "mine")
 
@@ -55,10 +55,9 @@ def take_both_changes(me):
     me.presses("ctrl+Home", "shift+End")
     me.types("ONE")
     me.somebody_writes("key", "one\ntwo\nTHREE\n")
-    me.sees("*This key was changed at *")
+    me.sees("*Another client changed this key at *")
     me.presses("ctrl+s")
-    me.clicks("Merge Both Changes")
-    me.sees_value("ONE\ntwo\nTHREE\n")
+    me.sees("No unresolved conflicts")
     me.saves()
     me.expects("key", "ONE\ntwo\nTHREE\n")
 
@@ -68,9 +67,8 @@ def resolve_conflicts_with_both_at_hand(me):
     me.opens("key")
     me.replaces_all("mine")
     me.somebody_writes("key", "theirs")
-    me.sees("*This key was changed at *")
+    me.sees("*Another client changed this key at *")
     me.presses("ctrl+s")
-    me.clicks("Resolve Conflicts")
     me.sees("1 unresolved conflict")
     everything = me.window.outline()
     assert "mine" in everything and "theirs" in everything, everything
@@ -85,7 +83,8 @@ def go_on_with_a_key_that_was_deleted(me):
     me.opens("key")
     me.replaces_all("kept")
     me.somebody_deletes("key")
-    me.clicks("Recreate")
+    me.clicks("Recreate…")
+    me.clicks("Recreate in *")
     me.is_saved()
     me.expects("key", "kept")
 
@@ -98,7 +97,7 @@ def type_into_a_large_value_that_somebody_changes(me):
     me.types("a")
     me.somebody_writes("large", "short")
     me.types("bcdef")
-    me.sees("*This key was changed at *")
+    me.sees("*Another client changed this key at *")
     me.sees_value("abcdef" + text)
 
 

@@ -28,13 +28,13 @@ def hear_key_value_and_conflict(me):
         me.types("1")
         me.sees_value("18080")
         me.somebody_writes("port", "9090")
-        orca.says("*Warning: This key was changed at *")
+        orca.says("*Warning: Another client changed this key at *")
         me.presses("ctrl+s")
-        orca.says("Another client changed this key from *", "Back to Editor*", "*Mine: 18080. Theirs, *")
-        for words in ("Resolve Conflicts*", "Accept Theirs*", "9090*", "18080*", "8080*"):
+        orca.says("Back*", "*Conflict 1 of 1*18080*9090*")
+        for words in ("Overwrite Theirs*", "Discard My Edit*"):
             me.presses("shift+Tab")
             orca.says(words)
-        me.clicks("Accept Theirs")
+        me.clicks("Discard My Edit")
         orca.says("*Your edit was discarded.*")
 
 

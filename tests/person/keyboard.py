@@ -31,8 +31,8 @@ class Keyboard:
         elif role == "menu item":
             self.desk.press("alt+" + name[0].lower())
         elif self.reaches(name, role).role in PRESSED | {"table"}:  # a table selects its current row
-            # Space does not press a Save button that has got the focus by itself, and never overwrites.
-            writes = name.startswith(("Save to", "Overwrite Theirs", "Click Again to Overwrite"))
+            # Space does not press a Save button that has got the focus by itself.
+            writes = name.startswith(("Save to", "Overwrite ", "Recreate in"))
             self.desk.press("Return" if writes else "space")
 
     def reaches(self, name, role=None):

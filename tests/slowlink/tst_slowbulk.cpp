@@ -7,6 +7,7 @@
 #include "core/tables/foldertable.h"
 #include "core/usage/sessionusage.h"
 #include "tests/slowlink/remotecluster.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/scriptedkeystore.h"
 
 #include <QElapsedTimer>
@@ -163,7 +164,7 @@ void TestSlowBulk::whatFitsStaysOneTransaction()
         std::vector<Write> writes;
         for (int i = first; i < last; ++i)
             writes.push_back(Write::create(RemoteCluster::name("/staged/", i), QByteArray(100'000, 'x')));
-        keys.stage().put(writes);
+        putOnStage(keys, writes);
     };
     stage(0, 14);
     QCOMPARE(keys.apply().parts(), 1);

@@ -11,8 +11,6 @@ etcdscope_room(
   changetext.h
   journalpanel.cpp
   journalpanel.h
-  settlesheet.cpp
-  settlesheet.h
   stagepanel.cpp
   stagepanel.h
   undoer.cpp

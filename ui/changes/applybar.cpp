@@ -187,7 +187,7 @@ void ApplyBar::askOrApply()
             return follow();
         }
         if (!report->interrupts())
-            return start(StageApply::Manner::AtOnce, false);
+            return start(StageApply::Manner::AtOnce, {report});
     }
 
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("apply"), Sheet::Kind::Question);
@@ -223,8 +223,10 @@ void ApplyBar::askOrApply()
     });
     connect(&m_keys.stage(), &Stage::edited, sheet,
             &Sheet::cancelled); // the question was about other changes
-    connect(sheet, &EffectSheet::confirmed, this, [this, isSplit, warnsOfApiServer] {
-        start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce, warnsOfApiServer);
+    connect(sheet, &EffectSheet::confirmed, this, [this, sheet, isSplit, warnsOfApiServer] {
+        Consent consent = sheet->consent();
+        consent.bypassesApiServer = warnsOfApiServer;
+        start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce, consent);
     });
     m_sheets.present(sheet);
 }
@@ -240,13 +242,11 @@ void ApplyBar::listProblems(EffectSheet &sheet)
     show();
 }
 
-void ApplyBar::start(StageApply::Manner manner, bool isWarned)
+void ApplyBar::start(StageApply::Manner manner, const Consent &consent)
 {
     m_sheets.closeSheet();
     m_sheets.message().dismiss();
-    m_keys.apply().start(manner);
-    if (isWarned)
-        m_keys.guard().noteWarned(m_keys.apply().runId());
+    m_keys.apply().start(manner, consent);
 }
 
 void ApplyBar::showEvent(QShowEvent *)

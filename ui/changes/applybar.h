@@ -42,7 +42,7 @@ private:
     void askOrApply();
     void listProblems(EffectSheet &sheet);
     void showProgress();
-    void start(StageApply::Manner manner, bool isWarned);
+    void start(StageApply::Manner manner, const Consent &consent);
     [[nodiscard]] QString promise() const;
 
     KeySpace &m_keys;

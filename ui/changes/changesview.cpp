@@ -2,7 +2,6 @@
 #include "ui/changes/changesview.h"
 
 #include "core/commands/shellcommand.h"
-#include "core/edit/stage/unstage.h"
 #include "core/session/session.h"
 #include "ui/changes/applybar.h"
 #include "ui/changes/changetext.h"
@@ -122,8 +121,7 @@ void ChangesView::addActions(ActionRegistry &registry)
                     [this, list] {
                         Workspace::lead(this, ToKey{list->current(), m_keys.store().api()});
                     }),
-        .undoLast = add(m_sides, "undoLast", tr("Undo La&st"),
-                        [this] { undoStaging(m_keys.stage(), m_keys.drafts()); }),
+        .undoLast = add(m_sides, "undoLast", tr("Undo La&st"), [this] { m_keys.pending().undoStaging(); }),
         .discard = add(m_sides, "discard", tr("&Discard All"), [this] { discardAll(); }),
         .undo = add(m_sides, "undo", tr("&Undo…"), [this] { m_undoer->stage(m_journal->current()); }),
         .forget = add(m_sides, "forget", tr("Clea&r Change History…"), [this] { askToForget(); }),
@@ -269,7 +267,8 @@ void ChangesView::updateActions()
     const JournalRun *const run = m_keys.journal().find(m_journal->current());
     const QString why = run ? m_undoer->objection(run->tag.id) : tr("Select an entry in Change History.");
     ActionRegistry::setUnavailable(m_actions.undo, why);
-    m_undoText->setText(why.isEmpty() ? tr("The undo is staged for review.") : why);
+    m_undoText->setText(why.isEmpty() ? tr("Undo stages the opposite change, for you to review and apply.")
+                                      : why);
 }
 
 void ChangesView::showStage(const QByteArray &key)
@@ -298,7 +297,7 @@ void ChangesView::showTransaction()
 void ChangesView::discardAll()
 {
     const qint64 changes = m_keys.stage().counts().changes;
-    m_keys.stage().dropIf([](const StagedChange &) { return true; });
+    m_keys.pending().discardStaged([](const StagedChange &) { return true; });
     MessageBar &message = m_sheets->message();
     message.showMessage(Severity::Note, tr("Discarded %Ln staged change(s).", nullptr, int(changes)));
     connect(message.addButton(tr("Undo"), QStringLiteral("stageUndoDiscard")), &QPushButton::clicked,

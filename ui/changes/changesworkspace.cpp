@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/changesworkspace.h"
 
-#include "core/edit/stage/unstage.h"
 #include "core/session/session.h"
 #include "ui/changes/changesview.h"
 #include "ui/changes/changetext.h"
@@ -146,7 +145,7 @@ void ChangesWorkspace::undoLast()
         return;         // it is an editor
     if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
         if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->keys().apply().isActive())
-            return undoStaging(m_lastStaged->keys().stage(), m_lastStaged->keys().drafts());
+            return m_lastStaged->keys().pending().undoStaging();
         return emit messageRequested(tr("To undo an earlier write, use Change History."));
     }
     const ChangesView &view =
@@ -167,7 +166,7 @@ void ChangesWorkspace::redoLast()
         return;
     emit messageRequested({});
     if (view.keys().stage().canRedo() && m_lastStaged)
-        return redoStaging(view.keys().stage(), view.keys().drafts());
+        return view.keys().pending().redoStaging();
     const Journal &journal = view.keys().journal();
     for (auto run = journal.runs().rbegin();
          !m_lastStaged && run != journal.runs().rend() && run->second.tag.kind == RunTag::Kind::Undo; ++run) {

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/stagepanel.h"
 
-#include "core/edit/stage/unstage.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
+#include "core/values/valuetext.h"
 #include "ui/changes/changetext.h"
-#include "ui/changes/settlesheet.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
+#include "ui/values/objecttext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
@@ -18,6 +19,7 @@
 #include "ui/workspace/effectsheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/typedtext.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
@@ -130,7 +132,7 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
 {
     const qint64 chosen = std::ranges::count_if(
         keys.stage().changes(), [&test](const SharedChange &change) { return test(*change); });
-    const Unstaged unstaged = unstage(keys.stage(), keys.drafts(), test);
+    const PendingChanges::Unstaged unstaged = keys.pending().unstage(test);
     QStringList sentences{tr("Unstaged %Ln change(s).", nullptr, int(unstaged.changes))};
     if (unstaged.changes > chosen)
         sentences += tr("A row and its indexes only change together.");
@@ -139,7 +141,7 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
     bar.showMessage(Severity::Note, sentences.join(u' '));
     connect(bar.addButton(tr("Undo"), QStringLiteral("undoUnstage")), &QPushButton::clicked, &keys, [&keys] {
         if (!keys.apply().isActive())
-            undoStaging(keys.stage(), keys.drafts());
+            keys.pending().undoStaging();
     });
 }
 
@@ -196,21 +198,64 @@ ReviewItem StagePanel::item(const SharedChange &change)
 
 void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
 {
-    item.alert = ChangeText::conflict(*change, m_keys.store().features());
-    if (change->write.isDirectory() || (!change->theirs && change->write.wanted != Write::Wanted::Value))
+    const Write &write = change->write;
+    const StoreFeatures features = m_keys.store().features();
+    const Entry base = write.expected.value_or(Entry{.key = write.key});
+    const Author author = authorOf(m_keys, base, change->theirs);
+    item.alert = author == Author::You || author == Author::Expiry
+                     ? PendingText::overtaken(author, base, change->theirs, features)
+                     : ChangeText::conflict(*change, features);
+    if (write.isDirectory() || (!change->theirs && write.wanted != Write::Wanted::Value))
         return; // it can only be left out
-    item.remedies = {{tr("Compare…"), "reviewCompare",
-                      [this, change] { m_sheets.present(new SettleSheet(m_target, m_keys, change)); }}};
+    if (write.wanted == Write::Wanted::Value && change->theirs)
+        item.remedies +=
+            {tr("Resolve Conflicts"), "reviewResolve", [this, change] { resolve(change->write); }};
+    item.remedies += {!item.after      ? tr("Delete Theirs")
+                      : change->theirs ? tr("Keep Mine")
+                                       : tr("Recreate"),
+                      "reviewKeepMine",
+                      [this, change, mine = item.after] { settle(change, mine.value_or(QByteArray())); }};
+    item.remedies +=
+        {tr("Accept Theirs"), "reviewAcceptTheirs", [this, key = write.key] { acceptTheirs(key); }};
     if (!change->theirs)
         return;
     item.theirs = change->theirs->value;
-    const bool bothSetLease = change->write.expected && change->write.changesExpiry() &&
-                              change->write.expected->lease != change->theirs->lease;
+    const bool bothSetLease = write.expected && write.changesExpiry() && base.lease != change->theirs->lease;
     if (item.before && item.after && !bothSetLease)
-        item.takeBoth = [this, change](const QByteArray &value) {
-            if (const QString refusal = SettleSheet::settle(m_keys, change, value); !refusal.isEmpty())
-                m_sheets.message().showMessage(Severity::Critical, refusal);
-        };
+        item.takeBoth = [this, change](const QByteArray &value) { settle(change, value); };
+}
+
+/// Lets an overtaken change overwrite theirs with `value` when it is applied.
+void StagePanel::settle(const SharedChange &change, const QByteArray &value)
+{
+    const Write &write = change->write;
+    if (write.wanted == Write::Wanted::Value && change->theirs) {
+        const Encoding encoding = m_keys.preferences().rules().ruleOf(write.key).encoding;
+        if (const auto damage = objectDamageOf(change->theirs->value, value, encoding))
+            return m_sheets.message().showMessage(Severity::Critical, ObjectText::refusal(*damage));
+    }
+    m_list->setFocus(Qt::OtherFocusReason); // the button is about to go
+    m_keys.pending().settle(change, value);
+}
+
+/// The change is resolved as an edit with the same base. Staging or saving the result settles the conflict.
+void StagePanel::resolve(const Write &write)
+{
+    m_keys.drafts().restore({.key = write.key,
+                             .base = write.expected.value_or(Entry{.key = write.key}),
+                             .isNew = !write.expected,
+                             .value = write.value});
+    Workspace::lead(this, ToKey{write.key, m_keys.store().api(), ToKey::Show::Conflicts});
+}
+
+/// As a discarded edit, the text can be brought back later. What was typed after staging stays.
+void StagePanel::acceptTheirs(const QByteArray &key)
+{
+    const bool hasNewerEdit = m_keys.drafts().contains(key);
+    m_list->setFocus(Qt::OtherFocusReason);
+    m_keys.pending().unstage([&key](const StagedChange &one) { return one.write.key == key; });
+    if (!hasNewerEdit)
+        m_keys.drafts().discard(key);
 }
 
 void StagePanel::askForTimeToLive()
@@ -233,13 +278,14 @@ void StagePanel::askForTimeToLive()
                     .arg(timeLeftText(*seconds * 1'000))};
     });
     connect(sheet, &EffectSheet::confirmed, this, [this, choice, time] {
-        Stage &stage = m_keys.stage();
         m_sheets.closeSheet();
         if (choice->currentIndex() == 2)
-            unstageAndReport(m_keys, m_sheets.message(), std::bind_front(&Stage::hasEndedLease, &stage));
+            unstageAndReport(m_keys, m_sheets.message(),
+                             std::bind_front(&Stage::hasEndedLease, &m_keys.stage()));
         else
-            stage.replaceEndedLeases(choice->currentIndex() == 0 ? TimeToLive::of(*readDuration(time->text()))
-                                                                 : TimeToLive::none());
+            m_keys.pending().replaceEndedLeases(choice->currentIndex() == 0
+                                                    ? TimeToLive::of(*readDuration(time->text()))
+                                                    : TimeToLive::none());
     });
     m_sheets.present(sheet);
 }

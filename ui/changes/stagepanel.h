@@ -37,7 +37,7 @@ public:
     void selectFirstObstacle();
     /// Takes a change out. The selection goes on to its neighbour.
     void drop(const QByteArray &key);
-    /// Calls unstage(). `bar` says what became of the changes, and offers Undo.
+    /// Calls PendingChanges::unstage(). `bar` says what became of the changes, and offers Undo.
     static void unstageAndReport(KeySpace &keys, MessageBar &bar,
                                  const std::function<bool(const StagedChange &)> &test);
 
@@ -46,6 +46,9 @@ private:
     [[nodiscard]] bool isForbidden(const Write &write) const;
     [[nodiscard]] ReviewItem item(const SharedChange &change);
     void addConflict(ReviewItem &item, const SharedChange &change);
+    void settle(const SharedChange &change, const QByteArray &value);
+    void resolve(const Write &write);
+    void acceptTheirs(const QByteArray &key);
     void askForTimeToLive();
 
     Link &m_link;

@@ -6,6 +6,7 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/text/errortext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDateTime>
@@ -75,14 +76,15 @@ void Undoer::writeUndo(quint64 id)
 {
     KeyWriter &writer = m_keys.writer();
     const Write write = oppositeOf(m_keys.journal().find(id)->at(0));
-    m_writing = writer.outcomeOf(writer.startUndo(write, id));
+    m_writing = writer.outcomeOf(writer.startUndo(write, id, {ProblemReport()}));
     m_writing.then(this, [this, id, write](const Result<WriteOutcome> &outcome) {
         if (outcome->kind == WriteOutcome::Kind::Done)
             return;
         if (outcome->error && isDeclined(*outcome->error))
             return emit declined(errorSentence(*outcome->error));
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
-        m_keys.stage().add({sharedChange({write, id, isUnknown})});
+        if (m_keys.pending().add({sharedChange({write, id, isUnknown})}) > 0)
+            return emit reviewRequested(PendingText::skipped(1));
         emit reviewRequested(
             isUnknown ? tr("No response, so the outcome is unknown. The undo is staged and safe to apply.")
                       : tr("Nothing was written, and the undo is staged. %1")
@@ -103,7 +105,7 @@ void Undoer::stage(quint64 id, const QByteArray &key)
         this, [run, key] { return undoOf(run, key); },
         [this, run, key](const StagedChanges &changes) {
             const qint64 before = m_keys.stage().counts().changes;
-            const qint64 leftOut = m_keys.stage().add(changes);
+            const qint64 leftOut = m_keys.pending().add(changes);
             const qint64 added = m_keys.stage().counts().changes - before;
             QStringList sentences{
                 added > 0 ? tr("The undo is staged: %Ln change(s). Nothing is written until you apply.",
@@ -112,9 +114,7 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             if (added > 0 && before > 0)
                 sentences += tr("Apply also writes what was staged before.");
             if (leftOut > 0)
-                sentences +=
-                    tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
-                       nullptr, int(leftOut));
+                sentences += PendingText::skipped(leftOut);
             if (run.summary().hasUnknownLease)
                 sentences += tr(
                     "The lease set by this change is not known, so existing keys keep their current lease.");

@@ -36,7 +36,7 @@ public:
     void stage(quint64 id, const QByteArray &key = {});
 
 signals:
-    /// An undo was not written, because the user has declined the question about Kubernetes objects.
+    /// An undo was not written, because the user has declined a WriteQuestion.
     void declined(const QString &text);
     /// The person should look at the stage and read `text`.
     void reviewRequested(const QString &text);

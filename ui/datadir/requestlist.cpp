@@ -345,7 +345,7 @@ void RequestList::copy()
     if (positions.empty())
         return;
     m_copying = m_model->textOf(std::move(positions)).then(this, [this, isCut](const Result<QString> &text) {
-        copyValueText(*text);
+        copyShownText(*text);
         if (isCut)
             emit messageRequested(tr("Only the first %1 rows were copied. “etcdscope wal” prints all.")
                                       .arg(formatNumber(RequestModel::maxCopied)));

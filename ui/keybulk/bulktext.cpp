@@ -30,7 +30,7 @@ QString leftAlone(const BulkRun &run)
             parts += text.arg(keysText(keys));
     };
     add(Outcome::Changed, BulkText::tr("%1 skipped (changed since the preview)"));
-    add(Outcome::Gone, BulkText::tr("%1 already deleted by another client"));
+    add(Outcome::Gone, BulkText::tr("%1 already deleted or expired"));
     add(Outcome::Occupied, BulkText::tr("%1 skipped (new name already exists)"));
     add(Outcome::Refused, BulkText::tr("%1 rejected by the cluster"));
     add(Outcome::Unknown, BulkText::tr("%1 unknown (no response)"));
@@ -179,7 +179,7 @@ QString reasonText(BulkRun::Outcome outcome)
     case Outcome::Changed:
         return BulkText::tr("Skipped, changed since the preview:");
     case Outcome::Gone:
-        return BulkText::tr("Already deleted by another client:");
+        return BulkText::tr("Already deleted or expired:");
     case Outcome::Occupied:
         return BulkText::tr("Skipped, new name already exists:");
     case Outcome::Refused:

@@ -4,7 +4,6 @@
 #include "core/base/printable.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
-#include "core/edit/stage/unstage.h"
 #include "ui/keybulk/bulktext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -32,10 +31,7 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
     add(m_facts);
     add(m_undoNote);
     connect(m_stage, &QPushButton::clicked, this, [this] {
-        if (hasStagedEdit()) // the deletion would replace it
-            unstage(m_keys.stage(), m_keys.drafts(),
-                    [this](const StagedChange &one) { return one.write.key == m_key; });
-        if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
+        if (m_keys.pending().put({Write::remove(*m_entry)}).leftOut > 0)
             return m_facts->setText(tr("Not staged: a staged rename gives this name to another key. Unstage "
                                        "it in Changes, or delete this key now."));
         emit cancelled();

@@ -339,7 +339,7 @@ void DeleteSheet::confirm()
     }
     const auto plan = m_preview->plan();
     m_preview.reset();
-    m_runner.remove(plan, m_whole->isChecked());
+    m_runner.remove(plan, m_whole->isChecked(), consent());
     emit started();
 }
 

@@ -438,8 +438,9 @@ void RenameSheet::confirm()
     const bool atOnce = m_targets->steps() <= 1;
     QString problem;
     const QByteArray renamed = m_selection.isOne() ? typedName(&problem) : QByteArray();
+    const Consent seen = consent();
     abandon();
-    m_runner.copy(plan, *m_mapping, m_kind, occupied, atOnce);
+    m_runner.copy(plan, *m_mapping, m_kind, occupied, atOnce, seen);
     emit started(renamed);
 }
 

@@ -8,8 +8,6 @@ etcdscope_room(
   changenote.cpp
   changenote.h
   commandplaces.h
-  conflictsheet.cpp
-  conflictsheet.h
   editorstack.cpp
   editorstack.h
   expirypanel.cpp
@@ -32,7 +30,6 @@ etcdscope_room(
   keymessages.h
   keypage.cpp
   keypage.h
-  keypageconflict.cpp
   keypageeditor.cpp
   keytabbar.cpp
   keytabbar.h

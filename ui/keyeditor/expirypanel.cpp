@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/expirypanel.h"
 
-#include "core/edit/guard/writevalidation.h"
 #include "ui/keyeditor/keyheader.h"
 #include "ui/keyeditor/popover.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
-#include "ui/text/problemtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
@@ -150,41 +147,10 @@ void ExpiryPanel::open()
     }
 }
 
-void ExpiryPanel::sendChecked(KeySpace &keys, const std::vector<Write> &writes,
-                              const std::function<void()> &send)
-{
-    StagedChanges changes;
-    for (const Write &one : writes)
-        changes += sharedChange({one});
-    const AppCheck apps = AppCheck::of(changes);
-    if (!apps.concerns(keys))
-        return send();
-    m_checkedKey = writes.front().key;
-    m_checking = validateWrites(keys, {}, apps.run(keys));
-    m_checking.then(this, [this, send](const Result<ProblemReport> &report) {
-        if (!report->interrupts())
-            return send();
-        m_popover->dismiss();
-        m_message->showMessage(Severity::Warning, ProblemText::sentence(report->rows.first().problem));
-        connect(m_message->addButton(tr("Change TTL Anyway"), QStringLiteral("timeToLiveAnyway")),
-                &QPushButton::clicked, this, [this, send] {
-                    m_message->dismiss();
-                    send();
-                });
-    });
-}
-
 void ExpiryPanel::reset()
 {
-    const bool wasChecking = m_checking.isActive();
-    m_checking.cancel();
     m_popover->dismiss();
     m_message->dismiss();
-    if (wasChecking)
-        m_message->showMessage(
-            Severity::Warning,
-            tr("The TTL of %1 was not changed, because you left the key during the check. Set it again.")
-                .arg(shortName(m_checkedKey)));
     say({});
 }
 

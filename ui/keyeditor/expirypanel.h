@@ -70,8 +70,6 @@ protected:
 
     /// Whether the person wants to stage a new or removed time to live instead of writing it.
     [[nodiscard]] bool stages() const;
-    /// Calls `send`, but asks first if the writes, which are in order, would disturb an app.
-    void sendChecked(KeySpace &keys, const std::vector<Write> &writes, const std::function<void()> &send);
     /// Enables the controls that fit situation().
     void check();
     /// `left` is in milliseconds; empty = there is no countdown.
@@ -94,8 +92,6 @@ private:
     void showNewExpiry();
 
     WriteTarget &m_target;
-    Call<ProblemReport> m_checking;
-    QByteArray m_checkedKey;
     QTimer m_tick;
     QTimer m_typingRest;
     QLabel *m_left;

@@ -6,6 +6,7 @@
 #include "core/edit/openkey.h"
 #include "core/net/v2hazard.h"
 #include "ui/text/errortext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
 
@@ -36,8 +37,8 @@ QString KeyMessages::statusText(const WriteOutcome &outcome, bool isDeletion, co
     if (outcome.key == open.key())
         return {};
     if (outcome.kind == WriteOutcome::Kind::Conflict)
-        return (isDeletion ? tr("Not deleted because another client changed it: %1")
-                           : tr("Not saved because another client changed it: %1"))
+        return (isDeletion ? tr("Not deleted because it was changed meanwhile: %1")
+                           : tr("Not saved because it was changed meanwhile: %1"))
             .arg(key);
     if (outcome.kind == WriteOutcome::Kind::Unknown)
         return (isDeletion ? tr("Unknown whether this key was deleted: %1")
@@ -51,6 +52,11 @@ QString KeyMessages::statusText(const WriteOutcome &outcome, bool isDeletion, co
 QString KeyMessages::at(qint64 position) const
 {
     return positionText(m_key.features(), position);
+}
+
+QString KeyMessages::cause() const
+{
+    return PendingText::overtaken(m_key.author(), m_key.base(), m_key.current(), m_key.features());
 }
 
 void KeyMessages::reset()
@@ -92,7 +98,7 @@ QList<KeyMessages::Message> KeyMessages::pending() const
     if (trouble && trouble->kind == WriteOutcome::Kind::Unknown)
         messages.append(Message{Topic::Unknown, now});
     else if (m_key.isOvertaken() && !m_comparing)
-        messages.append(Message{now == 0 ? Topic::Deleted : Topic::Overtaken, now});
+        messages.append(Message{now == 0 ? Topic::Deleted : Topic::Overtaken, now, cause()});
     // Saving again would now meet the other change, so that one has to be looked at before the old failure.
     if (trouble && trouble->kind == WriteOutcome::Kind::Failed && !(m_comparing && m_key.isOvertaken()))
         messages.append(Message{Topic::Failed, 0});
@@ -129,17 +135,12 @@ void KeyMessages::say(const Message &message)
         sayUnknown(*m_key.trouble());
         break;
     case Topic::Overtaken:
-        m_bar.showMessage(Severity::Warning,
-                          tr("This key was changed at %1. Your edit, based on %2, is kept.")
-                              .arg(at(message.revision), at(m_key.base().modRevision)));
-        offer(tr("Compare"), "compareButton", &KeyMessages::compareRequested);
+        m_bar.showMessage(Severity::Warning, tr("%1 Your edit is kept.").arg(message.cause));
         offer(tr("Resolve Conflicts"), "resolveButton", &KeyMessages::resolveRequested);
         break;
     case Topic::Deleted:
-        m_bar.showMessage(Severity::Warning, m_key.hasExpired()
-                                                 ? tr("This key expired. Your edit is kept.")
-                                                 : tr("Another client deleted this key. Your edit is kept."));
-        offer(tr("Recreate"), "createAgainButton", &KeyMessages::createAgainRequested);
+        m_bar.showMessage(Severity::Warning, tr("%1 Your edit is kept.").arg(message.cause));
+        offer(tr("Recreate…"), "createAgainButton", &KeyMessages::overwriteRequested);
         offer(tr("Discard My Edit"), "putAsideButton", &KeyMessages::putAsideRequested);
         break;
     case Topic::Discarded:
@@ -185,11 +186,9 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
 void KeyMessages::sayNotDeleted()
 {
     m_shown = {Topic::Passing, 0};
-    m_bar.showMessage(Severity::Warning,
-                      m_key.current()
-                          ? tr("Nothing was deleted: another client saved %1, which is shown now.")
-                                .arg(at(m_key.current()->modRevision))
-                          : tr("Another client already deleted this key."));
+    m_bar.showMessage(Severity::Warning, tr("Nothing was deleted. %1")
+                                             .arg(PendingText::overtaken(m_key.author(), {}, m_key.current(),
+                                                                         m_key.features())));
 }
 
 void KeyMessages::offer(const QString &text, const char *name, void (KeyMessages::*request)())

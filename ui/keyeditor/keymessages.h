@@ -35,14 +35,15 @@ public:
     /// A write has ended anew: what was closed is worth saying again.
     void repeat();
 
+    /// Says who has overtaken the edit.
+    [[nodiscard]] QString cause() const;
     void sayNotDeleted();
     /// Takes back what only spoke of the last step.
     void dismissPassing();
 
 signals:
-    void compareRequested();
     void resolveRequested();
-    void createAgainRequested();
+    void overwriteRequested();
     void putAsideRequested();
     void bringBackRequested();
     void saveAgainRequested();
@@ -55,6 +56,7 @@ private:
     {
         Topic topic = Topic::None;
         qint64 revision = 0;
+        QString cause = {};
         friend bool operator==(const Message &, const Message &) = default;
     };
 

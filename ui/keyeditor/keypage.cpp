@@ -10,7 +10,6 @@
 #include "ui/keyeditor/applinks.h"
 #include "ui/keyeditor/changenote.h"
 #include "ui/keyeditor/commandplaces.h"
-#include "ui/keyeditor/conflictsheet.h"
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/filebases.h"
 #include "ui/keyeditor/keyfooter.h"
@@ -145,9 +144,8 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     });
     m_showFault = new QAction(this);
     connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });
-    connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
-    connect(m_messages, &KeyMessages::resolveRequested, this, &KeyPage::resolveRequested);
-    connect(m_messages, &KeyMessages::createAgainRequested, this, &KeyPage::overwrite);
+    connect(m_messages, &KeyMessages::resolveRequested, this, [this] { emit resolveRequested(false); });
+    connect(m_messages, &KeyMessages::overwriteRequested, this, &KeyPage::startOverwrite);
     connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
     connect(m_messages, &KeyMessages::bringBackRequested, this, &KeyPage::bringBack);
     connect(m_messages, &KeyMessages::saveAgainRequested, actions.actionAt(CommandPlace::Save),
@@ -164,8 +162,12 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(new TypingGuard(*m_save), &TypingGuard::typed, this, &KeyPage::resumeTyping);
-    connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
-    connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
+    connect(m_save, &SaveSheet::staged, this, [this] {
+        if (m_save->overwrites() && !refusesEdit())
+            m_key.rebase();
+        stage();
+    });
+    connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
     connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
@@ -267,7 +269,7 @@ void KeyPage::showNotice()
     case OpenKey::State::Absent: {
         const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
         const QString search = m_hasLog ? tr("Search WAL") : QString();
-        if (m_key.hasExpired())
+        if (m_key.wasDeleted() && m_key.author() == Author::Expiry)
             m_notice->setContent(
                 tr("This key expired"),
                 tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
@@ -326,8 +328,15 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 
 void KeyPage::coverSecret()
 {
+    m_cover->maskAllSecrets(m_key.key() == m_previewKey && !m_editors->isAncestorOf(window()->focusWidget()));
     if (m_key.hasValue())
         m_cover->present(m_key.value(), m_format->encoding());
+}
+
+void KeyPage::setPreviewKey(const QByteArray &key)
+{
+    if (std::exchange(m_previewKey, key) == m_key.key() && key.isEmpty())
+        coverSecret();
 }
 
 void KeyPage::showFacts()
@@ -337,7 +346,8 @@ void KeyPage::showFacts()
     if (state == OpenKey::State::Reading)
         words = tr("loading…");
     else if (state == OpenKey::State::Absent)
-        words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
+        words = m_key.wasDeleted() && m_key.author() == Author::Expiry
+                    ? tr("expired", "of a key that is gone")
                 : m_key.wasDeleted() || (m_key.draft() && !m_key.draft()->isNew && !m_key.staged())
                     ? tr("deleted")
                 : m_key.hasValue()                                        ? tr("new key")
@@ -346,8 +356,8 @@ void KeyPage::showFacts()
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");
     m_header->setFacts(m_key.current(), words);
-    if (state == OpenKey::State::Failed)
-        showNotice(); // the rights of the user may be known by now
+    if (state == OpenKey::State::Failed || (state == OpenKey::State::Absent && !m_key.hasValue()))
+        showNotice(); // the rights of the user, or the end of the lease, may be known by now
     if (m_timeToLive)
         m_timeToLive->setEntry(m_key.key(), m_key.current(), m_key.readTime());
     if (m_lease)
@@ -361,26 +371,16 @@ void KeyPage::showFacts()
         m_editor->setSaved(draft->base.value);
     m_editor->problems().setLease(m_key.current() ? m_key.current()->lease.stored() : 0);
     m_editor->setEditable(m_key.features().changes); // typing may go on during a save
-    const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
-    if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)
-        compare(); // nothing is decided on what is not there any more
-    showMessage();
+    if (m_body->currentIndex() == SavePage && m_save->overwrites() && m_key.draft())
+        m_save->follow(m_key.saving(true), m_messages->cause());
+    m_messages->update(m_body->currentIndex() == SavePage && m_save->overwrites());
     updateFooter();
-}
-
-void KeyPage::showMessage()
-{
-    m_messages->update(m_body->currentIndex() == ConflictPage);
 }
 
 void KeyPage::followed(qint64 fromRevision)
 {
-    Q_UNUSED(fromRevision)
-    const auto &runs = m_key.keys().journal().runs();
-    const bool isOwn = m_key.keys().writer().isWriting(m_key.key()) ||
-                       (m_key.current() && !runs.empty() &&
-                        runs.rbegin()->second.summary().position.value == m_key.current()->modRevision);
-    if (!m_key.current() || isOwn)
+    if (!m_key.current() || authorOf(m_key.keys(), {.key = m_key.key(), .modRevision = fromRevision},
+                                     m_key.current()) != Author::OtherClient)
         return;
     const QString text = tr("Updated to %1 by another client")
                              .arg(positionText(m_key.features(), m_key.current()->modRevision));
@@ -388,7 +388,7 @@ void KeyPage::followed(qint64 fromRevision)
     announce(*m_footer, text);
 }
 
-void KeyPage::written(const WriteOutcome &outcome)
+void KeyPage::written(const WriteOutcome &outcome, bool isDeletion)
 {
     if (outcome.key != m_key.key())
         return;
@@ -398,11 +398,10 @@ void KeyPage::written(const WriteOutcome &outcome)
         break;
     case WriteOutcome::Kind::Conflict:
         m_key.forgetTrouble(); // what is left of it is that the edit was overtaken
-        if (m_key.draft()) {
-            compare();
-            break;
-        }
-        m_messages->sayNotDeleted();
+        if (isDeletion)
+            m_messages->sayNotDeleted();
+        else if (isVisible())
+            startSave(); // which leads to the ways out
         break;
     case WriteOutcome::Kind::Failed:
     case WriteOutcome::Kind::Unknown:
@@ -436,22 +435,42 @@ bool KeyPage::refusesEdit()
 
 void KeyPage::startSave()
 {
+    review(false);
+}
+
+void KeyPage::startOverwrite()
+{
+    review(true);
+}
+
+void KeyPage::review(bool overwrites)
+{
     m_key.keys().drafts().collect(m_key.key());
-    const Draft *draft = m_key.draft();
-    if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage ||
+    if (!m_key.draft() || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage ||
         refusesEdit())
         return;
-    if (m_key.isOvertaken()) {
-        compare(); // the cluster would refuse it, and this is what would be shown then
-        return;
-    }
+    const bool isOvertaken = m_key.isOvertaken();
+    if (isOvertaken && m_key.current() && !overwrites)
+        return emit resolveRequested(true);
     m_body->setCurrentIndex(SavePage);
-    m_save->present(draft->base, draft->value, m_key.features(), m_format->encoding(),
-                    m_editor->problems().siblings());
+    m_save->present(m_key.saving(isOvertaken), m_format->encoding(), m_editor->problems().siblings(),
+                    isOvertaken ? m_messages->cause() : QString());
+    m_messages->update(isOvertaken);
     updateFooter();
 }
 
-void KeyPage::stage()
+void KeyPage::confirmSave()
+{
+    m_body->setCurrentIndex(EditorPage);
+    if (!refusesEdit()) {
+        if (m_save->overwrites())
+            m_key.rebase();
+        m_key.save(m_save->consent());
+    }
+    focusValue();
+}
+
+void KeyPage::stage(bool isVerbatim)
 {
     m_key.keys().drafts().collect(m_key.key());
     if (refusesEdit())
@@ -460,7 +479,29 @@ void KeyPage::stage()
         return startSave(); // which says it
     m_body->setCurrentIndex(EditorPage);
     focusValue();
-    m_key.stage();
+    if (!m_key.stage(isVerbatim))
+        askToReplaceStaged(isVerbatim);
+}
+
+void KeyPage::askToReplaceStaged(bool isVerbatim)
+{
+    updateFooter();
+    m_refusal->showMessage(Severity::Warning,
+                           tr("This key is staged to be deleted or renamed. Stage your edit instead?"));
+    m_refusal->markAsQuestion();
+    connect(m_refusal->addButton(tr("Replace Staged Change"), QStringLiteral("replaceStagedButton")),
+            &QPushButton::clicked, this, [this, isVerbatim] {
+                m_refusal->dismiss();
+                m_key.keys().pending().unstage(
+                    [this](const StagedChange &one) { return one.write.key == m_key.key(); });
+                stage(isVerbatim);
+            });
+}
+
+void KeyPage::setResolving(bool isResolving)
+{
+    m_isResolving = isResolving;
+    updateRefusals();
 }
 
 void KeyPage::editTimeToLive()
@@ -469,15 +510,6 @@ void KeyPage::editTimeToLive()
         m_lease->open();
     else if (m_timeToLive)
         m_timeToLive->open();
-}
-
-void KeyPage::confirmSave(bool isWarned)
-{
-    m_body->setCurrentIndex(EditorPage);
-    const quint64 run = refusesEdit() ? 0 : m_key.save();
-    if (isWarned && run != 0)
-        m_key.keys().guard().noteWarned(run);
-    focusValue();
 }
 
 void KeyPage::revert()
@@ -512,11 +544,11 @@ void KeyPage::bringBack()
 
 void KeyPage::backToEditor()
 {
-    if (m_body->currentIndex() == SavePage || m_body->currentIndex() == ConflictPage) {
+    if (m_body->currentIndex() == SavePage) {
         m_body->setCurrentIndex(EditorPage);
         focusValue();
     }
-    showMessage();
+    m_messages->update(false);
     updateFooter();
 }
 
@@ -529,6 +561,7 @@ void KeyPage::releaseEditor(const QByteArray &key)
 {
     flush();
     m_editors->release(key);
+    emit released(key);
 }
 
 void KeyPage::focusValue(bool unmasks)
@@ -560,7 +593,7 @@ void KeyPage::updateFooter()
 
 void KeyPage::updateRefusals()
 {
-    const bool editing = m_body->currentIndex() == EditorPage;
+    const bool editing = m_body->currentIndex() == EditorPage && !m_isResolving;
     QString reason;
     if (!m_key.features().changes)
         reason = unchangeableText();

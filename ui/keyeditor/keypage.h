@@ -13,7 +13,6 @@ namespace etcdscope {
 
 class AppLinks;
 class CommandPlaces;
-class ConflictSheet;
 class EditorStack;
 class EmptyView;
 class KeyFooter;
@@ -59,13 +58,18 @@ public:
             QWidget *parent = nullptr);
 
     [[nodiscard]] const Refusals &refusals() const { return m_refusals; }
-    /// Shows the change and asks the person to confirm the save.
+    /// Shows the change and asks the person to confirm the save. A conflict leads to Resolve Conflicts.
     void startSave();
-    void stage();
+    /// The same for a save that overwrites what has overtaken the edit, or creates a deleted key again.
+    void startOverwrite();
+    /// See Write::isVerbatim.
+    void stage(bool isVerbatim = false);
     void revert();
-    /// Shows the conflict of the draft in place of the editor.
-    void compare();
+    /// While another page resolves the conflicts of the edit, this one neither saves nor discards it.
+    void setResolving(bool isResolving);
     void backToEditor();
+    /// Goes back to the editor, and types there; see TypingGuard.
+    void resumeTyping(const QString &text);
     /// Gives the focus to the field for the key's TTL.
     void editTimeToLive();
     void editFormat();
@@ -76,6 +80,8 @@ public:
     void findInValue();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
+    /// The secrets of the key in the preview tab are masked; empty = there is no such tab.
+    void setPreviewKey(const QByteArray &key);
     /// The tab of this key was closed. Its draft stays.
     void releaseEditor(const QByteArray &key);
     /// Adds a bar above the value, for the messages of another feature. The page owns it.
@@ -91,8 +97,11 @@ signals:
     void editorChanged();
     /// The person pressed Escape to go back to the list.
     void left();
-    /// The user wants Resolve Conflicts.
-    void resolveRequested();
+    /// The user wants Resolve Conflicts. If `isBySave`, a save has met the conflict, and the user may be
+    /// typing.
+    void resolveRequested(bool isBySave);
+    /// The tab of this key was closed.
+    void released(const QByteArray &key);
     /// The person wants to create the key, which does not exist.
     void createRequested(const QByteArray &key);
 
@@ -100,26 +109,24 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    enum Page { EditorPage, SavePage, NoticePage, ConflictPage };
+    enum Page { EditorPage, SavePage, NoticePage };
     void showKey();
     void openEditor();
     void connectEditor();
     void showDraft();
-    void resumeTyping(const QString &text);
     void showValue();
     void coverSecret();
     void showFacts();
-    void showMessage();
     void showNotice();
     [[nodiscard]] bool mayWriteUnread() const;
     void followed(qint64 fromRevision);
-    void written(const WriteOutcome &outcome);
+    void written(const WriteOutcome &outcome, bool isDeletion);
     [[nodiscard]] bool refusesEdit();
-    void confirmSave(bool isWarned);
+    void review(bool overwrites);
+    void confirmSave();
+    void askToReplaceStaged(bool isVerbatim);
     void putAside();
     void bringBack();
-    void merge(const QByteArray &value);
-    void overwrite();
     void updateFooter();
     void updateRefusals();
 
@@ -128,8 +135,10 @@ private:
     const CommandPlaces &m_actions;
     Refusals m_refusals;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
+    QByteArray m_previewKey;
     bool m_focusWhenRead = false;
     bool m_unmasksWhenRead = true;
+    bool m_isResolving = false;
     bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
     KeyHeader *m_header;
@@ -148,8 +157,7 @@ private:
     MessageBar *m_refusal;
     ValueFiles *m_files;
     SaveSheet *m_save;
-    QAction *m_showFault = nullptr;      // for ActionRegistry, when it explains why the edit cannot be saved
-    ConflictSheet *m_conflict = nullptr; // made when it is needed
+    QAction *m_showFault = nullptr; // for ActionRegistry, when it explains why the edit cannot be saved
     EmptyView *m_notice;
     KeyFooter *m_footer;
     KeyFormat *m_format = nullptr;

@@ -72,6 +72,7 @@ void KeyTabBar::select(const QByteArray &key)
         pin(key);
     } else if (indexOf(key) < 0) {
         const QByteArray former = std::exchange(m_preview, key);
+        emit previewChanged(key);
         if (former.isEmpty()) {
             append(key);
         } else {
@@ -86,8 +87,10 @@ void KeyTabBar::select(const QByteArray &key)
 
 void KeyTabBar::pin(const QByteArray &key)
 {
-    if (key == m_preview)
+    if (key == m_preview) {
         m_preview.clear();
+        emit previewChanged({});
+    }
     if (const int index = indexOf(key); index >= 0)
         describe(index);
     else if (!key.isEmpty())

@@ -44,6 +44,7 @@ signals:
     /// The key has no tab any more.
     void released(const QByteArray &key);
     void countChanged();
+    void previewChanged(const QByteArray &key);
 
 protected:
     [[nodiscard]] QSize tabSizeHint(int index) const override;

@@ -171,17 +171,11 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
     for (const Entry &entry : entries)
         writes.push_back(Write::setTimeToLive(entry, timeToLive));
     if (stages()) {
-        const qint64 leftOut = m_keys.stage().put(writes);
+        const qint64 leftOut = m_keys.pending().put(writes).leftOut;
         say(leftOut > 0 ? tr("Not staged for %1: see Changes").arg(keysText(leftOut))
                         : tr("Staged for %1").arg(keysText(qint64(writes.size()))));
         return check();
     }
-    sendChecked(m_keys, writes, [this, writes] { send(writes); });
-    check();
-}
-
-void LeasePanel::send(const std::vector<Write> &writes)
-{
     m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(writes));
     m_writing.then(this, [this, timeToLive = writes.front().timeToLive,
                           total = qint64(writes.size())](const Result<WriteOutcome> &outcome) {

@@ -41,7 +41,6 @@ private:
     void hideEvent(QHideEvent *event) override;
 
     [[nodiscard]] qint64 lease() const { return m_entry ? m_entry->lease.idIfKnown() : 0; }
-    void send(const std::vector<Write> &writes);
     void refresh();
     void setTimeToLive(const std::vector<Entry> &entries, TimeToLive timeToLive);
 

@@ -47,7 +47,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     : QWidget(parent)
     , m_preferences(keys.preferences())
     , m_writer(keys.writer())
-    , m_stage(keys.stage())
+    , m_pending(keys.pending())
     , m_drafts(keys.drafts())
     , m_target(target)
     , m_features(features)
@@ -393,6 +393,17 @@ bool NewKeyPage::hasProblems() const
             m_value->problems().otherKeys().interrupts());
 }
 
+/// The form names the cluster, and lists the problems of the value.
+Consent NewKeyPage::consent() const
+{
+    const ValueProblems &problems = m_value->problems();
+    if (make() == Make::Directory || !problems.isCurrent())
+        return {.isConfirmed = true};
+    ProblemReport report = problems.otherKeys();
+    report.add(typedWrite().key, problems.result().problems);
+    return {report, true};
+}
+
 void NewKeyPage::nameButton()
 {
     m_create->setText(hasProblems() ? tr("Create Anyway")
@@ -425,17 +436,18 @@ void NewKeyPage::write()
         return;
     m_isUnread = false;
     await(make() == Make::KeyInOrder
-              ? m_writer.createInOrder(typedWrite().key, m_value->value(), timeToLive())
-              : m_writer.start(typedWrite()));
+              ? m_writer.createInOrder(typedWrite().key, m_value->value(), timeToLive(), consent())
+              : m_writer.start(typedWrite(), consent()));
 }
 
 void NewKeyPage::stage()
 {
     Write typed = typedWrite();
     typed.isTyped = true;
-    if (m_stage.add({sharedChange({typed})}) > 0)
-        return m_message->showMessage(Severity::Warning,
-                                      tr("This key already has a staged change. Your text is kept."));
+    if (m_pending.hasValue(typed.key) || m_pending.add({sharedChange({typed})}) > 0)
+        return m_message->showMessage(
+            Severity::Warning,
+            tr("This key already has a staged change or an unsaved edit. Your text is kept."));
     clear();
     typed.isDirectory() ? emit cancelled() : emit openRequested(typed.key);
 }
@@ -446,7 +458,8 @@ void NewKeyPage::writeUnread()
         return;
     m_isUnread = true;
     await(m_writer.start(Write::writeUnread(readTypedKey(m_key->text()).bytes, m_value->value(),
-                                            lease().value_or(LeaseChoice::detach()), timeToLive())));
+                                            lease().value_or(LeaseChoice::detach()), timeToLive()),
+                         consent()));
 }
 
 void NewKeyPage::await(quint64 run)

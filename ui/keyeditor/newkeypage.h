@@ -20,7 +20,7 @@ class KeySpace;
 class MessageBar;
 class OpenTabs;
 class Preferences;
-class Stage;
+class PendingChanges;
 class TimeToLiveField;
 class ValueEditor;
 class ValueFiles;
@@ -69,6 +69,7 @@ private:
     void write();
     void problemsChanged();
     [[nodiscard]] bool hasProblems() const;
+    [[nodiscard]] Consent consent() const;
     void nameButton();
     void followRule();
     void stage();
@@ -94,7 +95,7 @@ private:
 
     Preferences &m_preferences;
     KeyWriter &m_writer;
-    Stage &m_stage;
+    PendingChanges &m_pending;
     DraftStore &m_drafts;
     WriteTarget &m_target;
     const StoreFeatures m_features;

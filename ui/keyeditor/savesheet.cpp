@@ -56,6 +56,7 @@ bool mendsStoredObject(const QByteArray &saved, const QByteArray &edited, const 
 SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
     , m_keys(keys)
+    , m_cause(new MessageBar(this))
     , m_limit(new MessageBar(this))
     , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("save"), this))
     , m_apiServer(new MessageBar(this))
@@ -71,6 +72,9 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     waiting->setContent(tr("Comparing…"), {});
     m_stack->addWidget(waiting);
     m_stack->addWidget(m_difference);
+    m_cause->setObjectName(QStringLiteral("saveCause"));
+    m_cause->setClosable(false);
+    add(m_cause);
     add(m_limit);
     add(m_undoNote);
     addProblemList(QStringLiteral("save"));
@@ -90,11 +94,17 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
 
 void SaveSheet::nameButton()
 {
-    confirmButton().setText(hasProblems() ? tr("Save Anyway")
-                                          : tr("Save to %1").arg(nameOnButton(target(), fontMetrics())));
+    const QString name = nameOnButton(target(), fontMetrics());
+    const bool destroys = m_overwrites && m_write.expected;
+    if (destroys)
+        confirmButton().setText(hasProblems() ? tr("Overwrite Anyway") : tr("Overwrite in %1").arg(name));
+    else if (m_overwrites)
+        confirmButton().setText(hasProblems() ? tr("Recreate Anyway") : tr("Recreate in %1").arg(name));
+    else
+        confirmButton().setText(hasProblems() ? tr("Save Anyway") : tr("Save to %1").arg(name));
     confirmButton().setAccessibleName(confirmButton().text());
     setButtonRole(confirmButton(),
-                  hasProblems() || warnsOfApiServer() ? ButtonRole::Danger : ButtonRole::Main);
+                  hasProblems() || warnsOfApiServer() || destroys ? ButtonRole::Danger : ButtonRole::Main);
 }
 
 bool SaveSheet::warnsOfApiServer() const
@@ -102,40 +112,76 @@ bool SaveSheet::warnsOfApiServer() const
     return !m_apiServer->isHidden();
 }
 
-void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
-                        const Encoding &encoding, const Siblings &siblings)
+Consent SaveSheet::consent() const
 {
-    m_isNew = base.modRevision == 0;
+    Consent seen = Sheet::consent();
+    seen.bypassesApiServer = warnsOfApiServer();
+    return seen;
+}
+
+void SaveSheet::showWrite(const Write &write, const QString &cause)
+{
+    const StoreFeatures features = m_keys.store().features();
+    const Entry base = write.expected.value_or(Entry());
+    m_write = write;
+    m_overwrites = !cause.isEmpty();
+    setKind(m_overwrites ? Kind::Question : Kind::Form);
     const QString bytes =
-        tr("%1 → %2").arg(formatExactSize(base.value.size()), formatExactSize(value.size()));
+        tr("%1 → %2").arg(formatExactSize(base.value.size()), formatExactSize(write.value.size()));
     title().setText(tr("Changes: %1").arg(bytes));
-    m_difference->setSides(m_isNew ? tr("nothing") : positionText(features, base.modRevision),
+    setAccessibleName(title().text());
+    m_difference->setSides(write.expected ? positionText(features, base.modRevision) : tr("nothing"),
                            tr("your edit"));
+    m_undoNote->expect(Journal::bytesFor(write.key.size(), base.value.size(), write.value.size()));
+    QStringList sentences{cause};
+    if (m_overwrites)
+        sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving creates it again.");
+    if (write.losesExpiry())
+        sentences += tr("To give it its lease or a TTL, choose Stage.");
+    if (const QString text = sentences.join(u' ').trimmed(); text.isEmpty())
+        m_cause->dismiss();
+    else if (m_cause->isHidden() || m_cause->text() != text)
+        m_cause->showMessage(Severity::Warning, text);
+}
+
+void SaveSheet::present(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                        const QString &cause)
+{
+    const StoreFeatures features = m_keys.store().features();
+    showWrite(write, cause);
     showProblems({});
-    if (storedObject(value))
+    if (storedObject(write.value))
         m_apiServer->showMessage(Severity::Warning, ObjectText::bypassWarning());
     else
         m_apiServer->dismiss();
     nameButton();
     m_compared = false;
+    m_unseen = QDeadlineTimer(0);
+    m_problem = valueProblem(features, write.value);
     check();
-    m_problem = valueProblem(features, value);
-    const QString limit = requestLimitText(base.key, value, features.requestLimit);
+    const QString limit = requestLimitText(write.key, write.value, features.requestLimit);
     if (!m_problem.isEmpty())
         m_limit->showMessage(Severity::Critical, m_problem);
     else if (limit.isEmpty())
         m_limit->dismiss();
     else
         m_limit->showMessage(Severity::Warning, limit);
-    m_undoNote->expect(Journal::bytesFor(base.key.size(), base.value.size(), value.size()));
     m_stack->setCurrentIndex(0);
-    setAccessibleName(title().text());
     setFocus(); // Enter must not go back because it came too soon
-    m_saved = base;
-    m_edited = value;
     m_encoding = encoding;
     m_siblings = siblings;
     m_secret->cover();
+    compare();
+}
+
+void SaveSheet::follow(const Write &write, const QString &cause)
+{
+    const bool isSame = write.expected.has_value() == m_write.expected.has_value() &&
+                        (!write.expected || write.expected->value == m_write.expected->value);
+    showWrite(write, cause);
+    if (isSame)
+        return;
+    m_unseen = QDeadlineTimer(QDeadlineTimer::Forever);
     compare();
 }
 
@@ -143,8 +189,8 @@ void SaveSheet::compare()
 {
     m_checking.cancel();
     m_comparing.cancel();
-    const AppCheck apps = AppCheck::of(Write::save(m_saved, m_edited));
-    if (!apps.concerns(m_keys))
+    const AppCheck apps = AppCheck::of(m_write);
+    if (!apps.isWorthRunning(m_keys))
         return compareWith({});
     m_checking =
         apps.run(m_keys).then(this, [this](const Result<AppProblems> &found) { compareWith(*found); });
@@ -154,19 +200,19 @@ void SaveSheet::compareWith(const AppProblems &apps)
 {
     m_comparing = onWorker(
         this,
-        [apps, left = m_saved.value, right = m_edited, encoding = m_encoding, isNew = m_isNew,
-         siblings = m_siblings, showsSecret = m_secret->showsValues()] {
-            const std::optional<Difference> covered = coveredDifference(left, right, encoding);
+        [apps, write = m_write, encoding = m_encoding, siblings = m_siblings,
+         showsSecret = m_secret->showsValues()] {
+            const QByteArray left = write.expected.value_or(Entry()).value;
+            const std::optional<Difference> covered = coveredDifference(left, write.value, encoding);
             const Difference difference =
-                covered && !showsSecret ? *covered : readableDifference(left, right, encoding);
+                covered && !showsSecret ? *covered : readableDifference(left, write.value, encoding);
             ProblemReport report;
             AppProblems others = apps;
-            const Validation input{right, encoding, isNew ? std::nullopt : std::optional(left), siblings};
-            report.add(encoding.key, takeProblems(others, encoding.key, validate(input).problems));
+            judgeWrite(write, encoding, siblings, others, report);
             for (const auto &[key, problems] : others)
                 report.add(key, problems);
             return std::tuple(difference, unifiedRows(difference), report, covered.has_value(),
-                              mendsStoredObject(left, right, encoding));
+                              mendsStoredObject(left, write.value, encoding));
         },
         [this](const auto &compared) {
             const auto &[difference, rows, report, hasSecret, mends] = compared;
@@ -178,13 +224,17 @@ void SaveSheet::compareWith(const AppProblems &apps)
                          }));
             nameButton();
             m_difference->setDifference(difference, rows);
+            constexpr int readingTime = 300; // milliseconds; an earlier click was meant for the former diff
+            if (m_unseen.isForever())
+                m_unseen.setRemainingTime(readingTime);
             if (m_stack->currentIndex() == 1)
-                return; // only the values were shown or hidden
+                return;
             m_stack->setCurrentIndex(1);
             m_compared = true;
             check();
             if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
-                (warnsOfApiServer() || hasProblems() ? backButton() : confirmButton()).setFocus();
+                (warnsOfApiServer() || hasProblems() || m_overwrites ? backButton() : confirmButton())
+                    .setFocus();
         });
 }
 
@@ -197,6 +247,8 @@ QString SaveSheet::objection() const
 
 void SaveSheet::confirm()
 {
+    if (!m_unseen.hasExpired())
+        return;
     m_compared = false;
     check();
     emit confirmed();

@@ -4,8 +4,11 @@
 #include "core/base/call.h"
 #include "core/store/keystore.h"
 
+#include "core/edit/write.h"
 #include "core/validation/validator.h"
 #include "ui/workspace/sheet.h"
+
+#include <QDeadlineTimer>
 
 class QStackedWidget;
 
@@ -31,10 +34,16 @@ public:
     /// A request above the store's limit can be sent, but it is said that it may well be refused. What the
     /// store cannot have at all is not offered to be saved. With a new problem, saving takes a click on
     /// Save Anyway.
-    void present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
-                 const Encoding &encoding, const Siblings &siblings);
-    /// Whether the sheet warns that the value goes past a Kubernetes API server. Then Back has the focus.
-    [[nodiscard]] bool warnsOfApiServer() const;
+    ///
+    /// `cause` says who has overtaken the edit, if `write` overwrites their change. Then Back has the focus,
+    /// and only the button confirms.
+    void present(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                 const QString &cause = {});
+    /// For an overwrite whose key has changed again. Confirming does nothing until the user can have seen
+    /// that, so a key that changes every second can be overwritten too.
+    void follow(const Write &write, const QString &cause);
+    [[nodiscard]] bool overwrites() const { return m_overwrites; }
+    [[nodiscard]] Consent consent() const override;
 
 signals:
     void confirmed();
@@ -45,23 +54,26 @@ protected:
     [[nodiscard]] QString objection() const override;
 
 private:
+    [[nodiscard]] bool warnsOfApiServer() const;
+    void showWrite(const Write &write, const QString &cause);
     void nameButton();
     void compare();
     void compareWith(const AppProblems &apps);
 
     KeySpace &m_keys;
+    MessageBar *m_cause;
     MessageBar *m_limit;
     UndoNote *m_undoNote;
     MessageBar *m_apiServer;
     QStackedWidget *m_stack;
     DiffView *m_difference;
     SecretButton *m_secret;
-    Entry m_saved;
-    QByteArray m_edited;
+    Write m_write;
     Encoding m_encoding;
     Siblings m_siblings;
-    bool m_isNew = false;
-    QString m_problem; // why the store cannot have the value
+    bool m_overwrites = false;
+    QDeadlineTimer m_unseen; // while their newer value cannot have been read
+    QString m_problem;       // why the store cannot have the value
     bool m_compared = false;
     Call<AppProblems> m_checking;
     Call<void> m_comparing;

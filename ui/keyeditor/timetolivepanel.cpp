@@ -77,20 +77,17 @@ void TimeToLivePanel::write(Act act)
     const TimeToLive timeToLive =
         act == Act::Remove ? TimeToLive::none() : TimeToLive::of(seconds.value_or(0));
     if (stages() && act != Act::Refresh) {
-        const qint64 leftOut = m_keys.stage().put({Write::setTimeToLive(*m_entry, timeToLive)});
+        const qint64 leftOut = m_keys.pending().put({Write::setTimeToLive(*m_entry, timeToLive)}).leftOut;
         return say(leftOut > 0 ? tr("Not staged: already staged for deletion") : tr("Staged"));
     }
     Write change = Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh);
     change.isTyped = std::exchange(m_usualSeconds, seconds) != seconds && change.quiet;
-    const auto send = [this, change, act] {
-        m_writing = m_keys.writer().outcomeOf(m_keys.writer().start(change));
-        m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
-            if (outcome)
-                ended(act, *outcome);
-        });
-        check();
-    };
-    act == Act::Refresh ? send() : sendChecked(m_keys, {change}, send);
+    m_writing = m_keys.writer().outcomeOf(m_keys.writer().start(change));
+    m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
+        if (outcome)
+            ended(act, *outcome);
+    });
+    check();
 }
 
 void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
@@ -110,7 +107,7 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
     }
     case WriteOutcome::Kind::Conflict:
         message().showMessage(Severity::Warning,
-                              outcome.theirs ? tr("Nothing was written: another client changed it first.")
+                              outcome.theirs ? tr("Nothing was written because it was changed meanwhile.")
                                              : tr("Nothing was written because it expired or was deleted."));
         break;
     case WriteOutcome::Kind::Failed:
@@ -155,10 +152,10 @@ void TimeToLivePanel::renewalEnded(Renewal::End end, const WriteOutcome &outcome
         why = tr("Keep-alive stopped: it expired or was deleted.");
         break;
     case Renewal::End::Replaced:
-        why = tr("Keep-alive stopped: another client replaced it.");
+        why = tr("Keep-alive stopped: it was replaced.");
         break;
     case Renewal::End::Unlimited:
-        why = tr("Keep-alive stopped: another client removed the TTL.");
+        why = tr("Keep-alive stopped: its TTL was removed.");
         break;
     case Renewal::End::Failed:
         why = outcome.kind == WriteOutcome::Kind::Unknown

@@ -38,7 +38,8 @@ bool TypingGuard::eventFilter(QObject *watched, QEvent *event)
         return takes(static_cast<const QKeyEvent &>(*event), *focus);
     const Qt::FocusReason reason = static_cast<const QFocusEvent *>(event)->reason();
     const bool isByTab = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
-    if (reason == Qt::MouseFocusReason || (!isByTab && !m_sheet.isAncestorOf(focus)))
+    if (reason == Qt::MouseFocusReason ||
+        (!isByTab && (!m_sheet.isAncestorOf(focus) || focus->inherits("QPlainTextEdit"))))
         m_mayBeTyping = false;
     return false;
 }

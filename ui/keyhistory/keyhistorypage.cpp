@@ -12,16 +12,17 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/storetext.h"
+#include "ui/values/exittext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/recoveredkeys.h"
 #include "ui/workspace/workspace.h"
@@ -77,18 +78,8 @@ KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &ta
     , m_other(new QComboBox(this))
     , m_leaseEffect(new NoteLine(Glyph::Information, QStringLiteral("historyLeaseEffect"), this))
     , m_effect(new CutLabel(this))
-    , m_copy(newButton(
-          tr("Copy Value"), "historyCopy",
-          [this] {
-              copyValueText(QString::fromUtf8(*offered()->value));
-              emit noted(tr("Value of %1 copied")
-                             .arg(offered()->source == KeyVersion::Source::Log
-                                      ? tr("entry %1").arg(formatNumber(m_log->stepOf(*offered())->index))
-                                      : positionText(m_key.features(), offered()->revision)));
-          }))
-    , m_travel(newButton(
-          tr("Keys at This Revision"), "historyTravel",
-          [this] { Workspace::lead(this, ToPast{.item = m_key.key(), .revision = chosen()->revision}); }))
+    , m_question(new MessageBar(this))
+    , m_copy(newButton(tr("Copy Value"), "historyCopy", [this] { copyValue(); }))
     , m_stage(newButton(tr("Stage"), "historyStage", [this] { restore(true); }))
     , m_restore(newButton(tr("Restore…"), "historyRestore", [this] { restore(false); }))
 {
@@ -155,6 +146,8 @@ void KeyHistoryPage::buildLayout()
     layout->addWidget(m_note);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_leaseEffect);
+    m_question->setObjectName(QStringLiteral("historyQuestion"));
+    layout->addWidget(m_question);
     if (files) { // nothing is restored into files, but into a cluster
         for (QWidget *const unused : QList<QWidget *>{m_effect, m_stage, m_restore})
             unused->hide();
@@ -474,11 +467,12 @@ void KeyHistoryPage::updateButtons()
     const QString objection = !isRead || m_log            ? QString()
                               : !m_key.features().changes ? unchangeableText()
                               : !m_key.mayWrite()         ? tr("This user may not write this key.")
-                              : m_key.draft()             ? tr("Save or discard your edit first.")
                               : now && now->value == one->value && !hasOtherLease()
                                   ? tr("The key has this value now.")
                                   : QString();
     m_stage->setEnabled(isRead && !m_log && objection.isEmpty());
+    if (!m_stage->isEnabled())
+        m_question->dismiss();
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
     m_effectText = (!m_stage->isEnabled() ? objection
@@ -536,34 +530,55 @@ bool KeyHistoryPage::hasOtherLease() const
     return chosen()->lease.isKnown() && chosen()->lease != m_key.current().value_or(Entry()).lease;
 }
 
+void KeyHistoryPage::copyValue()
+{
+    const KeyVersion &version = *offered();
+    ValueExit exit;
+    exit.passExact(*version.value, m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
+    const QString which = version.source == KeyVersion::Source::Log
+                              ? tr("entry %1").arg(formatNumber(m_log->stepOf(version)->index))
+                              : positionText(m_key.features(), version.revision);
+    emit noted(copyValues(QString::fromUtf8(*version.value), exit, tr("Value of %1 copied").arg(which)));
+}
+
+void KeyHistoryPage::askToReplace(bool stages)
+{
+    m_question->showMessage(Severity::Warning,
+                            m_key.draft()
+                                ? tr("Replace your unsaved edit of this key with the selected version?")
+                                : tr("Replace the staged change of this key with the selected version?"));
+    m_question->markAsQuestion();
+    connect(m_question->addButton(tr("Replace"), QStringLiteral("historyReplace")), &QPushButton::clicked,
+            this, [this, stages] {
+                m_key.keys().pending().discard(m_key.key());
+                restore(stages);
+            });
+}
+
 void KeyHistoryPage::restore(bool stages)
 {
+    PendingChanges &pending = m_key.keys().pending();
+    m_question->dismiss();
+    if (pending.hasValue(m_key.key()))
+        return askToReplace(stages);
     // An edit has no lease. The stage shows both differences, and asks if the lease has ended.
     if (hasOtherLease()) {
         Write write = Write::create(m_key.key(), *chosen()->value, LeaseChoice::of(chosen()->lease));
         write.expected = m_key.current();
         write.isVerbatim = true;
-        m_key.keys().stage().put({write});
+        (void)pending.put({write}); // nothing is in its way
         return Workspace::lead(this, ToStage{.api = m_key.keys().store().api()});
     }
-    const QByteArray value = *chosen()->value;
-    if (!m_key.keys().drafts().restore({.key = m_key.key(),
-                                        .base = m_key.current().value_or(Entry{.key = m_key.key()}),
-                                        .isNew = !m_key.current(),
-                                        .value = value}))
-        return;
+    pending.drafts().restore({.key = m_key.key(),
+                              .base = m_key.current().value_or(Entry{.key = m_key.key()}),
+                              .isNew = !m_key.current(),
+                              .value = *chosen()->value});
     emit restoreRequested(stages);
-    // The value went to the stage as a draft, which does not know where it came from.
-    Stage &stage = m_key.keys().stage();
-    if (const SharedChange staged = stage.find(m_key.key()); staged && staged->write.value == value) {
-        StagedChange restored = *staged;
-        restored.write.isVerbatim = true;
-        stage.update({{staged, sharedChange(std::move(restored))}});
-    }
 }
 
 void KeyHistoryPage::showEvent(QShowEvent *)
 {
+    m_question->dismiss();
     m_again.start(0);
 }
 

@@ -23,6 +23,7 @@ class FactsLabel;
 class KeyLabel;
 class LogHistory;
 class NoteLine;
+class MessageBar;
 class OpenKey;
 class OpenTabs;
 class OutcomeMatching;
@@ -86,6 +87,8 @@ private:
     /// Whether the chosen version is known to have another lease than the key has now.
     [[nodiscard]] bool hasOtherLease() const;
     void restore(bool stages);
+    void copyValue();
+    void askToReplace(bool stages);
 
     OpenTabs &m_openTabs;
     OpenKey &m_key;
@@ -103,6 +106,7 @@ private:
     QComboBox *m_other;
     NoteLine *m_leaseEffect;
     QLabel *m_effect;
+    MessageBar *m_question;
     QPushButton *m_copy;
     QPushButton *m_travel;
     QPushButton *m_stage;

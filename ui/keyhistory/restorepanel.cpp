@@ -9,6 +9,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/cutlabel.h"
@@ -224,12 +225,8 @@ void RestorePanel::countTicks()
 void RestorePanel::stage()
 {
     StagedChanges changes = m_model->ticked();
-    const qint64 leftOut = changes.removeIf(
-        [this](const SharedChange &change) { return bool(m_present.stage().find(change->write.key)); });
-    m_present.stage().add(changes);
-    if (leftOut > 0)
-        emit noted(tr("Staged %1. Skipped %2 with another staged change.")
-                       .arg(keysText(changes.size()), keysText(leftOut)));
+    if (const qint64 leftOut = m_present.pending().addUnstaged(changes); leftOut > 0)
+        emit noted(tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skipped(leftOut));
     else
         Workspace::lead(this, ToStage{.api = m_present.store().api()});
 }

@@ -331,9 +331,10 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
                                                   (read->entry ? tr("%1 is no longer attached to this lease.")
                                                                : tr("The key %1 does not exist."))
                                                       .arg(shortName(key)));
+        const Consent consent = sheet ? sheet->consent() : Consent();
         if (sheet)
             sheets().closeSheet();
-        write({Write::setLease(*read->entry, choice)},
+        write({Write::setLease(*read->entry, choice)}, consent,
               (detaches ? tr("Detached %1. It no longer expires.") : tr("Attached %1.")).arg(shortName(key)));
     });
 }
@@ -343,18 +344,19 @@ void LeasesWorkspace::askToPutBack()
     auto *const sheet = new PutBackSheet(target(), restorable(m_page->contents()),
                                          m_board.find(currentId())->clock.granted() / 1'000,
                                          m_link.keys().preferences().rules());
-    connect(sheet, &PutBackSheet::accepted, this, [this](const std::vector<Write> &writes) {
+    connect(sheet, &PutBackSheet::accepted, this, [this, sheet](const std::vector<Write> &writes) {
+        const Consent consent = sheet->consent();
         sheets().closeSheet();
-        write(writes, tr("Recreated %1.").arg(keysText(qint64(writes.size()))));
+        write(writes, consent, tr("Recreated %1.").arg(keysText(qint64(writes.size()))));
     });
     sheets().present(sheet);
 }
 
-void LeasesWorkspace::write(std::vector<Write> writes, const QString &done)
+void LeasesWorkspace::write(std::vector<Write> writes, const Consent &consent, const QString &done)
 {
     KeyWriter &writer = m_link.keys().writer();
     const auto total = qint64(writes.size());
-    letFinish(writer.outcomeOf(writer.startAll(std::move(writes))), this,
+    letFinish(writer.outcomeOf(writer.startAll(std::move(writes), consent)), this,
               [this, done, total](const Result<WriteOutcome> &outcome) {
                   if (outcome->kind == WriteOutcome::Kind::Done)
                       emit messageRequested(done);

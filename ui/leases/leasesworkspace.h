@@ -48,7 +48,7 @@ private:
     void askToPutBack();
     void renew();
     void setLease(const QByteArray &key, LeaseChoice choice);
-    void write(std::vector<Write> writes, const QString &done);
+    void write(std::vector<Write> writes, const Consent &consent, const QString &done);
     void sayFailed(const QString &text, const Error &error);
 
     Link &m_link;

@@ -60,8 +60,10 @@ void PutBackSheet::confirm()
     const std::optional<qint64> seconds = m_timeToLive->seconds();
     std::vector<Write> writes;
     for (const Entry &entry : m_keys->contents().entries)
-        writes.push_back(Write::create(entry.key, entry.value, LeaseChoice::detach(),
-                                       seconds ? TimeToLive::of(*seconds) : TimeToLive::none()));
+        writes
+            .emplace_back(Write::create(entry.key, entry.value, LeaseChoice::detach(),
+                                        seconds ? TimeToLive::of(*seconds) : TimeToLive::none()))
+            .isVerbatim = true;
     emit accepted(writes);
 }
 

@@ -285,7 +285,7 @@ void LogPanel::copyRows()
     QStringList lines;
     for (const QModelIndex &row : rows)
         lines += operationRow(m_log.operation(m_filtered->mapToSource(row).row()));
-    copyValueText(lines.join(u'\n'));
+    copyShownText(lines.join(u'\n'));
 }
 
 void LogPanel::copyCommand()
@@ -297,7 +297,7 @@ void LogPanel::copyCommand()
         if (const auto command = commandOf(row))
             lines += *command;
     }
-    copyValueText(lines.join(u'\n'));
+    copyShownText(lines.join(u'\n'));
 }
 
 } // namespace etcdscope

@@ -18,8 +18,6 @@ etcdscope_room(
   reviewrows.h
   reviewsection.cpp
   reviewsection.h
-  threesides.cpp
-  threesides.h
   USES
   base
   validation

@@ -66,24 +66,8 @@ KeyComparison compareValues(const ValuePair &pair, bool showsSecret, bool isRigh
 {
     constexpr qsizetype mostRows = 2'000;
     const auto &values = pair.values;
-    const auto &encodings = pair.encodings;
-    // The encryption of each side may be bound to its own key.
-    const auto clear = [&](size_t side) {
-        const Decrypted value =
-            clearValue(values[side], encodings[side].key, encodings[side].encryptionKeys.get());
-        return value.problem ? values[side] : value.bytes;
-    };
-    const bool isMasking =
-        std::ranges::any_of(encodings, &maskingRules) || (!encodings[0].secrets && !encodings[1].secrets);
-    const auto coveredSecrets = [&](const Encoding &encoding) {
-        return isMasking ? coveredDifference(clear(0), clear(1), withoutSecretRules(encoding)) : std::nullopt;
-    };
     const Difference plain = pair.difference();
-    std::optional<Difference> covered = coveredSecrets(encodings[0]);
-    if (!covered && encodings[1] != encodings[0])
-        covered = coveredSecrets(encodings[1]);
-    if (!covered)
-        covered = maskedDifference(plain, pair);
+    const std::optional<Difference> covered = maskedDifference(plain, pair);
     const Difference difference = covered && !showsSecret ? *covered : plain;
     KeyComparison compared{
         values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")

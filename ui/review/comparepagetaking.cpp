@@ -8,6 +8,7 @@
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
@@ -188,17 +189,20 @@ void ComparePage::takeTo(size_t target)
 void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &value)
 {
     const Source source = m_sources.value(side.source->currentIndex());
-    Stage &stage = source.keys->stage();
+    PendingChanges &pending = source.keys->pending();
+    PendingChanges::Put put;
     if (value) {
         const std::optional<Entry> &other = m_sides[&side == m_sides.data() ? 1 : 0].entry;
         Write write = side.entry ? Write::save(*side.entry, *value) : Write::create(keyOf(side), *value);
         write.isVerbatim = !side.entry && other && other->value == *value;
-        stage.put({write});
+        put = pending.put({write}, side.staged ? StagedChanges{side.staged} : StagedChanges());
     } else if (side.entry) {
-        stage.put({Write::remove(*side.entry)});
+        put = pending.put({Write::remove(*side.entry)});
     } else {
-        stage.dropIf([&side](const StagedChange &change) { return &change == side.staged.get(); });
+        pending.discardStaged([&side](const StagedChange &change) { return &change == side.staged.get(); });
     }
+    if (!put.blockedKey.isEmpty() || put.leftOut > 0)
+        return m_message->showMessage(Severity::Warning, PendingText::blocked(keyOf(side)));
     m_message->showMessage(Severity::Note, tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
     connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
             &QPushButton::clicked, source.keys, source.showStage);

@@ -68,6 +68,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     : QWidget(parent)
     , m_features(features)
     , m_key(new CutLabel(this))
+    , m_cause(makeSentences(QStringLiteral("resolveCause"), this))
     , m_position(plainLabel({}, this))
     , m_revision(new CutLabel(this))
     , m_merged(new CutLabel(this))
@@ -86,7 +87,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     new StageKey(*this, *m_stage);
     connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateCover);
     connect(m_result, &CodeEditor::edited, this, [this] {
-        m_isBegun = m_hasTyped = true;
+        m_isBegun = true;
         if (!m_pause.isActive())
             m_pause.start();
     });
@@ -94,7 +95,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
         m_isBegun = true;
         m_message->dismiss();
         m_result->markProblems({});
-        if (m_hasTyped && !m_pause.isActive())
+        if (!m_pause.isActive())
             m_pause.start();
         updateState();
     });
@@ -182,6 +183,10 @@ void ResolvePage::buildLayout()
     m_stack->addWidget(buildPanes());
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
+    footer->parts().addWidget(
+        newButton(tr("Discard My Edit"), "resolveDiscard", [this] { emit discardRequested(); }));
+    footer->parts().addWidget(
+        newButton(tr("Overwrite Theirs…"), "resolveOverwrite", [this] { emit overwriteRequested(); }));
     footer->parts().addWidget(m_status, 1);
     footer->parts().addWidget(m_back);
     footer->parts().addWidget(m_stage);
@@ -191,6 +196,8 @@ void ResolvePage::buildLayout()
     column->setSpacing(0);
     column->addWidget(titledRow(FrameRow::Kind::Head, tr("Resolve Conflicts"), m_key,
                                 {m_secret, m_position, m_previous, m_next}));
+    m_cause->setContentsMargins(16, 6, 12, 6);
+    column->addWidget(m_cause);
     column->addWidget(m_message);
     column->addWidget(m_stack, 1);
     column->addWidget(footer);
@@ -212,7 +219,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
     m_key->setText(shortName(mine.key));
     m_draft = mine;
     if (!isSameDraft) {
-        m_isBegun = m_hasTyped = false;
+        m_isBegun = false;
         m_isMerging = true;
         m_theirs = theirs;
         m_result->setMerge({});
@@ -222,7 +229,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         this,
         [base = mine.base.value, value = mine.value, now = theirs.value, encoding] {
             return std::pair(findConflicts(base, value, now, encoding),
-                             coveredMerge(base, value, now, encoding).has_value());
+                             coveredDifference(base, value, encoding) || coveredText(now, encoding));
         },
         [this, theirs](const std::pair<Conflicts, bool> &found) {
             if (m_isBegun) // with the version that is on screen
@@ -230,6 +237,27 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
             m_theirs = theirs;
             showConflicts(found.first, found.second);
         });
+}
+
+void ResolvePage::setCause(const QString &cause)
+{
+    m_cause->setText(tr("%1 Your edit is kept but not saved.").arg(cause));
+}
+
+void ResolvePage::setFocusesBack(bool focusesBack)
+{
+    if (std::exchange(m_focusesBack, focusesBack) != focusesBack)
+        updateCover();
+}
+
+std::optional<Draft> ResolvePage::result()
+{
+    const Resolution &resolution = m_result->resolution();
+    if (!m_isBegun || resolution.openCount() > 0)
+        return {};
+    const EncodedValue encoded = m_conflicts.encode(resolution.text());
+    return encoded.error ? std::nullopt
+                         : std::optional(Draft{.key = m_draft.key, .base = m_theirs, .value = encoded.bytes});
 }
 
 void ResolvePage::showConflicts(const Conflicts &conflicts, bool hasSecret)
@@ -259,7 +287,7 @@ void ResolvePage::updateCover()
                          m_isMerging ? QString() : tr("Choose Show Values to resolve its conflicts."));
     m_stack->setCurrentIndex(isShown ? 1 : 0);
     QWidget *first = m_back;
-    if (!m_isMerging)
+    if (!m_isMerging && (!m_focusesBack || m_secret->showsValues()))
         first = isMasked ? static_cast<QWidget *>(m_secret) : m_result;
     setFirstFocus(*this, first);
     if (hadFocus && !(wasShown && isShown))

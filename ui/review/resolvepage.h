@@ -39,7 +39,14 @@ public:
     /// Merges on a worker, and goes to the first conflict. If `mine` is draft() and the user has begun,
     /// the page stays with the former `theirs`, and only says that there is a newer one.
     void present(const Draft &mine, const Entry &theirs, const Encoding &encoding);
-    /// The presented draft, with all that was typed in the result. It keeps its base.
+    /// Says who has changed the key.
+    void setCause(const QString &cause);
+    /// For a user who may be typing on: the focus goes to Back, and not into the result.
+    void setFocusesBack(bool focusesBack);
+    /// The resolved draft, whose base is theirs. Empty before the user has begun, while a conflict is open,
+    /// and if the text cannot be encoded.
+    [[nodiscard]] std::optional<Draft> result();
+    /// The presented draft, with all that was typed and accepted in the result. It keeps its base.
     [[nodiscard]] const Draft &draft() const { return m_draft; }
     /// Emits a pending draftChanged() now.
     void flush();
@@ -48,6 +55,9 @@ signals:
     void draftChanged();
     /// No conflict is open, and the user wants to save or stage. The base of `result` is theirs.
     void resolved(const etcdscope::Draft &result, bool stages);
+    /// These two take one side as a whole.
+    void overwriteRequested();
+    void discardRequested();
     /// Back or Escape.
     void left();
     /// Another page has taken the place of this one.
@@ -80,13 +90,14 @@ private:
     Conflicts m_conflicts;
     qsizetype m_current = 0;
     bool m_isBegun = false;
-    bool m_hasTyped = false; // choices alone leave the draft as it is
+    bool m_focusesBack = false;
     bool m_isMerging = false;
     Call<void> m_merging;
     Call<void> m_encoding;
     QTimer m_pause; // until the draft is updated
 
     CutLabel *m_key;
+    QLabel *m_cause;
     QLabel *m_position;
     CutLabel *m_revision;
     CutLabel *m_merged;

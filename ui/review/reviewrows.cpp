@@ -41,7 +41,7 @@ ReviewRows ReviewRows::of(const Source &source)
             rows.merged = merge.bytes;
         QList<TextRow> theirs = rowsBetween(source, *source.theirs, 0, rows.hasSecret);
         if (!theirs.isEmpty())
-            rows.left += headingRow(tr("changed by others"));
+            rows.left += headingRow(tr("changed in the cluster"));
         for (TextRow &row : theirs) {
             if (row.kind == RowKind::Added)
                 row.text[0] = u'=';

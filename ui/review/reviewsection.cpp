@@ -157,8 +157,7 @@ void ReviewSection::showAlert()
         m_head->raise();
     }
     const bool canMerge = m_merged && m_item.takeBoth;
-    const QString text =
-        canMerge ? tr("%1 Their change does not conflict with yours.").arg(m_item.alert) : m_item.alert;
+    const QString text = canMerge ? tr("%1 The two changes can be merged.").arg(m_item.alert) : m_item.alert;
     if (!m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
         return;
     m_alert->setProperty("key", m_item.key);

@@ -5,7 +5,6 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "core/edit/stage/unstage.h"
 #include "core/preferences/preferences.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/apptablemodel.h"
@@ -168,11 +167,11 @@ void AppPanel::addCommands()
         });
         add(tr("&Undo Staging"), {Qt::CTRL | Qt::Key_Z}, [this] {
             if (m_keys.stage().canUndoLast())
-                undoStaging(m_keys.stage(), m_keys.drafts());
+                m_keys.pending().undoStaging();
         });
         add(tr("&Redo Staging"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] {
             if (m_keys.stage().canRedo())
-                redoStaging(m_keys.stage(), m_keys.drafts());
+                m_keys.pending().redoStaging();
         });
     }
     add(tr("&Copy Rows"), {Qt::CTRL | Qt::Key_C}, [this] {
@@ -184,7 +183,7 @@ void AppPanel::addCommands()
         inBackground(
             this, [table = m_model->table(), places] { return table->text(places); },
             [this, count = int(places.size())](const QString &text) {
-                copyValueText(text);
+                copyShownText(text);
                 emit noted(tr("%Ln row(s) copied", nullptr, count));
             });
     });

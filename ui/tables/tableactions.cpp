@@ -3,7 +3,6 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
-#include "core/edit/stage/unstage.h"
 #include "core/values/secret.h"
 #include "ui/tables/rowsheet.h"
 #include "ui/tables/tablemodel.h"
@@ -12,12 +11,13 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/text/storetext.h"
+#include "ui/values/exittext.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/sheetstack.h"
 
@@ -64,15 +64,16 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     m_remove = add("delete", tr("Stage &Deletion"), Qt::Key_Delete,
                    [this] { stage({RowStager::Edit::Kind::Remove}); });
     m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
-        undoStaging(m_parts.keys.stage(), m_parts.keys.drafts());
+        m_parts.keys.pending().undoStaging();
         emit noted(tr("Undid the last staging step"));
     });
     m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
-                 [this] { redoStaging(m_parts.keys.stage(), m_parts.keys.drafts()); });
+                 [this] { m_parts.keys.pending().redoStaging(); });
 #ifdef Q_OS_WIN
     parts.view.bindKey(Qt::CTRL | Qt::Key_Y, m_redo);
 #endif
     add("copy", tr("&Copy Rows"), Qt::CTRL | Qt::Key_C, [this] { copy(TableFormat::Tabs); });
+    m_copyCell = add("copyValue", tr("Copy V&alue"), {}, [this] { copyCell(); });
     add("copyCsv", tr("Copy Rows as CS&V"), {}, [this] { copy(TableFormat::Csv); });
     add("copyJson", tr("Copy Rows as &JSON"), {}, [this] { copy(TableFormat::Json); });
     add("copyMarkdown", tr("Copy Rows as &Markdown"), {}, [this] { copy(TableFormat::Markdown); });
@@ -151,7 +152,9 @@ void TableActions::refresh()
             {{!hidden.isEmpty(), hidden},
              {changes && !m_parts.keys.store().features().changes, unchangeableText()},
              {edits && m_parts.table.filtering() > FolderTable::Filtering::Begun, whyRowsAreUnknown()},
-             {(edits || action == open) && !none.isEmpty(), none},
+             {(edits || action == open || action == m_copyCell) && !none.isEmpty(), none},
+             {action == m_copyCell && (!isField || (row && row->isFolder())),
+              tr("Select a cell of a value first.")},
              {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
              {action == m_edit && !isField,
               tr("Select a cell of a value first. To rename a key, use the tree.")},
@@ -264,13 +267,26 @@ void TableActions::copy(TableFormat format)
                 return warn(tr("Nothing was copied. The rows exceed 64 MiB."));
             if (written->rows == 0)
                 return warn(tr("Nothing was copied. Only the rows of keys can be copied."));
-            copyValueText(text);
-            const QString rows = tr("%Ln row(s) copied", nullptr, written->rows);
-            emit noted(written->formulas == 0
-                           ? rows
-                           : tr("%1. An apostrophe keeps %Ln cell(s) from running as a formula", nullptr,
-                                written->formulas)
-                                 .arg(rows));
+            QString note = tr("%Ln row(s) copied", nullptr, written->rows);
+            if (written->formulas > 0)
+                note = tr("%1. An apostrophe keeps %Ln cell(s) from running as a formula", nullptr,
+                          written->formulas)
+                           .arg(note);
+            emit noted(copyValues(text, written->exit, note));
+        });
+}
+
+void TableActions::copyCell()
+{
+    const QModelIndex cell = m_parts.view.currentIndex();
+    inBackground(
+        this,
+        [table = m_parts.model.contents(), place = cell.row(),
+         path = m_parts.model.columns()[cell.column()].path] { return cellText(*table, place, path); },
+        [this](const TableText &copied) {
+            if (copied.rows == 0)
+                return warn(tr("Nothing was copied. This row has no such field."));
+            emit noted(copyValues(QString::fromUtf8(copied.text), copied.exit, tr("Value copied")));
         });
 }
 
@@ -286,6 +302,8 @@ QString TableActions::refusalText(const RowStager::Refusal &refusal, const Table
         return tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading));
     if (refusal.breaksObject && refusal.encoding)
         return tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding));
+    if (refusal.isPending)
+        return PendingText::blocked(refusal.key);
     if (refusal.isRenamed)
         return tr("Nothing was staged. Apply the staged rename of %1 first.").arg(name);
     if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)

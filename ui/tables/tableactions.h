@@ -70,12 +70,14 @@ private:
     void startRow();
     void sortBy(int column);
     void copy(TableFormat format);
+    void copyCell();
     void warn(const QString &text);
 
     const Parts m_parts;
     RowStager m_stager;
     QList<QAction *> m_all;
     QAction *m_edit;
+    QAction *m_copyCell = nullptr;
     QAction *m_remove;
     QAction *m_undo;
     QAction *m_redo;

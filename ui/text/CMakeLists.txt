@@ -23,6 +23,8 @@ etcdscope_room(
   cluster/healthtext.h
   cluster/membertext.cpp
   cluster/membertext.h
+  pendingtext.cpp
+  pendingtext.h
   cluster/v2upgradetext.cpp
   cluster/v2upgradetext.h
   connections/importtext.cpp

@@ -174,6 +174,8 @@ QString ProblemText::cause(const Problem &problem)
     case Problem::Kind::AppRule:
     case Problem::Kind::AppReference:
         return appCause(problem);
+    case Problem::Kind::LostLease:
+        return tr("This key had a lease or a TTL. Without one it will never expire.");
     case Problem::Kind::NotChecked:
         return problem.app.cause == AppFinding::Cause::Unread ? appCause(problem) : notChecked(problem);
     }
@@ -234,9 +236,16 @@ QString ProblemText::checkName(Problem::Kind kind)
     case Problem::Kind::AppReference:
         return tr("App references");
     case Problem::Kind::NotChecked:
+    case Problem::Kind::LostLease:
         break;
     }
     return {};
+}
+
+QString ProblemText::changedSecrets(const ProblemReport &report)
+{
+    return report.changedSecrets > 0 ? tr("This changes %Ln secret(s).", nullptr, int(report.changedSecrets))
+                                     : QString();
 }
 
 QString ProblemText::summary(const ProblemReport &report)

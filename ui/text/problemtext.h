@@ -23,6 +23,8 @@ public:
     [[nodiscard]] static QString checkName(Problem::Kind kind);
     /// "3 keys have new problems. 1 key was not checked." Empty for an empty report.
     [[nodiscard]] static QString summary(const ProblemReport &report);
+    /// Empty if there are none.
+    [[nodiscard]] static QString changedSecrets(const ProblemReport &report);
 
     /// A text of a definition in the UI language, if it is one of the built-in texts.
     [[nodiscard]] static QString appText(const QString &text);

@@ -13,6 +13,7 @@
 #include "ui/transactions/templatemenu.h"
 #include "ui/transactions/txneditor.h"
 #include "ui/transactions/txnwords.h"
+#include "ui/values/exittext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -20,9 +21,9 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
-#include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/undonote.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -40,6 +41,24 @@
 #include <QVBoxLayout>
 
 namespace etcdscope {
+
+namespace {
+
+void passValues(const Transaction &transaction, const FormatRules &rules, ValueExit &exit)
+{
+    for (const Condition &condition : transaction.conditions)
+        exit.passExact(condition.value, rules.ruleOf(condition.key).encoding);
+    for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
+        for (const Step &step : *steps) {
+            if (const auto *const put = std::get_if<PutStep>(&step))
+                exit.passExact(put->value, rules.ruleOf(put->key).encoding);
+            else if (const auto *const nested = std::get_if<NestedStep>(&step))
+                passValues(*nested->transaction, rules, exit);
+        }
+    }
+}
+
+} // namespace
 
 TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::function<EtcdctlAccess()> access,
                                  QWidget *parent)
@@ -173,12 +192,15 @@ QMenu *TransactionPage::newCopyMenu()
                                   const QString &lack) {
         const auto copy = [this, source, lack] {
             QString problem;
-            const QString text = source(m_editor->transaction(problem));
+            const Transaction transaction = m_editor->transaction(problem);
+            const QString text = source(transaction);
             if (!problem.isEmpty() || text.isEmpty())
                 return m_sheets->message().showMessage(
                     Severity::Warning, tr("Nothing was copied. %1").arg(problem.isEmpty() ? lack : problem));
             m_sheets->message().dismiss();
-            copyValueText(text);
+            ValueExit exit;
+            passValues(transaction, m_keys.preferences().rules(), exit);
+            Workspace::say(this, copyValues(text, exit, tr("Transaction copied")));
         };
         menu->addAction(title, this, copy)->setObjectName(QLatin1String(name));
     };

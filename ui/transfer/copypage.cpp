@@ -96,7 +96,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
         if (area->isAncestorOf(focus))
             area->ensureWidgetVisible(focus, 0, 12);
     });
-    connect(m_copy, &QPushButton::clicked, this, [this] { needsQuestion() ? ask() : start(); });
+    connect(m_copy, &QPushButton::clicked, this, [this] { needsQuestion() ? ask() : start(false); });
     refresh();
 }
 
@@ -399,7 +399,7 @@ void CopyPage::ask()
 
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {
         emit sheet->cancelled();
-        start();
+        start(true);
     });
     emit sheetMade(sheet);
 }

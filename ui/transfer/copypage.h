@@ -58,7 +58,7 @@ private:
 
     // copypagerun.cpp
     [[nodiscard]] CopyJob plannedJob() const;
-    void start();
+    void start(bool isConfirmed);
     void showJob(const CopyJob &job, const KeySpace &to);
     void sayUnfinished(const QString &obstacle);
     void adopt(KeySpace &to, std::unique_ptr<CopyRun> run);

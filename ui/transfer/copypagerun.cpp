@@ -36,12 +36,14 @@ CopyJob CopyPage::plannedJob() const
             .wereAllNew = found.counts().of(KeyPair::Standing::New) == found.counts().all()};
 }
 
-void CopyPage::start()
+void CopyPage::start(bool isConfirmed)
 {
     if (!survey()) // the source was closed while the question stood
         return message().showMessage(Severity::Critical,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
-    adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
+    adopt(*m_destination->keys(),
+          std::make_unique<CopyRun>(plannedJob(), *m_destination->keys(),
+                                    Consent{survey()->problems(choices()), isConfirmed}));
     if (m_isMove)
         m_run->recordCopied();
     m_run->readFrom(m_source->keys());

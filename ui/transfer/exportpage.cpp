@@ -18,6 +18,7 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/values/exittext.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -357,6 +358,7 @@ void ExportPage::start(const QString &path)
     const std::shared_ptr<ExportFormat> format = offeredFormats()[m_format->currentIndex()].make(rules);
     ExportRun::Order order{path, m_source->prefix(), format};
     order.expectedKeys = expectedKeys();
+    order.rules = rules;
     m_path = path;
     ExportRun *const run =
         keys.jobs().adopt(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
@@ -381,7 +383,9 @@ void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
         }
     }
     if (run.state() == Job::State::Finished)
-        missing = QString(missing + u' ' + driveRightsWarning(m_path)).trimmed();
+        missing = QString(QString(missing + u' ' + exitText(run.exit())).trimmed() + u' ' +
+                          driveRightsWarning(m_path))
+                      .trimmed();
     if (run.state() == Job::State::Stopped)
         message().showMessage(Severity::Note, tr("The export was stopped. No file was written."));
     else if (run.state() == Job::State::Failed)

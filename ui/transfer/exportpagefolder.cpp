@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of ExportPage that exports into a folder of files.
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "core/transfer/folderexport.h"
+#include "core/transfer/foldermemory.h"
 #include "core/transfer/folderwriter.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -11,6 +13,7 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/values/exittext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/driverights.h"
 
@@ -32,7 +35,8 @@ void ExportPage::compareFolder(const QString &path)
         return ranges.contains(key) && !(hides && key.contains("/_"));
     };
     m_path = path;
-    m_folder = std::make_shared<FolderWriter>(FolderWriter::Order{path, m_source->prefix(), isListed});
+    m_folder = std::make_shared<FolderWriter>(
+        FolderWriter::Order{path, m_source->prefix(), isListed, keys.preferences().rules()});
     message().dismiss();
     runFolder(FolderExport::Step::Compare);
 }
@@ -94,6 +98,9 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
                 tr("The folder does not record this, so do not delete keys because their files are missing.");
         if (const QString exposed = driveRightsWarning(path); !exposed.isEmpty())
             missing += u' ' + exposed;
+        missing = QString(missing + u' ' + exitText(plan.exit)).trimmed();
+        if (!m_source->choice().isFiltered() && !m_source->hasSelection())
+            rememberFolder(*m_source->keys(), m_path, m_source->prefix(), m_compared.position);
         message().showMessage(
             missing.isEmpty() ? Severity::Note : Severity::Warning,
             tr("Exported %1 at %2 to %3. %4 %5")

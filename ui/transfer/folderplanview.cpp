@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "ui/text/format.h"
+#include "ui/values/exittext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
@@ -70,6 +71,8 @@ void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
     if (!plan.mayDelete)
         sentences += tr("The keys come from a damaged database. No file is deleted, and the folder will not "
                         "tell the salvaged keys from the others.");
+    if (plan.exit.exposed() > 0)
+        sentences += exitText(plan.exit);
     sentences += tr("Changes to files cannot be undone here.");
     m_note->setText(sentences.join(u' '));
     const int rows = int(rowsOfPlanned(plan.replaced) + rowsOfPlanned(plan.unmatched));

@@ -6,8 +6,10 @@
 #include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
+#include "core/transfer/foldermemory.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/pairlist.h"
@@ -84,9 +86,13 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     const qint64 expected = from && choice.ranges == KeyRanges(KeyRange::prefix(source.prefix()))
                                 ? estimatedKeys(*from, source.prefix())
                                 : 0;
-    m_survey = std::make_unique<Survey>(choice, from, *to,
-                                        Mapping{source.prefix(), destination.prefix(), unchangedSince},
-                                        extent, expected, ofDestination);
+    Mapping mapping{source.prefix(), destination.prefix(), unchangedSince};
+    if (source.isFolder() && mapping.from.isEmpty()) {
+        const Position exported = positionOfFolder(*to, choice.file, mapping.to);
+        mapping.knowsConflicts = exported.isValid();
+        mapping.unchangedSince = exported.isValid() ? exported : unchangedSince;
+    }
+    m_survey = std::make_unique<Survey>(choice, from, *to, mapping, extent, expected, ofDestination);
     if (extent == Survey::Extent::Source)
         m_survey->validateValues(originOf(source));
     const auto takeRules = [this, from = QPointer<KeySpace>(from), to = QPointer<KeySpace>(to)] {
@@ -138,6 +144,7 @@ void SurveyPage::takeSurvey()
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
     m_wasSlow = m_quickUntil.hasExpired();
+    rememberEqualFolder();
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
     m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
@@ -156,6 +163,18 @@ void SurveyPage::takeSurvey()
     if (hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
     surveyEnded(*m_survey);
+}
+
+/// After a complete import, or an export by other means, the folder is as good as freshly exported.
+void SurveyPage::rememberEqualFolder()
+{
+    const bool isSwapped = m_destination->isFolder();
+    const PairCounts &counts = m_survey->counts();
+    KeySpace *const keys = (isSwapped ? m_source : m_destination)->keys();
+    if (m_isSurveyed && keys && (isSwapped || m_source->isFolder()) && m_survey->mapping().from.isEmpty() &&
+        !m_survey->choice().isFiltered() && counts.all() > 0 &&
+        counts.of(KeyPair::Standing::Same) == counts.all())
+        rememberFolder(*keys, m_survey->choice().file, m_survey->mapping().to, m_survey->startedAt());
 }
 
 QString SurveyPage::summary() const
@@ -205,7 +224,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
         if (!open)
             return;
         StagedChanges fresh = made;
-        const qint64 leftOut = addUnstaged(keys->stage(), fresh);
+        const qint64 leftOut = keys->pending().addUnstaged(fresh);
         if (made.isEmpty())
             message().showMessage(
                 Severity::Note,
@@ -214,11 +233,8 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
                     : tr("Nothing was staged. These keys cannot be copied in this direction, and "
                          "a copy never deletes keys."));
         else if (leftOut > 0)
-            message().showMessage(
-                Severity::Warning,
-                tr("Staged %Ln key(s).", nullptr, int(fresh.size())) + u' ' +
-                    tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
-                       nullptr, int(leftOut)));
+            message().showMessage(Severity::Warning, tr("Staged %Ln key(s).", nullptr, int(fresh.size())) +
+                                                         u' ' + PendingText::skipped(leftOut));
         else
             OpenPlaces::lead(*open, ToStage());
     });

@@ -60,6 +60,7 @@ protected:
 private:
     void noteWrite();
     void takeSurvey();
+    void rememberEqualFolder();
     [[nodiscard]] QString summary() const;
 
     std::unique_ptr<Survey> m_survey;

@@ -60,6 +60,14 @@ QString TransferText::progress(qint64 done, qint64 total, qint64 doneInTime, qin
                : tr("%1, %2 per second").arg(count, formatNumber(doneInTime * 1'000 / milliseconds));
 }
 
+/// Whether a key that differs from its file may have been changed after that file was made.
+static bool mayHideConflicts(const Survey &survey)
+{
+    return !survey.choice().file.isEmpty() && !survey.mapping().knowsConflicts &&
+           survey.counts().of(KeyPair::Standing::Changed) > 0 &&
+           survey.counts().of(KeyPair::Standing::Conflicting) == 0;
+}
+
 QString TransferText::counts(const Survey &survey)
 {
     using enum KeyPair::Standing;
@@ -67,7 +75,9 @@ QString TransferText::counts(const Survey &survey)
     QStringList facts{tr("%1 new").arg(formatNumber(counts.of(New))),
                       tr("%1 same").arg(formatNumber(counts.of(Same) - counts.keptValues())),
                       tr("%1 changed").arg(formatNumber(counts.of(Changed))),
-                      tr("%1 conflicting").arg(formatNumber(counts.of(Conflicting)))};
+                      mayHideConflicts(survey)
+                          ? tr("conflicts unknown")
+                          : tr("%1 conflicting").arg(formatNumber(counts.of(Conflicting)))};
     if (counts.keptValues() > 0)
         facts += tr("%1 left unchanged").arg(formatNumber(counts.keptValues()));
     if (counts.of(Unfit) > 0)
@@ -116,6 +126,8 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
     if (counts.of(KeyPair::Standing::Conflicting) > 0)
         sentences += tr("“Conflicting” means that the destination's key is newer than the source or than an "
                         "earlier preview.");
+    if (overwritten > 0 && mayHideConflicts(survey))
+        sentences += tr("It is not known whether they were changed after the source was written.");
     if (directories > 0)
         sentences += choices.keepsDirectories
                          ? tr("%Ln empty directories will become keys.", nullptr, int(directories))

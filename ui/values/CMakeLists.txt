@@ -7,6 +7,8 @@ etcdscope_room(
   credentialview.h
   encryptionchooser.cpp
   encryptionchooser.h
+  exittext.cpp
+  exittext.h
   formatdialog.cpp
   formatdialog.h
   formatmenu.cpp

@@ -33,8 +33,8 @@ public:
 
     /// Call it before the editor gets this value or this encoding, which has the key.
     void present(const QByteArray &value, const Encoding &chosen);
-    /// For a preview: the secrets of other applications are masked too.
-    void maskAllSecrets() { m_masksParts = true; }
+    /// For a preview: the secrets of other applications are masked too, from the next present() on.
+    void maskAllSecrets(bool masks = true) { m_masksParts = masks; }
     /// The user wants the editor.
     void uncover();
     /// Gives the focus to the masked lines. False if the editor is shown instead.

@@ -67,6 +67,8 @@ public:
     void openValue(const QByteArray &value, const QByteArray &viewer = {}, const Encoding &encoding = {});
     /// Reads the value in this encoding from now on.
     void setEncoding(const Encoding &encoding);
+    /// As it was given, with the key and the rules for secrets.
+    [[nodiscard]] const Encoding &chosenEncoding() const { return m_chosen; }
     /// As chosen, or else as detected. Automatic while a large value is being looked at.
     [[nodiscard]] const Encoding &encoding() const;
     /// Says why the editor isBlocked(); otherwise empty.

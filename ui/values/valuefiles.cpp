@@ -5,6 +5,7 @@
 #include "core/base/wholefile.h"
 #include "ui/text/format.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/values/exittext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/opentabs.h"
@@ -177,12 +178,16 @@ void ValueFiles::save(const QString &path)
 {
     const QByteArray bytes = m_editor->value();
     emit savingFile(path);
+    ValueExit exit;
+    exit.passExact(bytes, m_editor->chosenEncoding());
     inBackground(
         this, [path, bytes] { return WholeFile(path, WholeFile::Rights::Usual).write(bytes); },
-        [this, path, size = bytes.size()](const Result<void> &written) {
+        [this, path, exit, size = bytes.size()](const Result<void> &written) {
             if (written)
                 m_bar.showMessage(Severity::Note,
-                                  tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)));
+                                  QString(tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)) +
+                                          u' ' + exitText(exit))
+                                      .trimmed());
             else
                 fail(tr("The value could not be saved to %1. %2").arg(shown(path), written.error().detail));
         });

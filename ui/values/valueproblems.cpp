@@ -101,7 +101,9 @@ void ValueProblems::check()
     input.siblings = m_siblings;
     const auto take = [this, input](const ValidationResult &result) {
         m_result.syntax = result.syntax;
-        if (m_keys && AppCheck{KeyRange::single(input.encoding.key)}.concerns(*m_keys)) {
+        const AppCheck apps{KeyRange::single(input.encoding.key)};
+        // A new key may be the first of an app.
+        if (m_keys && (input.previous ? apps.concerns(*m_keys) : apps.isWorthRunning(*m_keys))) {
             checkApps(input, result); // the former rows stay meanwhile, so that the list does not flicker
         } else {
             m_result = result;

@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
+#include "ui/widgets/maskcopier.h"
 #include "ui/widgets/valueclipboard.h"
 
 #include <utility>
@@ -35,12 +36,17 @@ ValueReader::ValueReader(QWidget *parent)
 {
     setEditable(false);
     connect(this, &CodeEditor::loaded, this, &ValueReader::foldManagedFields);
+    new MaskCopier(*this, [this] { return hasMasks() ? std::optional(m_decoded.hidden) : std::nullopt; });
+}
+
+bool ValueReader::hasMasks() const
+{
+    return !m_decoded.isEditable && m_decoded.text.contains(secretMask);
 }
 
 QMimeData *ValueReader::createMimeDataFromSelection() const
 {
-    const bool isMasked = !m_decoded.isEditable && m_decoded.text.contains(secretMask) &&
-                          textCursor().selectedText().contains(QString::fromUtf8(secretMask));
+    const bool isMasked = hasMasks() && MaskCopier::hasMask(textCursor());
     return isMasked ? newValueMimeData({}) : CodeEditor::createMimeDataFromSelection();
 }
 

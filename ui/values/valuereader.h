@@ -54,6 +54,7 @@ protected:
     [[nodiscard]] QMimeData *createMimeDataFromSelection() const override;
 
 private:
+    [[nodiscard]] bool hasMasks() const;
     void foldManagedFields();
 
     ValueText m_decoded;

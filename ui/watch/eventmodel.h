@@ -53,6 +53,7 @@ public:
     ~EventModel() override;
 
     void setRules(Rules rules) { m_rules = std::move(rules); }
+    [[nodiscard]] EventRules rules() const { return m_rules(); }
     void setClocks(Clocks clocks) { m_clocks = std::move(clocks); }
     [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const;
 

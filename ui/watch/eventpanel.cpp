@@ -8,6 +8,7 @@
 #include "ui/query/queryline.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/values/exittext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/widgets/cutlabel.h"
@@ -17,7 +18,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/rowtable.h"
-#include "ui/widgets/valueclipboard.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemView>
@@ -313,13 +314,21 @@ void EventPanel::copy()
         events += *m_chosen;
     inBackground(
         this,
-        [events] {
+        [events, rules = m_model->rules()] {
             QByteArray lines;
-            for (const WatchEvent &event : events)
+            ValueExit exit;
+            for (const WatchEvent &event : events) {
                 lines += event.toLine();
-            return QString::fromUtf8(lines);
+                const Encoding encoding = rules.of(event).ruleOf(event.key).encoding;
+                exit.passExact(event.value, encoding);
+                exit.passExact(event.previous.value_or(QByteArray()), encoding);
+            }
+            return std::pair(QString::fromUtf8(lines), exit);
         },
-        [](const QString &text) { copyValueText(text); });
+        [this, count = int(events.size())](const std::pair<QString, ValueExit> &copied) {
+            Workspace::say(
+                this, copyValues(copied.first, copied.second, tr("%Ln event(s) copied", nullptr, count)));
+        });
 }
 
 void EventPanel::focusFilter()

@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -79,13 +80,11 @@ void ReplayBar::stage()
                                              ? tr("Nothing was staged: the limit is %1 and 64 MiB at a time.")
                                                    .arg(keysText(mostRestored))
                                              : tr("Nothing was staged. %1").arg(errorText(changes.error())));
-        const qint64 leftOut = changes->removeIf(
-            [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
-        keys.stage().add(*changes);
+        const qint64 leftOut = keys.pending().addUnstaged(*changes);
         QStringList sentences{tr("Staged %1. Unchanged keys, lock keys and empty directories were skipped.")
                                   .arg(keysText(changes->size()))};
         if (leftOut > 0)
-            sentences += tr("Skipped %1 with a change already staged.").arg(keysText(leftOut));
+            sentences += PendingText::skipped(leftOut);
         if (hasGaps)
             sentences += tr("The recording has gaps, so changes may be missing.");
         m_message.showMessage(sentences.size() > 1 ? Warning : Note, sentences.join(u' '));

@@ -21,8 +21,6 @@ etcdscope_room(
   codeeditorinput.cpp
   codeeditorpainting.cpp
   codeeditorreplace.cpp
-  conflictview.cpp
-  conflictview.h
   configoutline.cpp
   configoutline.h
   cutlabel.cpp
@@ -67,9 +65,9 @@ etcdscope_room(
   hexaccessible.h
   hexedits.cpp
   hexedits.h
+  hexinput.cpp
   hexlayout.cpp
   hexlayout.h
-  hexinput.cpp
   hexpainting.cpp
   hexview.cpp
   hexview.h
@@ -90,6 +88,8 @@ etcdscope_room(
   listcell.h
   listhabits.cpp
   listhabits.h
+  maskcopier.cpp
+  maskcopier.h
   menubutton.cpp
   menubutton.h
   messagebar.cpp
@@ -123,8 +123,6 @@ etcdscope_room(
   taborder.cpp
   taborder.h
   textdirection.h
-  threewayrows.cpp
-  threewayrows.h
   valueclipboard.cpp
   valueclipboard.h
   wrappingrow.cpp

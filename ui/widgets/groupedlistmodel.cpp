@@ -23,10 +23,11 @@ GroupedListModel::GroupedListModel(QStringList titles, Cells cells, QObject *par
 void GroupedListModel::setGroups(std::vector<ListGroup> groups)
 {
     std::vector<QByteArray> ids;
-    for (const ListGroup &group : groups) {
+    for (ListGroup &group : groups) { // only the number of its rows is needed later
         if (!group.rows.empty() && !group.title.isEmpty())
             ids.emplace_back();
-        ids.insert(ids.end(), group.rows.begin(), group.rows.end());
+        ids.insert(ids.end(), std::make_move_iterator(group.rows.begin()),
+                   std::make_move_iterator(group.rows.end()));
     }
     if (ids == m_ids) {
         m_groups = std::move(groups);

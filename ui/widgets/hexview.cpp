@@ -143,13 +143,13 @@ QByteArray HexView::selectedBytes() const
 void HexView::copyHex()
 {
     if (selectionLength() > 0)
-        copyValueText(hexText(selectedBytes()));
+        copyShownText(hexText(selectedBytes()));
 }
 
 void HexView::copyText()
 {
     if (selectionLength() > 0)
-        copyValueText(wholeText(selectedBytes()));
+        copyShownText(wholeText(selectedBytes()));
 }
 
 void HexView::paste()

@@ -2,6 +2,7 @@
 #include "ui/widgets/linerow.h"
 
 #include "core/base/utf8.h"
+#include "core/values/secret.h"
 #include "core/values/visibletext.h"
 #include "ui/text/format.h"
 
@@ -105,6 +106,13 @@ QString visibleLine(QByteArrayView line)
 
 TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from, qsizetype changed)
 {
+    QByteArray translated;
+    if (kind > RowKind::Heading && line.contains(changedSecretMark)) {
+        translated = line.toByteArray().replace(
+            changedSecretMark, LineRow::tr("‹changed›", "after the mask of a secret").toUtf8());
+        changed += changed > 0 ? translated.size() - line.size() : 0;
+        line = translated;
+    }
     TextRow row;
     row.kind = kind;
     row.text = sign.isNull() ? QString() : QString(sign) + u' ';

@@ -3,6 +3,7 @@
 
 #include "core/values/textconversion.h"
 #include "ui/widgets/gutter.h"
+#include "ui/widgets/maskcopier.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
@@ -12,7 +13,6 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextLayout>
-#include <QToolTip>
 
 #include <algorithm>
 #include <optional>
@@ -21,11 +21,6 @@
 namespace etcdscope {
 
 namespace {
-
-bool hasMask(const QTextCursor &selection)
-{
-    return selection.selectedText().contains(u"••••••••"); // secretMask, whose header knows Kubernetes
-}
 
 std::optional<Tone> toneOf(RowKind kind)
 {
@@ -68,6 +63,12 @@ RowTextView::RowTextView(QWidget *parent)
     setUndoRedoEnabled(false);
     setLineWrapMode(QPlainTextEdit::NoWrap);
     setFont(monospaceFont());
+    new MaskCopier(*this, [this] {
+        QByteArrayList hidden;
+        for (const TextRow &row : std::as_const(m_rows))
+            hidden += row.hidden;
+        return hidden;
+    });
     connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect &area, int dy) {
         if (dy != 0)
             m_gutter->scroll(0, dy);
@@ -154,9 +155,6 @@ void RowTextView::keyPressEvent(QKeyEvent *event)
     const bool vertical = event->key() == Qt::Key_Down || event->key() == Qt::Key_Up;
     if (vertical && event->modifiers() == Qt::AltModifier)
         emit changeRequested(event->key() == Qt::Key_Down);
-    else if (event->matches(QKeySequence::Copy) && hasMask(textCursor()))
-        QToolTip::showText(viewport()->mapToGlobal(cursorRect().bottomLeft()),
-                           plainToolTip(tr("Masked text is not copied. Choose Show Values first.")), this);
     else
         QPlainTextEdit::keyPressEvent(event);
 }
@@ -164,7 +162,7 @@ void RowTextView::keyPressEvent(QKeyEvent *event)
 QMimeData *RowTextView::createMimeDataFromSelection() const
 {
     const QTextCursor cursor = textCursor();
-    if (hasMask(cursor))
+    if (MaskCopier::hasMask(cursor)) // for the primary selection, and for dragging
         return newValueMimeData({});
     const QString shown = cursor.selectedText();
     QString text;

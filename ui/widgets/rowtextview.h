@@ -22,10 +22,11 @@ struct TextRow
     int emphasisStart = 0; ///< the changed part of the text
     int emphasisLength = 0;
     QList<int> marks = {}; ///< where "␣" and "⇥" stand for a space and a tab, which are copied instead
+    QByteArrayList hidden = {}; ///< what its masks stand for, where that may be copied
 };
 
 /// Read-only text in rows, each with a gutter and a colour. The user can move through the rows with the
-/// keyboard and copy them. A selection with the mask of a secret is not copied.
+/// keyboard and copy them. For masks, see MaskCopier.
 class RowTextView final : public SpacedTextEdit
 {
     Q_OBJECT

@@ -19,7 +19,7 @@ QMimeData *newValueMimeData(const QString &text)
     return data;
 }
 
-void copyValueText(const QString &text)
+void copyShownText(const QString &text)
 {
     QGuiApplication::clipboard()->setMimeData(newValueMimeData(text));
 }

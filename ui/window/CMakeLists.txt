@@ -11,35 +11,33 @@ etcdscope_room(
   closingclaims.h
   commandpalette.cpp
   commandpalette.h
-  editoractions.cpp
-  editoractions.h
-  paletteterms.cpp
-  paletteterms.h
   connectcard.cpp
   connectcard.h
   connectingpage.cpp
   connectingpage.h
   decryptionaction.cpp
   decryptionaction.h
+  editoractions.cpp
+  editoractions.h
   endpointlearning.cpp
   endpointlearning.h
   joblabel.cpp
   joblabel.h
   keyboardkeeper.cpp
   keyboardkeeper.h
-  kubernetesquestion.cpp
-  kubernetesquestion.h
   layoutmemory.cpp
   layoutmemory.h
-  lockbutton.cpp
-  lockbutton.h
   linkprompt.cpp
   linkprompt.h
+  lockbutton.cpp
+  lockbutton.h
   mainmenus.cpp
   mainwindow.cpp
   mainwindow.h
   messagestack.cpp
   messagestack.h
+  paletteterms.cpp
+  paletteterms.h
   readonlyswitch.cpp
   readonlyswitch.h
   recoverybars.cpp
@@ -67,6 +65,8 @@ etcdscope_room(
   statusline.h
   unsavededits.cpp
   unsavededits.h
+  writequestion.cpp
+  writequestion.h
   v2actions.cpp
   v2actions.h
   workspacerail.cpp

@@ -17,7 +17,6 @@
 #include "ui/window/decryptionaction.h"
 #include "ui/window/endpointlearning.h"
 #include "ui/window/joblabel.h"
-#include "ui/window/kubernetesquestion.h"
 #include "ui/window/layoutmemory.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/readonlyswitch.h"
@@ -27,6 +26,7 @@
 #include "ui/window/unsavededits.h"
 #include "ui/window/v2actions.h"
 #include "ui/window/workspacerail.h"
+#include "ui/window/writequestion.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/environmentbadge.h"
@@ -520,7 +520,7 @@ void SessionView::makeEntry(int index)
 
 void SessionView::followKeys(KeySpace &space)
 {
-    KubernetesQuestion::install(*m_session, space, *this);
+    WriteQuestion::install(*m_session, space, *this);
     LiveFeed &feed = space.feed();
     connect(&space.drafts(), &DraftStore::changed, this, &SessionView::scheduleUpdate);
     connect(&space.drafts(), &DraftStore::newKeyChanged, this, &SessionView::scheduleUpdate);

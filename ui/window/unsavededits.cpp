@@ -112,21 +112,16 @@ void UnsavedEdits::stageAll(KeySpace &keys)
         return edits;
     };
     inBackground(this, withoutErrors, [this, &keys](const std::vector<EditToStage> &valid) {
-        std::vector<Write> writes;
+        QByteArrayList unchanged;
         for (const EditToStage &edit : valid) {
             const Draft *const now = keys.drafts().find(edit.draft.key);
             if (now && now->value == edit.draft.value && !now->unencodedText &&
                 !keys.writer().isWriting(now->key))
-                writes.push_back(now->write());
+                unchanged += now->key;
         }
-        if (!writes.empty()) {
-            keys.stage().put(writes);
-            emit noted(tr("Staged %Ln edit(s).", nullptr, int(writes.size())));
-        }
-        for (const Write &write : writes) {
-            if (const Draft *const now = keys.drafts().find(write.key); now && now->value == write.value)
-                keys.drafts().remove(write.key);
-        }
+        if (const qsizetype staged = unchanged.size() - keys.pending().stageEdits(unchanged).size();
+            staged > 0)
+            emit noted(tr("Staged %Ln edit(s).", nullptr, int(staged)));
         if (const QByteArrayList left = keys.drafts().keys(); !left.isEmpty())
             m_view.showInformation(
                 tr("%Ln edit(s) not staged. Open %1 to see why.", nullptr, int(left.size()))

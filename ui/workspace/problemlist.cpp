@@ -106,10 +106,11 @@ void ProblemList::present(const ProblemReport &report, Mode mode)
     QString summary = mode == Mode::ManyKeys ? ProblemText::summary(report) : QString();
     if (report.rows.size() + report.omittedRows > maxProblemRows)
         summary += u' ' + tr("The first %1 problems are shown.").arg(maxProblemRows);
-    m_summary->setText(summary.trimmed());
+    summary = QString(summary + u' ' + ProblemText::changedSecrets(report)).trimmed();
+    m_summary->setText(summary);
     m_summary->setVisible(!summary.isEmpty());
     m_report.rows.resize(std::min(report.rows.size(), maxProblemRows));
-    QString shown = text();
+    QString shown = summary + text();
     for (const ProblemReport::Row &row : std::as_const(m_report.rows))
         shown += ProblemText::fix(row.problem);
     if (std::exchange(m_shown, shown) == shown && isSameMode)
@@ -126,9 +127,10 @@ void ProblemList::present(const ProblemReport &report, Mode mode)
     m_scroll->setWidget(rows);
     rows->setAutoFillBackground(false);
     m_scroll->viewport()->setAutoFillBackground(false);
-    setVisible(!m_report.rows.isEmpty());
+    m_scroll->setVisible(!m_report.rows.isEmpty());
+    setVisible(!m_report.rows.isEmpty() || report.changedSecrets > 0);
     fitHeight();
-    announce(*this, m_report.rows.isEmpty() ? QString() : text().section(u'\n', 0, 0));
+    announce(*this, m_report.rows.isEmpty() ? summary : text().section(u'\n', 0, 0));
 }
 
 QWidget *ProblemList::makeRow(qsizetype index)
@@ -177,7 +179,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
     else if (!place.isEmpty())
         layout->addWidget(plainLabel(place, row));
 
-    if (m_preferences && problem.kind != Problem::Kind::NotChecked && !problem.blocksWrite &&
+    if (m_preferences && !ProblemText::checkName(problem.kind).isEmpty() && !problem.blocksWrite &&
         !key.isEmpty()) {
         auto *const more = new QToolButton(row);
         more->setObjectName(m_name + QLatin1String("ProblemMenu"));

@@ -13,7 +13,8 @@ namespace etcdscope {
 
 class Preferences;
 
-/// Lists the validator's problems, one per row, and scrolls beyond a few. It is hidden while there are none.
+/// Lists the validator's problems, one per row, and scrolls beyond a few. It also counts changed
+/// secrets, and is hidden while there is nothing to show.
 class ProblemList final : public QWidget
 {
     Q_OBJECT

@@ -10,6 +10,7 @@
 #include "core/values/safefilename.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
@@ -319,15 +320,13 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
         return m_message->showMessage(
             Severity::Note,
             tr("Nothing was staged, because %1 already has the same values.").arg(cluster.name()));
-    const qsizetype leftOut = addUnstaged(cluster.firstLink()->keys().stage(), changes);
+    const qint64 leftOut = cluster.firstLink()->keys().pending().addUnstaged(changes);
     const QString staged = tr("Staged %Ln key(s).", nullptr, int(changes.size()));
     RecoveredKeys taken = keys;
     taken.removeIf([&changes](const RecoveredKey &one) { return !changeOf(changes, one.key); });
     QString cautions = cautionsOf(taken);
     if (leftOut > 0)
-        cautions +=
-            u' ' + tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
-                      nullptr, int(leftOut));
+        cautions += u' ' + PendingText::skipped(leftOut);
     const QString said = QString(staged + u' ' + cautions).simplified();
     m_message->showMessage(cautions.isEmpty() ? Severity::Note : Severity::Warning, said);
     if (changes.isEmpty())

@@ -64,7 +64,10 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
             askToDiscard(*m_loss, [this] { cancel(); });
     });
     if (kind == Kind::Form)
-        new FormKeys(*this, [this] { confirmByKey(); });
+        new FormKeys(*this, [this] {
+            if (m_kind == Kind::Form)
+                confirmByKey();
+        });
     connect(m_confirm, &QPushButton::clicked, this, &Sheet::tryToConfirm);
 }
 
@@ -126,6 +129,7 @@ ProblemList &Sheet::addProblemList(const QString &name)
 
 void Sheet::showProblems(const ProblemReport &report, bool namesKeys)
 {
+    m_report = report;
     m_problems->setReport(report, namesKeys);
     if (hasProblems() && m_confirm->hasFocus())
         m_back->setFocus();
@@ -140,7 +144,7 @@ void Sheet::checkApps(KeySpace &keys, const AppCheck &change, const std::functio
         relabel();
         check();
     };
-    m_appCheck = change.concerns(keys) ? std::make_unique<QObject>() : nullptr;
+    m_appCheck = change.isWorthRunning(keys) ? std::make_unique<QObject>() : nullptr;
     if (m_appCheck)
         letFinish(validateWrites(keys, {}, change.run(keys)), m_appCheck.get(),
                   [this, show](const Result<ProblemReport> &report) {
@@ -208,9 +212,8 @@ void Sheet::keyPressEvent(QKeyEvent *event)
         putAside();
     else if (isEnter && m_back->hasFocus())
         m_back->click();
-    else if (isEnter && m_confirmation && m_confirmation->hasKeyboard() && m_confirm->isEnabled())
-        m_confirm->setFocus(Qt::OtherFocusReason);
-    else if (isEnter && (m_kind == Kind::Form || m_confirm->hasFocus()))
+    else if (isEnter && (m_kind == Kind::Form || m_confirm->hasFocus() ||
+                         (m_confirmation && m_confirmation->hasKeyboard())))
         confirmByKey();
     else
         QWidget::keyPressEvent(event);

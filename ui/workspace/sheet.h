@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/edit/guard/consent.h"
+
 #include <QString>
 #include <QWidget>
 
@@ -19,7 +21,6 @@ class KeySpace;
 class MessageBar;
 class ProblemList;
 struct AppCheck;
-struct ProblemReport;
 class WriteTarget;
 
 /// The Card for every question that comes before a change. From top to bottom: the environment of the
@@ -29,8 +30,7 @@ class WriteTarget;
 /// - Escape leaves the sheet. What was typed is kept: see setAside().
 /// - Enter presses the button that has the focus. In a form, Enter confirms from every field, and so do
 ///   Ctrl+S and Ctrl+Enter.
-/// - In a field where the user types a confirmation, Enter only moves to the button. A second Enter presses
-///   it.
+/// - In a field where the user types a confirmation, Enter confirms once the text is right.
 class Sheet : public QWidget
 {
     Q_OBJECT
@@ -51,6 +51,8 @@ public:
     /// Says that confirming writes nothing. Then it works in a read-only session, and needs no typing.
     void setWritesNothing() { m_writes = false; }
     [[nodiscard]] bool writes() const { return m_writes; }
+    /// What the user has seen here on confirming. Hand it to the write.
+    [[nodiscard]] virtual Consent consent() const { return {m_report, true}; }
 
 signals:
     /// The user cancelled, and nothing was changed.
@@ -60,6 +62,8 @@ signals:
     void setAside(const QString &kept);
 
 protected:
+    /// A Form can become a Question for a while.
+    void setKind(Kind kind) { m_kind = kind; }
     /// Adds a part below the earlier ones and above the buttons.
     void add(QWidget *part);
     /// See Card::addWide().
@@ -67,7 +71,7 @@ protected:
     void add(QLayout *part);
     /// Adds a row to the form, which stands where its first row was added. See FormLayout::addRow().
     void addField(const QString &label, QWidget *field, QWidget *beside = nullptr);
-    /// Adds the confirmation field. Enter in this field moves to the button.
+    /// Adds the confirmation field.
     void add(ConfirmationField *confirmation);
     /// Adds a button at the other end of the row of buttons.
     QPushButton *addSideButton(const QString &text, const QString &name);
@@ -112,7 +116,7 @@ private:
     void cancel();
 
     WriteTarget &m_target;
-    const Kind m_kind;
+    Kind m_kind;
     bool m_writes = true;
     Card *m_card;
     FormLayout *m_form = nullptr;
@@ -122,7 +126,8 @@ private:
     QPushButton *m_confirm;
     ConfirmationField *m_confirmation = nullptr;
     ProblemList *m_problems = nullptr;
-    std::unique_ptr<QObject> m_appCheck; // the context of the check that is under way
+    std::optional<ProblemReport> m_report; // in m_problems
+    std::unique_ptr<QObject> m_appCheck;   // the context of the check that is under way
 };
 
 } // namespace etcdscope

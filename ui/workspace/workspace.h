@@ -61,6 +61,15 @@ public:
         }
     }
 
+    /// Shows a message in the status line of the workspace that contains `part`.
+    static void say(QWidget *part, const QString &text)
+    {
+        for (; part; part = part->parentWidget()) {
+            if (auto *const workspace = qobject_cast<Workspace *>(part))
+                emit workspace->messageRequested(text);
+        }
+    }
+
     // What would be lost if the workspace were closed.
 
     /// The number of keys with unsaved edits.

@@ -16,16 +16,17 @@ std::vector<Write> CopyWrites::at(quint32 key) const
              .value = old.value,
              .lease = LeaseChoice::of(old.lease),
              .seenAt = m_plan->position(),
-             .partner = m_removesOld ? old.key : QByteArray()}};
+             .partner = m_removesOld ? old.key : QByteArray(),
+             .isVerbatim = true}};
 }
 
 BulkCopy::BulkCopy(KeyStore &store, Journal &journal, WriteGuard &guard,
                    const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping, bool removesOld,
-                   const std::vector<quint32> &skipped, bool allOrNothing, QObject *parent)
-    : BulkRun(store, journal, guard, plan, removesOld ? BulkKind::Rename : BulkKind::Duplicate,
-              std::make_unique<CopyWrites>(plan, mapping, removesOld),
-              allOrNothing ? Persistence::AllOrNothing : Persistence::UntilDone, parent)
-    , m_mapping(mapping)
+                   const std::vector<quint32> &skipped, bool allOrNothing, const Consent &consent)
+    : BulkRun(
+          {store, guard, journal.newRun(), std::make_shared<CopyWrites>(plan, mapping, removesOld), consent},
+          journal, plan, removesOld ? BulkKind::Rename : BulkKind::Duplicate,
+          allOrNothing ? Persistence::AllOrNothing : Persistence::UntilDone)
 {
     for (const quint32 key : skipped)
         setOutcome(key, Outcome::Occupied);

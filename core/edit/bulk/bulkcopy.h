@@ -38,13 +38,7 @@ public:
     /// the first conflict stops the run.
     BulkCopy(KeyStore &store, Journal &journal, WriteGuard &guard,
              const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping, bool removesOld,
-             const std::vector<quint32> &skipped, bool allOrNothing, QObject *parent = nullptr);
-
-    /// The new names of the keys.
-    [[nodiscard]] const BulkMapping &mapping() const { return m_mapping; }
-
-private:
-    const BulkMapping m_mapping;
+             const std::vector<quint32> &skipped, bool allOrNothing, const Consent &consent = {});
 };
 
 } // namespace etcdscope

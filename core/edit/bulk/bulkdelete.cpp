@@ -58,10 +58,11 @@ private:
 } // namespace
 
 BulkDelete::BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
-                       const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories, QObject *parent)
-    : BulkRun(store, journal, guard, plan, BulkKind::Delete,
-              std::make_unique<DeleteWrites>(plan, store.features().timeToLive), Persistence::UntilDone,
-              parent)
+                       const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories,
+                       const Consent &consent)
+    : BulkRun({store, guard, journal.newRun(),
+               std::make_shared<DeleteWrites>(plan, store.features().timeToLive), consent},
+              journal, plan, BulkKind::Delete, Persistence::UntilDone)
     , m_wholeDirectories(wholeDirectories)
 {
     connect(&m_slicer, &Slicer::finished, this, &BulkDelete::pump);

@@ -32,7 +32,7 @@ public:
     /// `wholeDirectories` requires features().explicitDirectories.
     BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
                const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories = false,
-               QObject *parent = nullptr);
+               const Consent &consent = {});
     ~BulkDelete() override;
 
 protected:

@@ -21,9 +21,9 @@ public:
     [[nodiscard]] const std::vector<QByteArray> &createdNames() const { return m_createdNames; }
 
 protected:
-    BulkRun(KeyStore &store, Journal &journal, WriteGuard &guard, std::shared_ptr<const BulkPlan> plan,
-            BulkKind kind, std::unique_ptr<const Writes> writes, Persistence persistence, QObject *parent)
-        : WriteRun(store, journal, guard, std::move(writes), persistence, parent)
+    BulkRun(WriteReview review, Journal &journal, std::shared_ptr<const BulkPlan> plan, BulkKind kind,
+            Persistence persistence)
+        : WriteRun(std::move(review), journal, persistence)
         , m_plan(std::move(plan))
         , m_kind(kind)
     {

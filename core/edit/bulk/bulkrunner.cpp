@@ -26,17 +26,18 @@ StoreFeatures BulkRunner::features() const
     return m_store.features();
 }
 
-BulkRun *BulkRunner::remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories)
+BulkRun *BulkRunner::remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories,
+                            const Consent &consent)
 {
-    return begin(
-        std::make_unique<BulkDelete>(m_store, m_journal, m_guard, std::move(plan), wholeDirectories));
+    return begin(std::make_unique<BulkDelete>(m_store, m_journal, m_guard, std::move(plan), wholeDirectories,
+                                              consent));
 }
 
 BulkRun *BulkRunner::copy(std::shared_ptr<const BulkPlan> plan, const BulkMapping &mapping, BulkKind kind,
-                          const std::vector<quint32> &skipped, bool allOrNothing)
+                          const std::vector<quint32> &skipped, bool allOrNothing, const Consent &consent)
 {
     return begin(std::make_unique<BulkCopy>(m_store, m_journal, m_guard, std::move(plan), mapping,
-                                            kind == BulkKind::Rename, skipped, allOrNothing));
+                                            kind == BulkKind::Rename, skipped, allOrNothing, consent));
 }
 
 BulkRun *BulkRunner::begin(std::unique_ptr<BulkRun> run)

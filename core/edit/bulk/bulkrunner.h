@@ -38,9 +38,10 @@ public:
 
     /// These two start an operation. Precondition: isBusy() is false. For `wholeDirectories` see BulkDelete,
     /// for `skipped` and `allOrNothing` see BulkCopy.
-    BulkRun *remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories = false);
+    BulkRun *remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories = false,
+                    const Consent &consent = {});
     BulkRun *copy(std::shared_ptr<const BulkPlan> plan, const BulkMapping &mapping, BulkKind kind,
-                  const std::vector<quint32> &skipped, bool allOrNothing);
+                  const std::vector<quint32> &skipped, bool allOrNothing, const Consent &consent = {});
     /// Forgets the operation that was started last, if it has ended.
     void dismiss();
     /// Ends the operation and all previews. To be called when a backup was restored: revisions that were read

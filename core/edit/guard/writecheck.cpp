@@ -4,7 +4,6 @@
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
 #include "core/base/slicer.h"
-#include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
 #include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/resourcepath.h"
@@ -19,7 +18,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr quint32 maxCheckedAtOnce = 4; // groups; a value may have a megabyte of JSON
+constexpr quint32 maxCheckedAtOnce = 8; // writes; a value may have a megabyte of JSON
 constexpr size_t maxSampledFolders = 256;
 constexpr size_t samplesInRead = 16;
 constexpr qint64 neighboursRead = 3; // one of them may be a stranger itself
@@ -52,18 +51,11 @@ QByteArray prefixOf(const QByteArray &resourceFolder)
 WriteExaminer examinerFor(WriteGuard &guard, const CheckedWrites &writes)
 {
     WriteExaminer examiner(guard);
-    if (writes.isPart || !writes.hasValues)
+    if (writes.isPart || !writes.writes->hasValues())
         examiner.setPartial();
     if (writes.isRevocation)
         examiner.setRevocation();
     return examiner;
-}
-
-void examineGroup(WriteExaminer &examiner, const CheckedWrites &writes, quint32 group)
-{
-    const bool isUndo = writes.isUndo && writes.isUndo(group);
-    for (const Write &write : writes.at(group))
-        examiner.add(write, isUndo);
 }
 
 /// Chooses the groups whose values are read. An API server keeps its objects in folders of their own, so one
@@ -113,12 +105,12 @@ private:
 class WriteCheck final : public QObject
 {
 public:
-    WriteCheck(KeyStore &store, WriteGuard &guard, quint64 run, CheckedWrites writes)
+    WriteCheck(KeyStore &store, WriteGuard &guard, const CheckedWrites &checked, WriteGuard::Case known)
         : QObject(&guard)
         , m_store(store)
-        , m_run(run)
-        , m_writes(std::move(writes))
-        , m_examiner(examinerFor(guard, m_writes))
+        , m_known(std::move(known))
+        , m_writes(checked.writes)
+        , m_examiner(examinerFor(guard, checked))
     {
     }
 
@@ -136,12 +128,16 @@ public:
 private:
     bool examineNext()
     {
-        if (m_next == m_writes.groups)
+        if (m_inGroup < m_group.size()) {
+            m_examiner.add(m_group[m_inGroup++]);
+            return true;
+        }
+        if (m_next == m_writes->size())
             return false;
-        if (m_writes.hasValues)
-            examineGroup(m_examiner, m_writes, m_next);
-        else if (const std::vector<Write> group = m_writes.at(m_next); !group.empty())
-            m_samples.add(m_next, group.front().key);
+        m_group = m_writes->at(m_next);
+        m_inGroup = m_writes->hasValues() ? 0 : m_group.size();
+        if (!m_writes->hasValues())
+            m_samples.add(m_next, m_group.front().key);
         ++m_next;
         return true;
     }
@@ -155,19 +151,19 @@ private:
                 std::vector<QByteArray> keys;
                 for (size_t at = i * samplesInRead; at < std::min(groups.size(), (i + 1) * samplesInRead);
                      ++at)
-                    byKey[keys.emplace_back(m_writes.at(groups[at]).front().key)] = groups[at];
+                    byKey[keys.emplace_back(m_writes->at(groups[at]).front().key)] = groups[at];
                 return withoutValue(
                     readKeys(m_store, keys), [this, byKey](const std::vector<Entry> &entries) {
                         for (const Entry &entry : entries) {
                             if (const auto group = byKey.find(entry.key); group != byKey.end())
-                                examineSample(m_writes.at(group->second), entry);
+                                examineSample(m_writes->at(group->second), entry);
                         }
                     });
             });
         m_step.then(this, [this](const Result<void> &read) {
             if (!read)
                 return end(unsent(read.error()));
-            m_step = m_examiner.finish(m_store, m_run);
+            m_step = m_examiner.finish(m_store, m_known);
             m_step.then(this, [this](const Result<void> &confirmed) { end(confirmed); });
         });
     }
@@ -196,9 +192,11 @@ private:
     }
 
     KeyStore &m_store;
-    const quint64 m_run;
-    const CheckedWrites m_writes;
+    const WriteGuard::Case m_known;
+    const std::shared_ptr<const Writes> m_writes;
     quint32 m_next = 0;
+    std::vector<Write> m_group; // the one before m_next
+    size_t m_inGroup = 0;
     WriteExaminer m_examiner;
     FolderSamples m_samples;
     Slicer m_slicer;
@@ -215,12 +213,12 @@ WriteExaminer::WriteExaminer(WriteGuard &guard)
     m_effects.foundPrefixes = guard.foundPrefixes();
 }
 
-void WriteExaminer::add(const Write &write, bool isUndo)
+void WriteExaminer::add(const Write &write)
 {
     if (write.quiet || write.isDirectory()) // a quiet write only renews what was asked about when it was set
         return;
     const QByteArray before = write.expected ? write.expected->value : QByteArray();
-    if (isUndo)
+    if (write.isUndo)
         return m_effects.addUndo(write.key, before, write.valueAfter(), !write.partner.isEmpty());
     if (write.wanted == Write::Wanted::Gone)
         return m_effects.addDeletion(write.key, before, m_reader);
@@ -238,7 +236,7 @@ void WriteExaminer::add(const Write &write, bool isUndo)
     }
 }
 
-Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
+Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known) const
 {
     std::vector<ReadStep> steps;
     std::set<QByteArray> prefixes;
@@ -254,10 +252,10 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
                          .limit = 1}); // every cluster has some
     }
     return chained<void>(readSteps(store, std::move(steps)), &m_guard,
-                         [run, known = *this](const Result<std::vector<Entry>> &neighbours) {
+                         [known, examined = *this](const Result<std::vector<Entry>> &neighbours) {
                              if (!neighbours)
                                  return answered<void>(unsent(neighbours.error()));
-                             WriteExaminer all = known;
+                             WriteExaminer all = examined;
                              std::set<QByteArray> owned; // folders and prefixes
                              for (const Entry &entry : *neighbours) {
                                  if (storedObject(entry.value))
@@ -268,21 +266,9 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
                                      (owned.contains(prefixOf(folder)) && isBuiltInResourceFolder(folder)))
                                      all.m_effects.addStrangers(strangers.key, strangers.count);
                              }
-                             return all.m_guard.confirm(all.m_effects, run);
+                             Call<void> asking = all.m_guard.confirm(all.m_effects, known);
+                             return asking.isActive() ? std::move(asking) : answered<void>({});
                          });
-}
-
-CheckedWrites CheckedWrites::of(std::vector<Write> writes)
-{
-    const auto groups = quint32(writes.size());
-    return {.groups = groups, .at = [all = std::move(writes)](quint32 i) { return std::vector{all[i]}; }};
-}
-
-CheckedWrites CheckedWrites::in(const Journal &journal, const RunTag &run) &&
-{
-    if (isUndoOf(journal, run.undoes))
-        isUndo = [](quint32) { return true; };
-    return std::move(*this);
 }
 
 bool isUndoOf(const Journal &journal, quint64 undone)
@@ -296,16 +282,21 @@ bool isUndoOf(const Journal &journal, quint64 undone)
     return isUndo;
 }
 
-Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const RunTag &run, CheckedWrites writes)
+Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const CheckedWrites &checked,
+                       const WriteGuard::Case &known)
 {
-    if (!guard.hasQuestion() || guard.isAllowed(run.id))
+    if (!guard.hasQuestion())
         return {};
-    if (writes.groups > maxCheckedAtOnce || !writes.hasValues)
-        return (new WriteCheck(store, guard, run.id, std::move(writes)))->start();
-    WriteExaminer examiner = examinerFor(guard, writes);
-    for (quint32 group = 0; group < writes.groups; ++group)
-        examineGroup(examiner, writes, group);
-    return examiner.hasFindings() ? examiner.finish(store, run.id) : Call<void>();
+    const Writes &writes = *checked.writes;
+    std::vector<Write> few;
+    for (quint32 group = 0; group < writes.size() && few.size() <= maxCheckedAtOnce; ++group)
+        std::ranges::move(writes.at(group), std::back_inserter(few));
+    if (few.size() > maxCheckedAtOnce || !writes.hasValues())
+        return (new WriteCheck(store, guard, checked, known))->start();
+    WriteExaminer examiner = examinerFor(guard, checked);
+    for (const Write &write : few)
+        examiner.add(write);
+    return examiner.hasFindings() ? examiner.finish(store, known) : guard.confirm({}, known);
 }
 
 } // namespace etcdscope

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/chained.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/write.h"
-#include "core/kubernetes/writeeffects.h"
 
 #include <functional>
 #include <map>
@@ -14,8 +14,6 @@ namespace etcdscope {
 
 class Journal;
 class KeyStore;
-class WriteGuard;
-struct RunTag;
 
 /// Collects the effects of writes whose former values are known.
 class WriteExaminer final
@@ -24,7 +22,7 @@ public:
     /// `guard` is borrowed.
     explicit WriteExaminer(WriteGuard &guard);
 
-    void add(const Write &write, bool isUndo = false);
+    void add(const Write &write);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
     /// Whether finish() has something to read, or has effects to report.
     [[nodiscard]] bool hasFindings() const { return hasEffects() || !m_strangers.empty(); }
@@ -34,7 +32,7 @@ public:
     /// Reads a few keys of each usualResourceFolder() that gets other values, to see whether it holds stored
     /// objects. For a built-in resource, it is enough that the prefix does. Then it asks the guard, if
     /// there is something to ask.
-    [[nodiscard]] Call<void> finish(KeyStore &store, quint64 run) const;
+    [[nodiscard]] Call<void> finish(KeyStore &store, const WriteGuard::Case &known) const;
 
 private:
     WriteGuard &m_guard;
@@ -46,32 +44,22 @@ private:
 /// The writes that checkWrites() looks at.
 struct CheckedWrites
 {
-    quint32 groups = 0;
-    /// As Writes::at(), but a group that needs no check is empty. Only called while the check is active.
-    std::function<std::vector<Write>(quint32)> at;
-    bool hasValues = true;     ///< as Writes::hasValues()
+    std::shared_ptr<const Writes> writes;
     bool isPart = false;       ///< further writes of the run may follow
     bool isRevocation = false; ///< the keys are deleted by revoking their lease
-    /// Whether a group is judged as by WriteEffects::addUndo(); null = none is.
-    std::function<bool(quint32)> isUndo = {};
-
-    /// Each write is a group.
-    [[nodiscard]] static CheckedWrites of(std::vector<Write> writes);
-    /// Sets `isUndo` for writes that all belong to `run`.
-    [[nodiscard]] CheckedWrites in(const Journal &journal, const RunTag &run) &&;
 };
 
 /// Whether taking back the run `undone` is an undo. It is not for 0, and not for a redo: the undo of an undo.
 [[nodiscard]] bool isUndoOf(const Journal &journal, quint64 undone);
 
-/// Lets the guard judge writes before they are sent. The call succeeds if they may be sent.
-/// It is not active if that is clear at once: the guard has no question, it allows the run, or
-/// a few writes touch nothing of Kubernetes.
+/// Finds the WriteEffects, and passes them to WriteGuard::confirm(). The call succeeds if the writes may be
+/// sent. It is not active if that is clear at once. Writes go through a WriteReview instead, which calls
+/// this.
 ///
 /// Writes without values are judged by samples, which are read: the first key of some hundred folders, and of
 /// each usualResourceFolder(). What the user may not read is not judged.
-[[nodiscard]] Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const RunTag &run,
-                                     CheckedWrites writes);
+[[nodiscard]] Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const CheckedWrites &checked,
+                                     const WriteGuard::Case &known);
 
 /// Answers with `next()` once a check has succeeded, and otherwise with the error of the check.
 template<class T>

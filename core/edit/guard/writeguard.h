@@ -2,44 +2,61 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/write.h"
 #include "core/kubernetes/writeeffects.h"
+#include "core/validation/problem.h"
 
-#include <QByteArrayList>
 #include <QHash>
 #include <QObject>
-#include <QSet>
 
 #include <functional>
+#include <memory>
 
 namespace etcdscope {
 
-/// Asks the user before a write touches what a Kubernetes API server owns. Each KeySpace owns one, and every
-/// way to write takes it as an argument; see checkWrites(). A guard without a question asks nothing.
+/// What a review has found, and the user has not seen yet.
+struct WriteFindings
+{
+    WriteEffects effects = {};
+    ProblemReport problems = {};
+    bool isProduction = false; ///< and the user has not confirmed the writes there
+};
+
+/// Asks the user about the findings of a WriteReview, and remembers the answers. Each KeySpace owns one. A
+/// guard without a question, as in subcommands, asks nothing.
 class WriteGuard final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WriteGuard)
 
 public:
-    /// Answers true if the write may go on. Cancelling the call withdraws the question.
-    using Question = std::function<Call<bool>(const WriteEffects &)>;
+    /// Answers true if the writes may go on. Cancelling the call withdraws the question.
+    using Question = std::function<Call<bool>(const WriteFindings &)>;
+    using Validator = std::function<Call<ProblemReport>(std::shared_ptr<const Writes>)>;
+
+    /// What is known of some writes besides their WriteEffects. The default suits a request that is no Write,
+    /// and has a sheet of its own.
+    struct Case
+    {
+        quint64 run = 0;             ///< a RunTag::id; 0 = the answer is not remembered
+        ProblemReport problems = {}; ///< that the user has not seen
+        bool isConfirmed = true;     ///< these two are as in Consent
+        bool bypassesApiServer = false;
+    };
 
     WriteGuard() = default;
 
-    void setQuestion(Question question, ObjectReader reader = {});
+    void setQuestion(Question question, bool isProduction, ObjectReader reader = {});
     [[nodiscard]] bool hasQuestion() const { return bool(m_question); }
+    void setValidator(Validator validator) { m_validator = std::move(validator); }
+    /// Finds the problems of writes for which the Consent has none.
+    [[nodiscard]] Call<ProblemReport> validate(std::shared_ptr<const Writes> writes) const;
 
-    /// Succeeds if there is no question or no effect, or if the user confirms them. Otherwise the error is
-    /// isDeclined(). `run` is a RunTag::id, or 0 for a write that has none. A run is asked about again only
-    /// for a greater WriteEffects::harm().
-    [[nodiscard]] Call<void> confirm(const WriteEffects &effects, quint64 run = 0);
-    /// Says that the user has confirmed this run beside a warning that it bypasses the API server. The guard
-    /// then asks only if it finds more than WriteEffects::onlySkipsValidation(). Call it in the turn of the
-    /// event loop in which the run starts.
-    void noteWarned(quint64 run) { m_warned.insert(run); }
-    /// Asks nothing more about this run.
-    void allow(quint64 run) { m_allowed.insert(run); }
-    [[nodiscard]] bool isAllowed(quint64 run) const { return m_allowed.contains(run); }
+    /// Succeeds if there is nothing to ask, or if the user confirms. Otherwise the error is isDeclined(). It
+    /// is not active if there is nothing to ask. A run is asked about again only for a new kind of finding,
+    /// or a greater WriteEffects::harm().
+    [[nodiscard]] Call<void> confirm(const WriteEffects &effects, const Case &known);
+
     [[nodiscard]] const ObjectReader &reader() const { return m_reader; } ///< may be null
     /// The prefixes below which API servers are known to keep objects. They count like the usual ones.
     void setFoundPrefixes(const QByteArrayList &prefixes) { m_foundPrefixes = prefixes; }
@@ -49,12 +66,19 @@ public:
     [[nodiscard]] static bool isDeclined(const Error &error);
 
 private:
+    struct Answer
+    {
+        int harm = 0;
+        bool acceptsProblems = false;
+        bool acceptsSecrets = false;
+    };
+
     Question m_question;
+    Validator m_validator;
     ObjectReader m_reader;
+    bool m_isProduction = false;
     QByteArrayList m_foundPrefixes;
-    QSet<quint64> m_allowed;
-    QSet<quint64> m_warned;
-    QHash<quint64, int> m_confirmedHarm; // by run
+    QHash<quint64, Answer> m_answers; // by run
 };
 
 } // namespace etcdscope

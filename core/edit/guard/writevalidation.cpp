@@ -7,6 +7,7 @@
 #include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "core/store/readsteps.h"
+#include "core/values/secret.h"
 
 #include <QPointer>
 #include <QSet>
@@ -121,13 +122,19 @@ AppCheck AppCheck::of(const StagedChanges &changes, const StagedChanges &earlier
 
 AppCheck AppCheck::ofRemoval(const KeyRanges &keys)
 {
-    return {keys, [keys] { return AppChanges{.removed = keys}; }};
+    return {keys, [keys] { return AppChanges{.removed = keys}; }, 1, true};
 }
 
 bool AppCheck::concerns(const KeySpace &keys) const
 {
     const AppChecker *const checker = keys.appChecker();
     return checker && checker->mayOwn(bounds);
+}
+
+bool AppCheck::isWorthRunning(const KeySpace &keys) const
+{
+    constexpr qsizetype few = 1'000;
+    return concerns(keys) || (keys.appChecker() && !onlyRemoves && !bounds.isEmpty() && count <= few);
 }
 
 Call<AppProblems> AppCheck::run(KeySpace &keys) const
@@ -150,6 +157,20 @@ Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &
     return found ? withAppProblems(general, found.mapped()) : general;
 }
 
+void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
+                ProblemReport &report)
+{
+    const std::optional<QByteArray> previous =
+        write.expected ? std::optional(write.expected->value) : std::nullopt;
+    Problems problems = takeProblems(
+        apps, write.key,
+        write.isVerbatim ? Problems() : validate({write.value, encoding, previous, siblings}).problems);
+    if (write.losesExpiry())
+        problems += {.kind = Problem::Kind::LostLease};
+    report.add(write.key, problems);
+    report.changedSecrets += previous ? countChangedSecrets(*previous, write.value, encoding) : 0;
+}
+
 Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes, Call<AppProblems> apps,
                                     const QByteArray &prefix)
 {
@@ -159,6 +180,24 @@ Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes
         [&keys, prefix,
          checking = std::make_shared<Call<AppProblems>>(std::move(apps))](Result<std::vector<Write>> writes) {
             return validateWrites(keys, std::move(*writes), std::move(*checking), prefix);
+        });
+}
+
+Call<ProblemReport> validateRun(KeySpace &keys, std::shared_ptr<const Writes> writes)
+{
+    const auto collect = [writes = std::move(writes)] {
+        StagedChanges changes;
+        for (quint32 group = 0; writes->hasValues() && group < writes->size(); ++group) {
+            for (Write &write : writes->at(group)) {
+                if (!write.onlyCompares())
+                    changes += sharedChange({std::move(write)});
+            }
+        }
+        return inOrder(std::move(changes));
+    };
+    return chained<ProblemReport>(
+        onWorker<StagedChanges>(&keys, collect), &keys, [&keys](const Result<StagedChanges> &changes) {
+            return validateChanges(keys, *changes, AppCheck::of(*changes).run(keys));
         });
 }
 
@@ -175,7 +214,7 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
     for (size_t i = 0; i < std::min<size_t>(writes.size(), 10'000) && folders.size() < maxSiblingFolders;
          ++i) {
         if (const QByteArray folder = folderOfKey(writes[i].key, separator);
-            isChecked(writes[i]) && !folders.contains(folder)) {
+            isChecked(writes[i]) && !writes[i].isVerbatim && !folders.contains(folder)) {
             folders += folder;
             appendNeighbours(keys.index(), writes[i].key, names);
         }
@@ -201,13 +240,9 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
                 for (const Write &write : *all) {
                     if (isWanted.expired())
                         break;
-                    if (!isChecked(write))
-                        continue;
-                    const Validation input{write.value, rules.ruleOf(write.key).encoding,
-                                           write.expected ? std::optional(write.expected->value)
-                                                          : std::nullopt,
-                                           siblings.value(folderOfKey(write.key, separator))};
-                    report.add(write.key, takeProblems(ofApps, write.key, validate(input).problems));
+                    if (isChecked(write))
+                        judgeWrite(write, rules.ruleOf(write.key).encoding,
+                                   siblings.value(folderOfKey(write.key, separator)), ofApps, report);
                 }
                 for (const auto &[key, problems] : ofApps)
                     report.add(key, key.startsWith(prefix) ? problems : Problems());

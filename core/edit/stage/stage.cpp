@@ -199,6 +199,8 @@ bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
         write.isVerbatim = write.isVerbatim && write.value == value;
         write.value = value;
     }
+    if (!seen->theirs && write.expected && write.wanted == Write::Wanted::Value && !write.changesExpiry())
+        write.restoreExpiry(*write.expected); // or the key would come back for ever
     write.expected = seen->theirs;
     edits[write.key] =
         isIdle(write)
@@ -263,6 +265,33 @@ void Stage::update(std::vector<Replacement> replacements)
         }
     }
     take(edits.empty() ? changes : withEdits(changes, edits));
+}
+
+void Stage::followRenames(const Renames &renames)
+{
+    Edits edits;
+    for (const auto &[from, to] : renames.asKeyValueRange()) {
+        const SharedChange staged = find(from);
+        if (!staged || !staged->write.expected || staged->write.partner == to.key || find(to.key) ||
+            changeOf(m_beingWritten, from))
+            continue;
+        StagedChange moved = *staged;
+        moved.write.key = moved.write.expected->key = to.key; // StageCheck finds the new revision
+        moved.isOvertaken = false;
+        edits[from] = nullptr;
+        edits[to.key] = sharedChange(std::move(moved));
+        if (const SharedChange other = find(staged->write.partner)) {
+            StagedChange newName = *other;
+            newName.write.partner = to.key;
+            edits[other->write.key] = sharedChange(std::move(newName));
+        }
+    }
+    if (edits.empty())
+        return;
+    m_steps.clear(); // they have the old names
+    m_undone.clear();
+    take(withEdits(m_changes, edits));
+    emit edited();
 }
 
 std::optional<Stage::Replacement> Stage::successorOf(const SharedChange &sent, KeyOutcome outcome) const

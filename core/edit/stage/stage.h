@@ -4,6 +4,7 @@
 #include "core/edit/stage/stagedchange.h"
 #include "core/edit/writeoutcome.h"
 
+#include <QHash>
 #include <QList>
 #include <QObject>
 #include <QSet>
@@ -15,7 +16,8 @@
 namespace etcdscope {
 
 /// The staged changes of a key space. The stage sends nothing: StageCheck finds its conflicts, and StageApply
-/// writes it. A change leaves when it is written, or when the person takes it out.
+/// writes it. A change leaves when it is written, or when the person takes it out. Features change the stage
+/// of a key space through its PendingChanges.
 class Stage final : public QObject
 {
     Q_OBJECT
@@ -33,6 +35,13 @@ public:
     };
     /// A change, and what takes its place; null = nothing.
     using Replacement = std::pair<SharedChange, SharedChange>;
+
+    struct NewName
+    {
+        QByteArray key;
+        Position position; ///< of the renaming; invalid = unknown
+    };
+    using Renames = QHash<QByteArray, NewName>; ///< by the old name
 
     Stage() = default;
 
@@ -82,6 +91,9 @@ public:
     /// Replaces those of the changes that are still staged. After a removal, undoLast() has nothing to bring
     /// back.
     void update(std::vector<Replacement> replacements);
+    /// Moves the changes of renamed keys to their new names, where those have no change. The renames
+    /// themselves stay.
+    void followRenames(const Renames &renames);
     /// Says which changes are being written; none at the end. Meanwhile, put() keeps a write that only
     /// restores the former state of such a key.
     void setBeingWritten(StagedChanges changes) { m_beingWritten = std::move(changes); }

@@ -23,14 +23,14 @@ namespace {
 
 constexpr int mostApplyAttempts = 4; // against services that write the same value again and again
 
-/// Each part is one group. A time to live becomes a lease where the store has leases.
+/// Each part is one group.
 class PartWrites final : public Writes
 {
 public:
-    PartWrites(QList<StagedChanges> parts, QMap<qint64, qint64> newLeases, bool hasLeases)
+    /// `undone` are the runs that a change undoes, and does not redo.
+    PartWrites(QList<StagedChanges> parts, QSet<quint64> undone)
         : m_parts(std::move(parts))
-        , m_newLeases(std::move(newLeases))
-        , m_hasLeases(hasLeases)
+        , m_undone(std::move(undone))
     {
     }
 
@@ -41,16 +41,15 @@ public:
         writes.reserve(size_t(m_parts[part].size()));
         for (const SharedChange &change : m_parts[part]) {
             Write &write = writes.emplace_back(change->write);
-            if (m_hasLeases && write.timeToLive.kind != TimeToLive::Kind::Keep && write.lease.id == 0)
-                write.lease = LeaseChoice::of(m_newLeases.value(std::exchange(write.timeToLive, {}).seconds));
+            write.isUndo = m_undone.contains(change->undoes);
+            write.isVerbatim = write.isVerbatim || change->undoes != 0 || !change->indexedRows.isEmpty();
         }
         return writes;
     }
 
 private:
     const QList<StagedChanges> m_parts;
-    const QMap<qint64, qint64> m_newLeases;
-    const bool m_hasLeases;
+    const QSet<quint64> m_undone;
 };
 
 /// Stops at the first part that was not written.
@@ -106,33 +105,13 @@ QList<StagedChanges> partsFor(const LinkSpeed &link, const StagedChanges &change
     return partsOf(changes, TransactionRoom::narrowed(limits, bytes));
 }
 
-/// A stage can mix undo with other changes, so this is finer than the check of a WriteRun.
-CheckedWrites checkedWritesOf(const StagedChanges &changes, const Journal &journal)
-{
-    return {.groups = quint32(changes.size()),
-            .at = [changes](quint32 i) { return std::vector{changes[i]->write}; },
-            .isUndo = [changes, &journal](quint32 i) { return isUndoOf(journal, changes[i]->undoes); }};
-}
-
-/// The user may have gone on editing a staged value. That edit starts from the applied value now.
-void rebaseLaterEdit(DraftStore &drafts, const Write &applied, Position at)
-{
-    const Draft *const later = applied.isTyped ? drafts.find(applied.key) : nullptr;
-    if (!later || later->base.value != applied.expected.value_or(Entry()).value)
-        return;
-    Draft next = *later;
-    next.isNew = false;
-    next.base.value = applied.value;
-    next.base.modRevision = at.value;
-    drafts.put(next);
-}
-
 } // namespace
 
-StageApply::StageApply(KeySpace &keys)
+StageApply::StageApply(KeySpace &keys, Stage &stage)
     : Job(Type::Apply, State::Ready)
     , m_keys(keys)
-    , m_check(keys)
+    , m_stage(stage)
+    , m_check(keys, stage)
 {
     connect(&m_check, &StageCheck::finished, this, &StageApply::checked);
     connect(&m_check, &StageCheck::provedWritten, this, [this](qint64 changes) {
@@ -151,7 +130,7 @@ StageApply::~StageApply() = default;
 
 qsizetype StageApply::parts() const
 {
-    return partsFor(m_keys.store().linkSpeed(), m_keys.stage().changes(), m_check.limits()).size();
+    return partsFor(m_keys.store().linkSpeed(), m_stage.changes(), m_check.limits()).size();
 }
 
 qint64 StageApply::progress() const
@@ -160,12 +139,13 @@ qint64 StageApply::progress() const
                  : std::min(m_check.keysRead(), m_report.total);
 }
 
-void StageApply::start(Manner manner)
+void StageApply::start(Manner manner, const Consent &consent)
 {
     if (isActive())
         return;
     m_manner = manner;
-    m_report = {.total = m_keys.stage().counts().changes};
+    m_consent = consent;
+    m_report = {.total = m_stage.counts().changes};
     m_attempts = 0;
     m_mayGoOn = true;
     m_newLeases.clear();
@@ -188,7 +168,7 @@ void StageApply::checked(const std::optional<Error> &error)
 {
     if (!isActive() || isSending())
         return;
-    const Stage::Counts &counts = m_keys.stage().counts();
+    const Stage::Counts &counts = m_stage.counts();
     m_report.error = error;
     if (error) {
         end(Report::Kind::Failed);
@@ -201,12 +181,32 @@ void StageApply::checked(const std::optional<Error> &error)
     }
 }
 
-/// The guard asks first, so that no lease runs out meanwhile. A lease that stays unused expires by itself.
+WriteReview StageApply::reviewOfParts()
+{
+    const StagedChanges &changes = m_stage.changes();
+    const StoreFeatures unlimited{.transactionLimit = std::numeric_limits<int>::max(),
+                                  .requestLimit = std::numeric_limits<qint64>::max()};
+    m_parts = m_manner == Manner::AtOnce ? partsOf(changes, unlimited)
+                                         : partsFor(m_keys.store().linkSpeed(), changes, m_check.limits());
+    quint64 undoes = changes.first()->undoes;
+    quint64 previous = 0;
+    QSet<quint64> undone;
+    for (const SharedChange &change : changes) {
+        undoes = change->undoes == undoes ? undoes : 0;
+        if (std::exchange(previous, change->undoes) != change->undoes && isUndoOf(m_keys.journal(), previous))
+            undone.insert(previous);
+    }
+    return {m_keys.store(), m_keys.guard(),
+            RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes},
+            std::make_shared<PartWrites>(m_parts, undone), m_consent};
+}
+
+/// The review comes first, so that no lease runs out meanwhile. A lease that stays unused expires by itself.
 void StageApply::grantLeases()
 {
     std::set<qint64> times;
     std::vector<std::function<Call<void>()>> grants;
-    for (const SharedChange &change : m_keys.stage().changes()) {
+    for (const SharedChange &change : m_stage.changes()) {
         const qint64 seconds = change->write.timeToLive.seconds;
         if (seconds > 0 && m_keys.leases() && times.insert(seconds).second)
             grants.emplace_back([this, seconds] {
@@ -215,42 +215,31 @@ void StageApply::grantLeases()
                     [this, seconds](const LeaseState &lease) { m_newLeases[seconds] = lease.id; });
             });
     }
-    auto check = checkWrites(m_keys.store(), m_keys.guard(), {m_runId},
-                             checkedWritesOf(m_keys.stage().changes(), m_keys.journal()));
-    m_granting = afterCheck<void>(std::move(check), this, [this, grants] {
-        m_keys.guard().allow(m_runId);
-        return inSequence(this, grants);
-    });
-    m_granting.then(this, [this](const Result<void> &granted) {
+    const WriteReview review = reviewOfParts();
+    m_granting = afterCheck<void>(review.pass(), this, [this, grants] { return inSequence(this, grants); });
+    m_granting.then(this, [this, review](const Result<void> &granted) {
         if (granted)
-            return write();
+            return write(review);
         m_report.error = granted.error();
         end(Report::Kind::Failed);
     });
 }
 
-void StageApply::write()
+void StageApply::write(WriteReview review)
 {
-    const StagedChanges &changes = m_keys.stage().changes();
-    if (changes.isEmpty())
-        return end(Report::Kind::Stopped);
-    const StoreFeatures unlimited{.transactionLimit = std::numeric_limits<int>::max(),
-                                  .requestLimit = std::numeric_limits<qint64>::max()};
-    m_parts = m_manner == Manner::AtOnce ? partsOf(changes, unlimited)
-                                         : partsFor(m_keys.store().linkSpeed(), changes, m_check.limits());
-    quint64 undoes = changes.first()->undoes;
-    bool hasDirectories = false;
-    for (const SharedChange &change : changes) {
-        undoes = change->undoes == undoes ? undoes : 0;
-        hasDirectories |= change->write.isDirectory();
-    }
-    m_run = std::make_unique<PartRun>(
-        m_keys.store(), m_keys.journal(), m_keys.guard(),
-        std::make_unique<PartWrites>(m_parts, m_newLeases, m_keys.leases()), WriteRun::Persistence::Once,
-        nullptr, RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes});
-    m_keys.stage().setBeingWritten(changes);
+    const StagedChanges &changes = m_stage.changes();
+    if (m_keys.leases())
+        review.assignLeases([granted = m_newLeases](quint32, LeaseChoice &lease, TimeToLive &time) {
+            if (time.kind != TimeToLive::Kind::Keep && lease.id == 0)
+                lease = LeaseChoice::of(granted.value(std::exchange(time, {}).seconds));
+        });
+    const bool hasDirectories =
+        m_keys.store().features().explicitDirectories &&
+        std::ranges::any_of(changes, [](const SharedChange &change) { return change->write.isDirectory(); });
+    m_run = std::make_unique<PartRun>(std::move(review), m_keys.journal(), WriteRun::Persistence::Once);
+    m_stage.setBeingWritten(changes);
     m_run->keepGroupsApart();
-    if (hasDirectories || m_keys.stage().counts().deletions > 0)
+    if (hasDirectories || m_stage.counts().deletions > 0)
         m_run->keepOrder();
     connect(m_run.get(), &Job::finished, this, &StageApply::written, Qt::QueuedConnection);
     m_run->start();
@@ -260,15 +249,15 @@ void StageApply::write()
 void StageApply::updateStage()
 {
     std::vector<Stage::Replacement> replacements;
-    replacements.reserve(size_t(m_keys.stage().changes().size()));
+    replacements.reserve(size_t(m_stage.changes().size()));
     std::map<quint64, qint64> takenBack;
     for (quint32 part = 0; part < m_parts.size(); ++part) {
         for (const SharedChange &change : m_parts.at(part)) {
-            if (auto successor = m_keys.stage().successorOf(change, m_run->outcomeOf(part)))
+            if (auto successor = m_stage.successorOf(change, m_run->outcomeOf(part)))
                 replacements.push_back(std::move(*successor));
             if (m_run->outcomeOf(part) == KeyOutcome::Done) {
                 replacements.emplace_back(change, nullptr);
-                rebaseLaterEdit(m_keys.drafts(), change->write, m_run->position());
+                m_keys.pending().settleEdit(change->write, m_run->position());
                 m_report.written += !change->isNewName();
                 ++takenBack[change->undoes];
             } else if (m_run->outcomeOf(part) == KeyOutcome::Unknown) {
@@ -278,8 +267,8 @@ void StageApply::updateStage()
     }
     for (const auto &[run, entries] : takenBack)
         m_keys.journal().noteTakenBack(run, entries, m_run->position());
-    m_keys.stage().setBeingWritten({});
-    m_keys.stage().update(std::move(replacements));
+    m_stage.setBeingWritten({});
+    m_stage.update(std::move(replacements));
 }
 
 void StageApply::written()
@@ -317,7 +306,7 @@ void StageApply::end(Report::Kind kind)
     QTimer::singleShot(100, this, [parts = std::exchange(m_parts, {})]() mutable {
         QThreadPool::globalInstance()->start([last = std::move(parts)] {});
     });
-    m_report.kind = m_keys.stage().counts().unsure > 0 ? Report::Kind::Unknown : kind;
+    m_report.kind = m_stage.counts().unsure > 0 ? Report::Kind::Unknown : kind;
     setState(m_report.kind == Report::Kind::Applied   ? State::Finished
              : m_report.kind == Report::Kind::Stopped ? State::Stopped
                                                       : State::Failed);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/job.h"
+#include "core/edit/guard/writereview.h"
 #include "core/edit/stage/stagecheck.h"
 
 #include <QList>
@@ -48,8 +49,8 @@ public:
         bool settledByReading = false;
     };
 
-    /// `keys` owns this object, so closing a panel cancels nothing.
-    explicit StageApply(KeySpace &keys);
+    /// `keys` owns this object, so closing a panel cancels nothing. `stage` is that of `keys`.
+    StageApply(KeySpace &keys, Stage &stage);
     ~StageApply() override;
 
     /// How many transactions the stage needs. Takes about 5 ms for 100,000 changes.
@@ -57,7 +58,7 @@ public:
     [[nodiscard]] StageCheck &check() { return m_check; }
 
     /// Does nothing while the job is active. Otherwise finished() follows once.
-    void start(Manner manner);
+    void start(Manner manner, const Consent &consent = {});
     /// Sends nothing more. finished() follows within a second.
     void stop() override;
     /// True while the keys are written, false while they are checked.
@@ -70,14 +71,17 @@ public:
 
 private:
     void checked(const std::optional<Error> &error);
+    [[nodiscard]] WriteReview reviewOfParts();
     void grantLeases();
-    void write();
+    void write(WriteReview review);
     void written();
     void updateStage();
     void end(Report::Kind kind);
 
     KeySpace &m_keys;
+    Stage &m_stage;
     StageCheck m_check;
+    Consent m_consent;
     Manner m_manner = Manner::AtOnce;
     Report m_report;
     int m_attempts = 0;

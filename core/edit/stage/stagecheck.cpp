@@ -46,8 +46,9 @@ qint64 knownRevision(const StagedChange &change)
 
 } // namespace
 
-StageCheck::StageCheck(KeySpace &keys)
+StageCheck::StageCheck(KeySpace &keys, Stage &stage)
     : m_keys(keys)
+    , m_stage(stage)
     , m_limits(keys.store().features())
 {
     m_pause.setSingleShot(true);
@@ -69,12 +70,12 @@ StageCheck::StageCheck(KeySpace &keys)
 
 void StageCheck::schedule(Depth depth)
 {
-    if (m_keys.stage().changes().isEmpty())
+    if (m_stage.changes().isEmpty())
         return;
     m_next = std::max(m_next.value_or(depth), depth);
     if (!m_pause.isActive())
         m_pause.start(checkPause +
-                      int(m_keys.stage().changes().size() / 100)); // a large stage takes longer to check
+                      int(m_stage.changes().size() / 100)); // a large stage takes longer to check
 }
 
 void StageCheck::setPaused(bool isPaused)
@@ -94,7 +95,7 @@ void StageCheck::start(Depth depth)
     m_found.clear();
     m_written.clear();
     m_keysRead = 0;
-    m_slicer.start([this, changes = m_keys.stage().changes(), next = qsizetype(0)]() mutable {
+    m_slicer.start([this, changes = m_stage.changes(), next = qsizetype(0)]() mutable {
         if (next == changes.size())
             return false;
         const SharedChange &change = changes.at(next++);
@@ -216,9 +217,9 @@ void StageCheck::end(const Result<void> &result)
             m_keys.journal().noteTakenBack(before->undoes, 1, {});
     }
     m_doubted.clear();
-    m_keys.stage().update(std::exchange(m_found, {}));
+    m_stage.update(std::exchange(m_found, {}));
     if (result && m_depth != Depth::Changed)
-        m_keys.stage().setEndedLeases(m_leases);
+        m_stage.setEndedLeases(m_leases);
     if (written > 0)
         emit provedWritten(written);
     emit finished(result ? std::nullopt : std::optional(result.error()));

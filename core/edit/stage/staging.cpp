@@ -2,7 +2,6 @@
 #include "core/edit/stage/staging.h"
 
 #include "core/edit/bulk/bulkcopy.h"
-#include "core/edit/stage/stage.h"
 #include "core/store/lockrecipe.h"
 
 #include <algorithm>
@@ -30,14 +29,6 @@ Entry entryAfter(const JournalEntry &entry)
 }
 
 } // namespace
-
-qsizetype addUnstaged(Stage &stage, StagedChanges &changes)
-{
-    const qsizetype leftOut = changes.removeIf(
-        [&stage](const SharedChange &change) { return bool(stage.find(change->write.key)); });
-    stage.add(changes);
-    return leftOut;
-}
 
 Write oppositeOf(const JournalEntry &entry)
 {
@@ -112,8 +103,9 @@ std::vector<Write> writesToValidate(const StagedChanges &changes, const QByteArr
     for (qsizetype i = placeOf(changes, prefix);
          i < changes.size() && changes[i]->write.key.startsWith(prefix); ++i) {
         const StagedChange &change = *changes[i];
-        if (change.write.wanted != Write::Wanted::Value || change.write.isVerbatim || change.undoes != 0 ||
-            !change.indexedRows.isEmpty())
+        if (change.write.wanted != Write::Wanted::Value ||
+            (change.write.isVerbatim && !change.write.expected) || change.undoes != 0 ||
+            change.write.isUndo || !change.indexedRows.isEmpty())
             continue;
         Write &write = writes.emplace_back(change.write);
         if (const SharedChange oldName = changeOf(changes, std::exchange(write.partner, {})))

@@ -11,14 +11,9 @@ namespace etcdscope {
 
 class BulkMapping;
 class BulkPlan;
-class Stage;
 
-/// Stages those of `changes` whose keys have no staged change, and takes the others out of the list. Returns
-/// their number.
-qsizetype addUnstaged(Stage &stage, StagedChanges &changes);
-
-// These make changes for Stage::add(). Their time grows with the number of keys; they may be called on any
-// thread.
+// These make changes for PendingChanges::add(). Their time grows with the number of keys; they may be called
+// on any thread.
 
 /// Returns the write that takes an entry back. It expects the key as this program left it.
 [[nodiscard]] Write oppositeOf(const JournalEntry &entry);
@@ -34,7 +29,7 @@ qsizetype addUnstaged(Stage &stage, StagedChanges &changes);
 [[nodiscard]] StagedChanges copyOf(const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping,
                                    bool removesOld, std::vector<quint32> skipped);
 
-/// Returns the staged writes below `prefix` for validateWrites(). Undo, verbatim values and the rows of
+/// Returns the staged writes below `prefix` for validateWrites(). Undo, verbatim new keys and the rows of
 /// indexes are left out. The new name of a renaming expects the old key, so that only an edit of its value
 /// counts.
 [[nodiscard]] std::vector<Write> writesToValidate(const StagedChanges &changes,

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/textinput.h"
-#include "core/transfer/import/settingstext.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/values/formats/formats.h"
 #include "core/values/notation.h"
+#include "core/values/settingstext.h"
 
 #include <algorithm>
 #include <cctype>
@@ -33,25 +33,35 @@ public:
         if (m_fault)
             return std::nullopt;
         const bool isEnv = m_facts.used.format == ImportFormat::Env;
-        std::optional<ImportedKey> setting = isEnv ? m_settings->nextOfEnv() : m_settings->nextOfProperties();
-        m_facts.bytesRead = m_text.size() - m_settings->bytesLeft();
+        const std::optional<Setting> setting =
+            isEnv ? m_settings->nextOfEnv() : m_settings->nextOfProperties();
+        m_facts.bytesRead = m_settings->bytesRead();
         m_facts.doubtfulLine = m_settings->doubtfulLine();
         m_facts.backtickLine = m_settings->backtickLine();
         if (m_other) {
-            const std::optional<ImportedKey> other =
-                isEnv ? m_other->nextOfProperties() : m_other->nextOfEnv();
-            if (setting ? !other || other->key != setting->key || other->value != setting->value
+            const std::optional<Setting> other = isEnv ? m_other->nextOfProperties() : m_other->nextOfEnv();
+            if (setting ? !other || other->name != setting->name || other->value != setting->value
                         : other.has_value())
                 return fail({ImportFault::Cause::EnvOrProperties,
                              std::min(lineOf(setting, *m_settings), lineOf(other, *m_other))});
         }
-        return m_settings->fault() ? fail(*m_settings->fault()) : setting;
+        if (const std::optional<SettingsText::Fault> &fault = m_settings->fault()) {
+            using enum ImportFault::Cause;
+            const std::array causes{isEnv ? NoAssignment : RowWithoutKey, NoAssignment, OpenQuote,
+                                    TextAfterQuote, BadUnicodeEscape};
+            return fail({causes[size_t(fault->cause)], fault->line});
+        }
+        if (!setting)
+            return std::nullopt;
+        return ImportedKey{.key = setting->name, .value = setting->value, .line = setting->line};
     }
 
 private:
     static constexpr qint64 maxFileBytes = 64 * 1024 * 1024;
 
-    static qint64 lineOf(const std::optional<ImportedKey> &setting, const SettingsText &text)
+    using Setting = SettingsText::Setting;
+
+    static qint64 lineOf(const std::optional<Setting> &setting, const SettingsText &text)
     {
         return setting        ? setting->line
                : text.fault() ? text.fault()->line
@@ -68,9 +78,11 @@ private:
             fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
         m_text = std::move(whole.utf8);
         m_facts.bytes = m_text.size();
-        m_settings.emplace(m_text, m_facts.used.isLiteral);
+        const auto use =
+            m_facts.used.isLiteral ? SettingsText::Use::LiteralImport : SettingsText::Use::Import;
+        m_settings.emplace(m_text, use);
         if (!m_isChosen && !certainSettingsFormat(m_text.left(64 * 1024), unpackedName(m_path)))
-            m_other.emplace(m_text, m_facts.used.isLiteral);
+            m_other.emplace(m_text, use);
     }
 
     const QString m_path;

@@ -4,12 +4,13 @@
 #include "core/values/formats/configtext.h"
 #include "core/values/formats/formats.h"
 #include "core/values/notation.h"
+#include "core/values/settingstext.h"
 
 namespace etcdscope {
 
 namespace {
 
-/// A position in a text of settings, and the steps that all three formats take.
+/// A position in the text of an INI file.
 class SettingsCursor final
 {
 public:
@@ -164,114 +165,30 @@ Datum decodeIni(Coding &coding)
     return placed(std::move(root), 0, coding.source.size());
 }
 
-/// Reads a name or a value as java.util.Properties does, up to one of `stops` or the end of the logical line.
-QByteArray propertyText(SettingsCursor &in, QByteArrayView stops)
+Datum decodeSettings(Coding &coding, std::optional<SettingsText::Setting> (SettingsText::*next)())
 {
-    QByteArray text;
-    QString escaped; // a surrogate pair takes two escapes
-    while (in.coding.ok() && in.at < in.text.size() && !in.isAt(stops)) {
-        const QByteArrayView rest = in.text.sliced(in.at);
-        if (rest.startsWith("\\u")) {
-            const QByteArray digits =
-                rest.sliced(2).first(std::min<qsizetype>(4, rest.size() - 2)).toByteArray();
-            if (digits.size() < 4 || !std::ranges::all_of(digits, [](uchar c) { return std::isxdigit(c); }))
-                failInText(in.coding, DecodingProblem::InvalidEscape, in.at);
-            escaped += QChar(digits.toUShort(nullptr, 16));
-            in.at += 2 + digits.size();
-            continue;
-        }
-        if (!escaped.isEmpty())
-            text += std::exchange(escaped, {}).toUtf8();
-        ++in.at;
-        if (rest[0] != '\\') {
-            text += rest[0];
-        } else if (in.isAt("\r\n")) {
-            in.nextLine();
-            in.skipBlanks();
-        } else if (rest.size() > 1) {
-            const qsizetype known = QByteArrayView("tnrf").indexOf(rest[1]);
-            text += known < 0 ? rest[1] : "\t\n\r\f"[known];
-            ++in.at;
-        }
-    }
-    return text + escaped.toUtf8();
+    SettingsText text(coding.source, SettingsText::Use::Decoding);
+    Datum root{Datum::Kind::Map};
+    for (auto one = (text.*next)(); one && coding.admit(1, one->nameBegin); one = (text.*next)())
+        root.add(placed(Datum::ofText(one->name), one->nameBegin, one->nameEnd),
+                 placed(one->isQuoted ? Datum::ofText(one->value) : inferredScalar(one->value),
+                        one->valueBegin, one->valueEnd));
+    using enum DecodingProblem;
+    constexpr std::array problems{ExpectedText, ExpectedEquals, UnclosedQuote, TrailingContent,
+                                  InvalidEscape};
+    if (const std::optional<SettingsText::Fault> &fault = text.fault())
+        return failInText(coding, problems[size_t(fault->cause)], fault->at);
+    return placed(std::move(root), 0, coding.source.size());
 }
 
 Datum decodeProperties(Coding &coding)
 {
-    SettingsCursor in(coding);
-    Datum root{Datum::Kind::Map};
-    for (; in.findStatement("#!"); in.nextLine()) {
-        qsizetype begin = in.at;
-        Datum name = Datum::ofText(propertyText(in, "=: \t\f\r\n"));
-        name = placed(std::move(name), begin, in.at);
-        in.skipBlanks();
-        in.at += in.isAt("=:") ? 1 : 0;
-        in.skipBlanks();
-        begin = in.at;
-        Datum value = inferredScalar(propertyText(in, "\r\n"));
-        root.add(std::move(name), placed(std::move(value), begin, in.at));
-    }
-    return placed(std::move(root), 0, coding.source.size());
-}
-
-/// Also takes what follows the closing quote at once, as a shell does: 'it'\''s', "$HOME"/bin.
-Datum quotedEnvValue(SettingsCursor &in)
-{
-    const qsizetype begin = in.at;
-    Datum value{Datum::Kind::Text};
-    char quote = 0;
-    for (; in.at < in.text.size() && (quote != 0 || !in.isAt(" \t\r\n")); ++in.at) {
-        const char c = in.text[in.at];
-        const char next = in.at + 1 < in.text.size() ? in.text[in.at + 1] : '\0';
-        if (c == '\\' && quote != '\'' && QByteArrayView(quote != 0 ? "\"\\$`n" : "\"\\'").contains(next)) {
-            value.text += next == 'n' ? '\n' : next;
-            ++in.at;
-        } else if (c == quote || (quote == 0 && (c == '"' || c == '\''))) {
-            quote = quote == 0 ? c : '\0';
-        } else {
-            value.text += c;
-        }
-    }
-    if (quote != 0)
-        return failInText(in.coding, DecodingProblem::UnclosedQuote, begin);
-    if (in.upTo(in.valueEnd("#")).isEmpty())
-        return placed(std::move(value), begin, in.at);
-    // A quote that is not closed takes the opening quote of a later line for its end.
-    return value.text.find('\n') == std::string::npos
-               ? failInText(in.coding, DecodingProblem::TrailingContent, in.at + 1)
-               : failInText(in.coding, DecodingProblem::UnclosedQuote, begin);
+    return decodeSettings(coding, &SettingsText::nextOfProperties);
 }
 
 Datum decodeEnv(Coding &coding)
 {
-    SettingsCursor in(coding);
-    Datum root{Datum::Kind::Map};
-    for (; in.findStatement("#"); in.nextLine()) {
-        const bool isExported = in.text.sliced(in.at).startsWith("export ");
-        in.at += isExported ? 7 : 0;
-        in.skipBlanks();
-        const qsizetype begin = in.at;
-        while (in.at < in.text.size() && !in.isAt("= \t\r\n\"'"))
-            ++in.at;
-        Datum name = placed(Datum::ofText(in.text.sliced(begin, in.at - begin)), begin, in.at);
-        in.skipBlanks();
-        if (name.text.empty())
-            return failInText(coding, DecodingProblem::ExpectedText, begin);
-        if (isExported && !in.isAt("="))
-            continue;
-        if (!in.isAt("="))
-            return failInText(coding, DecodingProblem::ExpectedEquals, name.end);
-        ++in.at;
-        in.skipBlanks();
-        if (in.isAt("\"'")) {
-            root.add(std::move(name), quotedEnvValue(in));
-        } else {
-            const QByteArrayView token = in.upTo(in.valueEnd("#"));
-            root.add(std::move(name), placed(inferredScalar(token), in.at, in.at + token.size()));
-        }
-    }
-    return placed(std::move(root), 0, coding.source.size());
+    return decodeSettings(coding, &SettingsText::nextOfEnv);
 }
 
 QByteArray encodeIni(Coding &coding, const Datum &wanted, const Datum *former)

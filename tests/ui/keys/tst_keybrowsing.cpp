@@ -399,10 +399,10 @@ void TestKeyBrowsing::everyFocusableControlHasAName()
     QCOMPARE(nameless(), QStringList());
     f->press(Qt::Key_Escape);
     f->store->put("/app/alpha", "theirs");
-    QTRY_VERIFY(f->isShown("compareButton"));
+    QTRY_VERIFY(f->isShown("resolveButton"));
     QCOMPARE(nameless(), QStringList());
-    f->click("compareButton");
-    QTRY_VERIFY(f->isShown("conflictMerge"));
+    f->click("resolveButton");
+    QTRY_VERIFY(f->isShown("resolveMine"));
     QCOMPARE(nameless(), QStringList());
     f->press(Qt::Key_N, Qt::ControlModifier);
     QCOMPARE(nameless().join(u' '), QString());

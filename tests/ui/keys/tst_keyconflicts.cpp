@@ -3,13 +3,12 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
-#include "ui/widgets/conflictview.h"
 #include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -26,14 +25,14 @@ private slots:
     void init();
     void cleanup();
 
-    void theConflictShowsAllThreeAndEscapeKeepsTheEdit();
+    void aSaveLeadsToResolveConflictsAndEscapeKeepsTheEdit();
     void takeTheirsCanBeTakenBack();
     void aResolvedEditComparesWithTheirs();
     void bothSidesStayInSightUntilTheyAreMerged();
     void theSameValueWrittenAgainIsNoConflict();
     void theFocusIsTakenOnce();
     void changesInDifferentLinesCanBothBeTaken();
-    void overwriteNeedsASecondClick();
+    void overwritingIsReviewed();
     void typingOnOverwritesNothing();
     void undoAndRedoKeepTheConflict();
     void anotherChangeWhileDecidingIsShownBeforeItIsOverwritten();
@@ -51,15 +50,15 @@ private:
     /// While nobody can reach the store a backup is restored, and /k is written at the same revision again.
     void restoreBackup(const QByteArray &value);
 
-    /// The names of the sheet's buttons in the accent colour.
-    [[nodiscard]] QString mainButtons() const
+    /// Opens the review of an overwrite, and waits for its diff.
+    void startOverwrite()
     {
-        QStringList names;
-        for (const QPushButton *button : f->find<QWidget>("conflictSheet")->findChildren<QPushButton *>()) {
-            if (button->isVisible() && button->property("buttonRole").toInt() == int(ButtonRole::Main))
-                names += button->objectName();
-        }
-        return names.join(u' ');
+        f->click("resolveOverwrite");
+        QTRY_VERIFY(f->isShown("saveCause") && f->find<QPushButton>("saveConfirm")->isEnabled());
+    }
+    [[nodiscard]] bool causeNames(qint64 revision) const
+    {
+        return f->find<MessageBar>("saveCause")->text().contains(QString::number(revision));
     }
 
     std::unique_ptr<KeysFixture> f;
@@ -84,8 +83,7 @@ void TestKeyConflicts::meetConflict(const QByteArray &theirs)
     f->replaceText(QStringLiteral("mine"));
     f->store->beforeNextCommit([this, theirs] { f->store->put("/k", theirs); });
     f->saveByKeyboard();
-    QTRY_VERIFY(f->isShown("conflictSheet"));
-    QTRY_VERIFY(!f->find<ConflictView>("conflictView") || f->isShown("conflictView"));
+    QTRY_VERIFY(f->isShown("resolveResult"));
     QCOMPARE(f->store->entry("/k")->value, theirs);
     QVERIFY(f->keys->drafts().contains("/k"));
 }
@@ -101,13 +99,11 @@ void TestKeyConflicts::restoreBackup(const QByteArray &value)
     QTRY_COMPARE(f->keys->feed().state(), LiveFeed::State::Live);
 }
 
-void TestKeyConflicts::theConflictShowsAllThreeAndEscapeKeepsTheEdit()
+void TestKeyConflicts::aSaveLeadsToResolveConflictsAndEscapeKeepsTheEdit()
 {
     meetConflict();
-    const auto *view = f->find<ConflictView>("conflictView");
-    QTRY_VERIFY(view->isVisible());
-    QVERIFY(view->summary().contains(QLatin1Char('1')));
-    QCOMPARE(mainButtons(), QStringLiteral("conflictMerge"));
+    QVERIFY(f->find<QLabel>("resolveCause")->text().startsWith(u"Another client changed this key"));
+    QVERIFY(f->find<QPlainTextEdit>("resolveTheirRows")->toPlainText().contains(u"theirs"));
     f->press(Qt::Key_Escape);
     QVERIFY(f->text()->isVisible());
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
@@ -118,7 +114,7 @@ void TestKeyConflicts::theConflictShowsAllThreeAndEscapeKeepsTheEdit()
 void TestKeyConflicts::takeTheirsCanBeTakenBack()
 {
     meetConflict();
-    f->click("conflictReload");
+    f->click("resolveDiscard");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("base\ntheirs\n"));
     QVERIFY(!f->keys->drafts().contains("/k"));
     QVERIFY(!f->action("keys.save")->isEnabled());
@@ -132,8 +128,6 @@ void TestKeyConflicts::aResolvedEditComparesWithTheirs()
 {
     meetConflict();
     const qint64 theirs = f->store->entry("/k")->modRevision;
-    f->click("conflictMerge");
-    QTRY_VERIFY(f->isShown("resolveMine"));
     f->click("resolveMine");
     QVERIFY(f->keys->drafts().find("/k")->base.modRevision < theirs);
     f->click("resolveSave");
@@ -161,15 +155,11 @@ void TestKeyConflicts::bothSidesStayInSightUntilTheyAreMerged()
     f->type(QStringLiteral("my "));
     f->store->beforeNextCommit([this] { f->store->put("/k", "their one\ntwo\nthree\nfour, theirs\n"); });
     f->saveByKeyboard();
-    QTRY_VERIFY(f->isShown("conflictView"));
-    QVERIFY(!f->isShown("conflictMergeBoth"));
-    f->click("conflictMerge");
     // The base where both changed, theirs where they alone did.
     QTRY_VERIFY(f->isShown("resolveResult"));
     QCOMPARE(f->find<QPlainTextEdit>("resolveResult")->toPlainText(),
              QStringLiteral("one\ntwo\nthree\nfour, theirs\n"));
     f->click("resolveMine");
-    f->click("resolveBack");
     f->select("/other");
     QVERIFY(!f->isShown("resolvePage"));
     f->select("/k");
@@ -198,10 +188,9 @@ void TestKeyConflicts::theSameValueWrittenAgainIsNoConflict()
 void TestKeyConflicts::theFocusIsTakenOnce()
 {
     meetConflict();
-    QTRY_VERIFY(f->isShown("conflictView"));
-    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("conflictBack"));
-    auto *const theirs = f->find<QPlainTextEdit>("conflictTheirs");
-    for (QWidget *const field : {static_cast<QWidget *>(theirs), static_cast<QWidget *>(f->tree())}) {
+    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("resolveBack"));
+    auto *const theirs = f->find<QPlainTextEdit>("resolveTheirRows");
+    for (QWidget *const field : {static_cast<QWidget *>(theirs), f->find<QWidget>("resolveNext")}) {
         field->setFocus();
         const QByteArray newer = "newer " + field->objectName().toLatin1();
         f->store->put("/k", newer);
@@ -220,11 +209,9 @@ void TestKeyConflicts::changesInDifferentLinesCanBothBeTaken()
     f->type(QStringLiteral("number "));
     f->store->beforeNextCommit([this] { f->store->put("/k", "one\ntwo\nthree\nfour, theirs\n"); });
     f->saveByKeyboard();
-    QTRY_VERIFY(f->isShown("conflictMergeBoth"));
-    QCOMPARE(mainButtons(), QStringLiteral("conflictMergeBoth"));
-    f->find<QPushButton>("conflictMergeBoth")->setFocus();
-    f->press(Qt::Key_Return);
-    QCOMPARE(f->text()->toPlainText(), QStringLiteral("number one\ntwo\nthree\nfour, theirs\n"));
+    QTRY_VERIFY(f->isShown("resolveResult"));
+    QCOMPARE(f->find<QPlainTextEdit>("resolveResult")->toPlainText(),
+             QStringLiteral("number one\ntwo\nthree\nfour, theirs\n"));
     f->saveByKeyboard();
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("number one\ntwo\nthree\nfour, theirs\n"));
 }
@@ -233,8 +220,6 @@ void TestKeyConflicts::typingOnOverwritesNothing()
 {
     meetConflict();
     const size_t commits = f->store->commits().size();
-    f->find<QPushButton>("conflictOverwrite")->setFocus(Qt::TabFocusReason);
-    QVERIFY(f->find<QPushButton>("conflictOverwrite")->hasFocus());
     for (const QChar letter : QStringLiteral("  a b c"))
         f->type(letter);
     QCOMPARE(f->text()->bytes().simplified(), "mine a b c");
@@ -257,17 +242,15 @@ void TestKeyConflicts::undoAndRedoKeepTheConflict()
     QVERIFY(key.isOvertaken());
 }
 
-void TestKeyConflicts::overwriteNeedsASecondClick()
+void TestKeyConflicts::overwritingIsReviewed()
 {
     meetConflict();
     const qint64 theirs = f->store->entry("/k")->modRevision;
-    f->click("conflictOverwrite");
-    const auto *const overwrite = f->find<QPushButton>("conflictOverwrite");
-    QVERIFY(overwrite->text().contains(QString::number(theirs)));
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-    QVERIFY(overwrite->width() >= overwrite->sizeHint().width()); // the whole text
-    QCOMPARE(f->store->entry("/k")->value, QByteArray("base\ntheirs\n"));
-    f->click("conflictOverwrite");
+    startOverwrite();
+    QVERIFY(causeNames(theirs) && f->find<QPushButton>("saveCancel")->hasFocus());
+    f->press(Qt::Key_S, Qt::ControlModifier);
+    QVERIFY(f->isShown("saveSheet") && f->keys->drafts().find("/k")->base.modRevision < theirs);
+    f->click("saveConfirm");
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("mine"));
     // Also this compares: with what was shown as theirs.
     QCOMPARE(f->store->commits().back().conditions.front().number, theirs);
@@ -278,20 +261,19 @@ void TestKeyConflicts::overwriteNeedsASecondClick()
 void TestKeyConflicts::anotherChangeWhileDecidingIsShownBeforeItIsOverwritten()
 {
     meetConflict();
-    f->click("conflictOverwrite");
+    startOverwrite();
     const qint64 newer = f->store->put("/k", "newer");
-    const auto *const overwrite = f->find<QPushButton>("conflictOverwrite");
-    QTRY_VERIFY(overwrite->text().contains(QString::number(newer)));
+    QTRY_VERIFY(causeNames(newer));
     QCOMPARE(f->workspace->current().current()->modRevision, newer);
-    QVERIFY(f->isShown("conflictSheet"));
+    QVERIFY(f->isShown("saveSheet"));
     const size_t commits = f->store->commits().size();
-    f->click("conflictOverwrite"); // it was meant for the revision before
-    QVERIFY(f->isShown("conflictSheet"));
+    f->click("saveConfirm"); // it was meant for the revision before
+    QVERIFY(f->isShown("saveSheet"));
     QCOMPARE(f->store->commits().size(), commits);
 
     const auto isOverwritten = [this] {
-        if (f->isShown("conflictSheet"))
-            f->click("conflictOverwrite");
+        if (f->isShown("saveSheet"))
+            f->click("saveConfirm");
         return f->store->entry("/k")->value == "mine";
     };
     QVERIFY(QTest::qWaitFor(isOverwritten));
@@ -302,10 +284,10 @@ void TestKeyConflicts::anotherChangeWhileDecidingIsShownBeforeItIsOverwritten()
 void TestKeyConflicts::theSameValueWrittenAgainWhileDecidingChangesNothing()
 {
     meetConflict();
-    f->click("conflictOverwrite");
+    startOverwrite();
     const qint64 newer = f->store->put("/k", "base\ntheirs\n");
-    QTRY_VERIFY(f->find<QPushButton>("conflictOverwrite")->text().contains(QString::number(newer)));
-    f->click("conflictOverwrite");
+    QTRY_VERIFY(causeNames(newer));
+    f->click("saveConfirm");
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("mine"));
     QCOMPARE(f->store->commits().back().conditions.front().number, newer);
 }
@@ -316,9 +298,8 @@ void TestKeyConflicts::aKeyDeletedMeanwhileCanBeCreatedAgain()
     f->replaceText(QStringLiteral("mine"));
     f->store->beforeNextCommit([this] { f->store->remove("/k"); });
     f->saveByKeyboard();
-    QTRY_VERIFY(f->isShown("conflictSheet"));
-    QVERIFY(!f->isShown("conflictMerge"));
-    f->click("conflictOverwrite");
+    QTRY_VERIFY(f->isShown("saveCause") && f->find<QPushButton>("saveConfirm")->isEnabled());
+    f->click("saveConfirm");
     QTRY_VERIFY(f->store->entry("/k"));
     QCOMPARE(f->store->entry("/k")->value, QByteArray("mine"));
     QCOMPARE(f->store->commits().back().conditions.front().target, Condition::Target::Existence);
@@ -331,8 +312,9 @@ void TestKeyConflicts::aKeyDeletedMeanwhileCanStayDeleted()
     f->replaceText(QStringLiteral("mine"));
     f->store->beforeNextCommit([this] { f->store->remove("/k"); });
     f->saveByKeyboard();
-    QTRY_VERIFY(f->isShown("conflictSheet"));
-    f->click("conflictReload");
+    QTRY_VERIFY(f->isShown("saveCause"));
+    f->click("saveCancel");
+    f->click("putAsideButton");
     QVERIFY(f->isShown("keyNotice"));
     QVERIFY(!f->keys->drafts().contains("/k"));
     QVERIFY(f->isShown("bringBackButton"));
@@ -352,7 +334,7 @@ void TestKeyConflicts::aConflictOfAKeyThatIsNotOpenIsShownWhenItIs()
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
     QTRY_VERIFY(f->message()->isVisible());
     f->press(Qt::Key_S, Qt::ControlModifier);
-    QVERIFY(f->isShown("conflictSheet"));
+    QVERIFY(f->isShown("resolvePage"));
 }
 
 void TestKeyConflicts::anotherHistoryIsReadAgain()

@@ -254,10 +254,10 @@ void TestKeysWorkspace::aDraftSurvivesAWatchEvent()
     f->replaceText(QStringLiteral("mine"));
     const qint64 theirs = f->store->put("/app/a", "theirs");
     QTRY_VERIFY(f->message()->isVisible());
-    QVERIFY(f->message()->text().contains(QStringLiteral("was changed at revision %1").arg(theirs)));
+    QVERIFY(f->message()->text().contains(QStringLiteral("changed this key at revision %1").arg(theirs)));
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
-    f->click("compareButton");
-    QTRY_VERIFY(f->isShown("conflictReload"));
+    f->click("resolveButton");
+    QTRY_VERIFY(f->isShown("resolveDiscard"));
     f->press(Qt::Key_Escape);
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
 }
@@ -302,6 +302,8 @@ void TestKeysWorkspace::aDeletedKeySaysSoAndKeepsTheDraft()
     QTRY_VERIFY(f->message()->isVisible());
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
     f->click("createAgainButton");
+    QTRY_VERIFY(f->find<QPushButton>("saveConfirm")->isEnabled());
+    f->click("saveConfirm");
     QTRY_VERIFY(f->store->entry("/app/b").has_value());
     QCOMPARE(f->store->entry("/app/b")->value, QByteArray("mine"));
     QTRY_VERIFY(!f->keys->drafts().contains("/app/b"));
@@ -348,10 +350,10 @@ void TestKeysWorkspace::aFailedSaveHidesNoChangeOfOthers()
     f->saveByKeyboard();
     QTRY_VERIFY(f->message()->isVisible());
     const qint64 theirs = f->store->put("/app/a", "theirs");
-    const QString news = QStringLiteral("was changed at revision %1").arg(theirs);
+    const QString news = QStringLiteral("changed this key at revision %1").arg(theirs);
     QTRY_VERIFY(f->message()->text().contains(news));
-    f->click("compareButton"); // there the old failure has no place
-    QTRY_VERIFY(f->isShown("conflictReload"));
+    f->click("resolveButton"); // there the old failure has no place
+    QTRY_VERIFY(f->isShown("resolveDiscard"));
     QVERIFY(!f->message()->isVisible());
     f->press(Qt::Key_Escape);
     QTRY_VERIFY(f->message()->isVisible());

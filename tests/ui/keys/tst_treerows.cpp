@@ -4,6 +4,7 @@
 #include "core/edit/stage/stage.h"
 #include "core/edit/write.h"
 #include "core/models/keytreemodel.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keylist/keybrowser.h"
@@ -59,7 +60,7 @@ private slots:
 
     void aStagedNewKeyHasARowButCountsNowhere()
     {
-        f->keys->stage().put({Write::create("/app/m", "middle"), Write::create("/new/deep/k", "far")});
+        putOnStage(*f->keys, {Write::create("/app/m", "middle"), Write::create("/new/deep/k", "far")});
         QCOMPARE(rows(), u"/app/ [a z m] /new/ [deep/ [k]]"_s);
         QCOMPARE(f->keys->index().keyCount(), 2);
         QCOMPARE(model().indexOfDirectory("/app/").data(KeyTreeModel::CountRole).toInt(), 2);
@@ -73,15 +74,15 @@ private slots:
         QCOMPARE(f->currentKey(), "/app/m"_ba);
         QCOMPARE(f->workspace->openView().browser().selection().only.bytes, "/app/z"_ba);
 
-        f->keys->stage().undoLast();
+        f->keys->pending().undoStaging();
         QCOMPARE(rows(), u"/app/ [a z]"_s);
     }
 
     void theSelectionFollowsANewKeyWhenItIsWritten()
     {
-        f->keys->stage().put({Write::create("/new/k", "v")});
+        putOnStage(*f->keys, {Write::create("/new/k", "v")});
         QVERIFY(f->tree()->reveal("/new/k"));
-        f->keys->stage().undoLast();
+        f->keys->pending().undoStaging();
         f->store->put("/new/k", "v");
         QTRY_COMPARE(f->tree()->currentTarget().bytes, "/new/k"_ba);
         QVERIFY(!f->tree()->currentTarget().isStaged);

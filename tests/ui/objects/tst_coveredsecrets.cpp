@@ -3,6 +3,7 @@
 #include "core/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/keytree/keytreedelegate.h"
@@ -134,7 +135,7 @@ private:
     {
         Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .revision = 3, .isFolder = true});
         QVERIFY(w->select("restoreTable", "data.password: ••••••••") && covers("pastRows"));
-        keys().stage().put({Write::save(entry(db), stored(db, "hunter4"))});
+        putOnStage(keys(), {Write::save(entry(db), stored(db, "hunter4"))});
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "data.password: •••••••• →") &&
                 covers("reviewRows"));
         keys().journal().add({Write::save(entry(db), stored(db, "hunter5"))}, keys().journal().newRun(), {9});

@@ -100,9 +100,9 @@ private slots:
         QVERIFY(goTo(secretKey) && w->click("noteChooseEncryption") && answer(w->window, m_file) &&
                 shows("kind: Secret"));
         keys().writer().start(Write::remove(entry(copy)));
-        QVERIFY(tells("kubernetesQuestion", "does not decrypt this value"));
-        QVERIFY(w->says("kubernetesConfirm", "Delete Anyway") && !w->says("kubernetesQuestion", "safe way"));
-        QVERIFY(w->click("kubernetesCancel"));
+        QVERIFY(tells("writeQuestion", "does not decrypt this value"));
+        QVERIFY(w->says("writeConfirm", "Delete Anyway") && !w->says("writeQuestion", "safe way"));
+        QVERIFY(w->click("writeCancel"));
     }
 
     void theLineOfAQueryOffersTheFile_data()

@@ -6,6 +6,7 @@
 #include "core/timeline/sessionobservers.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
@@ -61,7 +62,7 @@ private slots:
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "Saved /a/db") &&
                 w->trigger("changes.undo") && apply());
         QCOMPARE(entry("/a/db").value, manifest("hunter2"));
-        keys().stage().put({Write::remove(entry("/a/db")), Write::create("/plain", "1")});
+        putOnStage(keys(), {Write::remove(entry("/a/db")), Write::create("/plain", "1")});
         QCOMPARE(w->view->unsavedCount(), 1);
 
         openKept();
@@ -83,7 +84,7 @@ private slots:
         form.apply(profile);
         settings = *sessionSettings(profileFromJson(profileToJson(profile)));
         openKept();
-        keys().stage().put({Write::create("/a/db", manifest("hunter2"))});
+        putOnStage(keys(), {Write::create("/a/db", manifest("hunter2"))});
         QCOMPARE(w->view->unsavedCount(), 0);
 
         settings.keepSecrets = false;

@@ -2,6 +2,7 @@
 #include "core/tables/rowstager.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
 #include "ui/values/valuefiles.h"
@@ -90,7 +91,7 @@ private slots:
         // As an import or a copy writes it.
         keys().writer().start(
             Write::save(entry(podKey), QByteArray(pod).replace(pod.indexOf("1Gi"), 3, "1GB")));
-        QVERIFY(tells("kubernetesQuestion", "“1GB” is not a quantity") && w->click("kubernetesConfirm"));
+        QVERIFY(tells("writeQuestion", "“1GB” is not a quantity") && w->click("writeConfirm"));
         QVERIFY(tells("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
         QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && tells("saveApiServer", "repairs"));
         QVERIFY(w->click("saveConfirm") && isSaved());
@@ -108,7 +109,7 @@ private slots:
         QVERIFY(loadFile(brokenWidget) && isRefused("kind is missing") && w->trigger("keys.revert"));
 
         const QByteArray other = "/registry/example.com/widgets/shop/b";
-        keys().stage().put({Write::create(other, customObject("Widget", "b", "u2"))});
+        putOnStage(keys(), {Write::create(other, customObject("Widget", "b", "u2"))});
         QVERIFY(goTo(other) && shows("name: b") && loadFile("hello") && isRefused("refused"));
     }
 
@@ -116,10 +117,10 @@ private slots:
     {
         store(widgetKey, widget);
         open();
-        keys().stage().put({Write::save(entry(widgetKey), brokenWidget)});
+        putOnStage(keys(), {Write::save(entry(widgetKey), brokenWidget)});
         store(widgetKey, QByteArray(widget).replace(":3}", ":4}"));
-        QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleConfirm") &&
-                tells("settleRefusal", "kind is missing"));
+        QVERIFY(w->trigger("view.changes") && w->click("reviewKeepMine") &&
+                tells("changesMessage", "kind is missing"));
         QCOMPARE(keys().stage().counts().conflicts, 1);
     }
 
@@ -165,9 +166,8 @@ private slots:
         QVERIFY(w->confirm("apply", w->part("applyTyped")) && tells("changesMessage", "Applied"));
 
         QVERIFY(goTo(widgetKey) && retype("name: a", "name: b") && w->trigger("keys.save") &&
-                w->click("saveConfirm") &&
-                tells("kubernetesQuestion", "The name inside the object differs") &&
-                w->click("kubernetesCancel"));
+                w->click("saveConfirm") && tells("writeQuestion", "The name inside the object differs") &&
+                w->click("writeCancel"));
         QCOMPARE(entry(widgetKey).value, QByteArray(widget).replace(":3}", ":4}"));
     }
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/preferences/preferences.h"
+#include "tests/support/putonstage.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/keybulk/replace/replacelist.h"
 #include "ui/keylist/keybrowser.h"
@@ -121,9 +122,9 @@ private slots:
         const qint64 lease = leaseWithKeys(*server, 900, {});
         open();
         QVERIFY(preview("x", "y", "4 match"));
-        keys().stage().put({Write::save(entry("/staged"), "x+mine"), Write::remove(entry("/gone")),
-                            Write::create("/new", "x"),
-                            Write::setLease(entry("/ttl"), LeaseChoice::of(lease))});
+        putOnStage(keys(),
+                   {Write::save(entry("/staged"), "x+mine"), Write::remove(entry("/gone")),
+                    Write::create("/new", "x"), Write::setLease(entry("/ttl"), LeaseChoice::of(lease))});
         keys().drafts().put({.key = "/draft", .base = entry("/draft"), .value = "typed"});
         QVERIFY(shows("replaceSummary", "3 match") && w->click("replaceShowSkipped"));
         QVERIFY(w->select("replaceSkipped", "/draft, has an unsaved") &&

@@ -2,6 +2,7 @@
 #include "core/apps/appcompletion.h"
 #include "core/apps/apps.h"
 #include "core/edit/guard/writevalidation.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/changes/undoer.h"
@@ -92,21 +93,21 @@ private slots:
             return awaited(validateChanges(keys(), changes, AppCheck::of(changes).run(keys()), prefix))
                 ->problemKeys;
         };
-        keys().stage().put({Write::create(m_routers + "blog/rule", "Host(`blog.test`)"),
+        putOnStage(keys(), {Write::create(m_routers + "blog/rule", "Host(`blog.test`)"),
                             Write::create(m_routers + "blog/service", "blog")});
         QVERIFY(w->trigger("view.changes") && lists("stageProblems", "Service “blog” does not exist"));
         QCOMPARE(stageProblems(m_routers), 1);
         QCOMPARE(stageProblems("/plain/"), 0);
 
         const QByteArray url = m_services + "blog/loadBalancer/servers/0/url";
-        keys().stage().put({Write::create(url, "http://blog.test")});
+        putOnStage(keys(), {Write::create(url, "http://blog.test")});
         QCOMPARE(stageProblems(m_routers), 0);
         QVERIFY(w->trigger("changes.apply") && tells("changesMessage", "Applied"));
 
         // The router begins to use the service only after the review has found nothing.
         ctl("put " + m_routers + "blog/service shop-svc");
         ETCDSCOPE_SOON(keys().feed().position().value >= field("/", "Revision"));
-        keys().stage().put({Write::remove(entry(url))});
+        putOnStage(keys(), {Write::remove(entry(url))});
         QCOMPARE(stageProblems({}), 0);
         ctl("put " + m_routers + "blog/service blog");
         ETCDSCOPE_SOON(keys().feed().position().value >= field("/", "Revision"));
@@ -230,14 +231,14 @@ private slots:
         QVERIFY(reportOf("/plain/").rows.isEmpty());
     }
 
-    void aTtlChangeThatIsDroppedSaysSo()
+    void aTtlChangeIsReviewedAfterLeavingItsKey()
     {
         const qint64 lease = field(m_leader, "Lease");
         QVERIFY(goTo(m_leader) && w->trigger("keys.setTimeToLive"));
         qobject_cast<QAbstractButton *>(w->part("timeToLiveRemove"))->click();
         for (LeasePanel *const panel : w->view->findChildren<LeasePanel *>())
             panel->setEntry("/another", std::nullopt); // before the event loop can finish the check
-        QVERIFY(tells("timeToLiveMessage", "was not changed"));
+        QVERIFY(tells("writeQuestion", m_failover) && w->click("writeCancel"));
         QCOMPARE(field(m_leader, "Lease"), lease);
         QVERIFY(goTo("/apisix/upstreams/1"));
     }
@@ -246,7 +247,7 @@ private slots:
     {
         const qint64 lease = field(m_leader, "Lease");
         QVERIFY(goTo(m_leader) && w->trigger("keys.setTimeToLive") && w->click("timeToLiveRemove"));
-        QVERIFY(tells("timeToLiveMessage", m_failover));
+        QVERIFY(tells("writeQuestion", m_failover));
         QCOMPARE(field(m_leader, "Lease"), lease);
 
         WriteTarget target(w->view->session());
@@ -254,7 +255,7 @@ private slots:
         ETCDSCOPE_SOON(sheet.findChild<ProblemList *>()->text().contains(u"can cause a failover"));
         QCOMPARE(sheet.findChild<QAbstractButton *>(u"revokeConfirm"_s)->text(), u"Revoke Anyway"_s);
 
-        QVERIFY(w->click("timeToLiveAnyway"));
+        QVERIFY(w->click("writeConfirm"));
         ETCDSCOPE_SOON(field(m_leader, "Lease") == 0);
     }
 

@@ -79,7 +79,7 @@ private slots:
         typeText(u"typed "_s);
         press(Qt::Key_Escape);
         press(Qt::Key_Escape);
-        QCOMPARE(textOf("valueText"), "a1\ntyped a\n-\nb1\n=\nc2\n");
+        QCOMPARE(textOf("valueText"), "typed a\n-\nb1\n=\nc2\n");
         QVERIFY(draft().base == base); // a restart finds the conflict again
         QVERIFY(w->click("resolveButton"));
         typeText(u"more "_s);
@@ -93,6 +93,19 @@ private slots:
         ETCDSCOPE_SOON(textOf("resolveTheirRows").contains("+ b3"));
         QVERIFY(w->click("resolveBoth"));
         saveAs("typed more a\n-\nb1\nb3\n=\nc\n");
+    }
+
+    void goingBackKeepsTheResolution()
+    {
+        resolve("a\n-\nb\n", "a1\n-\nb1\n", "a2\n-\nb2\n");
+        QVERIFY(w->click("resolveTheirs") && w->click("resolveBack"));
+        QCOMPARE(textOf("valueText"), "a2\n-\nb1\n");
+        QVERIFY(w->click("resolveButton") && w->says("resolveStatus", "1 unresolved"));
+        typeText(u"x"_s);
+        QVERIFY(w->click("resolveBack") && !w->part("resolveButton"));
+        QCOMPARE(textOf("valueText"), "a2\n-\nxb\n");
+        QVERIFY(w->trigger("keys.save") && w->confirm("save"));
+        ETCDSCOPE_SOON(stored() == "a2\n-\nxb\n");
     }
 
     void undoAfterResolvingBringsTheConflictBack_data()
@@ -160,7 +173,7 @@ private slots:
         open();
         QVERIFY(edit("/k", "mine") && w->trigger("keys.stage") && w->trigger("view.changes"));
         ctl("put /k theirs --ignore-lease");
-        QVERIFY(w->click("reviewCompare") && w->click("settleResolve") && w->click("resolveBoth"));
+        QVERIFY(w->click("reviewResolve") && w->click("resolveBoth"));
         QCOMPARE(keys().stage().counts().conflicts, 1);
         QVERIFY(w->click("resolveStage") && apply());
         QCOMPARE(stored(), "mine\ntheirs");
@@ -174,7 +187,7 @@ private slots:
         open();
         QVERIFY(edit("/k", "mine") && w->trigger("keys.stage") && w->trigger("view.changes"));
         put("theirs");
-        QVERIFY(w->click("reviewCompare") && w->click("settleTheirs"));
+        QVERIFY(w->click("reviewAcceptTheirs"));
         QVERIFY(!keys().stage().find("/k") && !keys().drafts().contains("/k"));
         keys().drafts().undoDiscard("/k");
         QCOMPARE(draft().value, "mine");
@@ -188,7 +201,7 @@ private slots:
         QVERIFY(w->trigger("session.stageAll"));
         ETCDSCOPE_SOON(keys().stage().find("/other") != nullptr);
         QVERIFY(!keys().stage().find("/k"));
-        QCOMPARE(draft().value, "a1\nxa\n-\nb1");
+        QCOMPARE(draft().value, "xa\n-\nb1");
     }
 
     /// All lines are unique, so that there is only one shortest diff.

@@ -2,6 +2,7 @@
 #include "core/edit/savedwork.h"
 #include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keys/keyspaceview.h"
@@ -130,13 +131,13 @@ private slots:
     void aClickWritesTheValueUnchangedAndUndoDoesNotAsk()
     {
         ctl("put /undo 1");
-        keys().stage().put({Write::save(entry("/undo"), "1 ")});
+        putOnStage(keys(), {Write::save(entry("/undo"), "1 ")});
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply"));
         needsClick("apply", "Apply Anyway");
         QVERIFY(w->confirm("apply") && tells("changesMessage", "Applied"));
         QCOMPARE(entry("/undo").value, "1 ");
 
-        keys().stage().put({Write::save(entry("/undo"), "2")});
+        putOnStage(keys(), {Write::save(entry("/undo"), "2")});
         appliesWithoutAsking("/undo", "2");
         QVERIFY(w->trigger("changes.undoWrite"));
         ETCDSCOPE_SOON(keys().stage().find("/undo"));
@@ -167,7 +168,7 @@ private slots:
 
     void anEditThatIsRenamedIsStillValidated()
     {
-        keys().stage().put({Write::save(entry("/app/type/a"), "{\"host\":\"db\",\"ttl\":\"30\"}")});
+        putOnStage(keys(), {Write::save(entry("/app/type/a"), "{\"host\":\"db\",\"ttl\":\"30\"}")});
         QVERIFY(goTo("/app/type/a") && w->trigger("keys.rename") && w->type("renameName", "/renamed") &&
                 w->click("renameStage"));
         ETCDSCOPE_SOON(keys().stage().find("/renamed"));
@@ -336,7 +337,7 @@ private:
     void inStage()
     {
         for (const Slip &slip : allSlips())
-            keys().stage().put({Write::save(entry(slip.key()), slip.bad())});
+            putOnStage(keys(), {Write::save(entry(slip.key()), slip.bad())});
         QVERIFY(w->trigger("view.changes"));
         namesAll("stageProblems");
         QVERIFY(w->trigger("changes.apply"));

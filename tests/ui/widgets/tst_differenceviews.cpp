@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/conflictview.h"
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/diffview.h"
 #include "ui/widgets/linerow.h"
 #include "ui/widgets/rowtextview.h"
-#include "ui/widgets/threewayrows.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QScrollBar>
 #include <QTest>
 
 using namespace etcdscope;
@@ -143,129 +140,6 @@ private slots:
         QCOMPARE(current(), QStringLiteral("- line 80"));
         QTest::keyClick(view.rows(), Qt::Key_Up, Qt::AltModifier);
         QCOMPARE(current(), QStringLiteral("- line 20"));
-    }
-
-    void whatBelongsTogetherIsLevel()
-    {
-        const auto sides = threeWayRows(mergeOf("a\nb\nc\n", "a\nm1\nm2\nc\n", "a\nt\nc\nd\n")).sides;
-        QCOMPARE(sides[0].size(), sides[1].size());
-        QCOMPARE(sides[0].size(), sides[2].size());
-        for (const auto &side : sides)
-            QCOMPARE(side[3].text, QStringLiteral("c"));
-        QCOMPARE(sides[1][2].text, QStringLiteral("m2"));
-        QCOMPARE(sides[2][2].kind, RowKind::Filler);
-        QVERIFY(sides[0][1].gutter.endsWith(u'!'));
-        QVERIFY(sides[1][2].gutter.endsWith(u'!'));
-        QVERIFY(sides[2][4].gutter.endsWith(u'*'));
-        QCOMPARE(sides[1][4].kind, RowKind::Filler);
-    }
-
-    void changedCharactersAreMarkedAndInSight()
-    {
-        const auto line = [](const char *middle) {
-            return QByteArray(150, 'a') + middle + QByteArray(50, 'z');
-        };
-        ConflictView view;
-        view.setMerge(threeWayRows(mergeOf(line("ä"), line("Ĥ"), line("Ť")))); // their last bytes are equal
-        view.resize(600, 300);
-        view.show();
-        const RowTextView *const mine = view.rows(ConflictView::Mine);
-        const TextRow row = mine->rows().first();
-        QCOMPARE(row.text.mid(row.emphasisStart, row.emphasisLength), QStringLiteral("Ĥ"));
-        QTextCursor change(mine->document());
-        change.setPosition(row.emphasisStart);
-        QTRY_VERIFY(mine->viewport()->rect().contains(mine->cursorRect(change)));
-    }
-
-    void theColumnsScrollTogether()
-    {
-        ConflictView view;
-        view.resize(900, 300);
-        view.show();
-        QByteArray mine = numberedLines(200);
-        QByteArray theirs = mine;
-        mine.replace("line 150\n", "mine\n");
-        theirs.replace("line 150\n", "theirs\n");
-        theirs.replace("line 10\n", "ten\n");
-        view.setMerge(threeWayRows(mergeOf(numberedLines(200), mine, theirs)));
-        QCOMPARE(view.rows(ConflictView::Mine)->currentRow(), 149); // at the conflict
-        view.rows(ConflictView::Theirs)->verticalScrollBar()->setValue(40);
-        QCOMPARE(view.rows(ConflictView::Base)->verticalScrollBar()->value(), 40);
-        QCOMPARE(view.rows(ConflictView::Mine)->verticalScrollBar()->value(), 40);
-        view.rows(ConflictView::Mine)->verticalScrollBar()->setValue(3);
-        QCOMPARE(view.rows(ConflictView::Theirs)->verticalScrollBar()->value(), 3);
-        QTest::keyClick(view.rows(ConflictView::Mine), Qt::Key_Up, Qt::AltModifier);
-        QCOMPARE(view.rows(ConflictView::Mine)->currentRow(), 9); // a change that is theirs alone
-        QTest::keyClick(view.rows(ConflictView::Mine), Qt::Key_Down, Qt::AltModifier);
-        QCOMPARE(view.rows(ConflictView::Theirs)->currentRow(), 149);
-    }
-
-    void aLongMergeKeepsWhatIsAroundTheChanges()
-    {
-        QByteArray mine = numberedLines(100'000);
-        QByteArray theirs = mine;
-        mine.replace("line 90000\n", "mine\n");
-        theirs.replace("line 90000\n", "theirs\n");
-        theirs.replace("line 500\n", "");
-        const ThreeWayRows merge = threeWayRows(mergeOf(numberedLines(100'000), mine, theirs));
-        QCOMPARE(merge.conflicts, 1);
-        QCOMPARE(merge.theirs, 1);
-        for (const auto &side : merge.sides)
-            QCOMPARE(side.size(), merge.sides[0].size());
-        const QString same = QStringLiteral("Unchanged lines: ");
-        QCOMPARE(texts(merge.sides[2]),
-                 (QStringList{
-                     same + QStringLiteral("496"), QStringLiteral("line 497"), QStringLiteral("line 498"),
-                     QStringLiteral("line 499"), QString(), QStringLiteral("line 501"),
-                     QStringLiteral("line 502"), QStringLiteral("line 503"), same + QStringLiteral("89,493"),
-                     QStringLiteral("line 89997"), QStringLiteral("line 89998"), QStringLiteral("line 89999"),
-                     QStringLiteral("theirs"), QStringLiteral("line 90001"), QStringLiteral("line 90002"),
-                     QStringLiteral("line 90003"), same + QStringLiteral("9,997")}));
-        ConflictView view;
-        view.setMerge(merge);
-        QCOMPARE(view.rows(ConflictView::Mine)->currentRow(), 12);
-    }
-
-    void aMergeTooLargeToBeShownSaysSo()
-    {
-        const QByteArray base(100'000, '\n');
-        const ThreeWayRows merge = threeWayRows(mergeOf(base, numberedLines(20'000), numberedLines(30'000)));
-        QCOMPARE(merge.sides[0].size(), 5001);
-        QVERIFY(merge.sides[1].last().text.contains(QStringLiteral("5,000")));
-        qsizetype text = 0;
-        const QByteArray longLines = (QByteArray(3'000, 'x') + '\n').repeated(2'000);
-        const ThreeWayRows wide = threeWayRows(mergeOf({}, longLines, "y"));
-        for (const TextRow &row : wide.sides[1])
-            text += row.text.size();
-        QVERIFY(text > 400'000 && text < 600'000);
-    }
-
-    void aVeryLongLineOfAMergeIsCutAroundTheChange()
-    {
-        const QByteArray base(100'000, 'x');
-        QByteArray mine = base;
-        QByteArray theirs = base;
-        mine.replace(50'000, 4, "MINE");
-        theirs.replace(50'500, 4, "THEM");
-        const ThreeWayRows merge = threeWayRows(mergeOf(base, mine, theirs));
-        QVERIFY(merge.sides[1][0].text.contains(QStringLiteral("MINE")));
-        QVERIFY(merge.sides[2][0].text.contains(QStringLiteral("THEM")));
-        QVERIFY(merge.sides[1][0].text.size() < 3000);
-        // The same part of all three is shown, so that they can be compared.
-        const auto before = [&](int side) { return merge.sides[size_t(side)][0].emphasisStart; };
-        QCOMPARE(before(0), before(1));
-        QCOMPARE(before(0), before(2));
-    }
-
-    void theSummaryCounts()
-    {
-        ConflictView view;
-        view.setMerge(threeWayRows(mergeOf("a\nb\nc\nd\ne\n", "M\nb\nx\nd\ne\n", "a\nb\ny\nd\nE\n")));
-        QCOMPARE(view.summary().remove(QStringLiteral("(s)")),
-                 QStringLiteral("1 conflict: both sides changed the lines marked “!”. Only one side changed "
-                                "the lines marked “*”."));
-        for (const auto side : {ConflictView::Base, ConflictView::Mine, ConflictView::Theirs})
-            QVERIFY(!view.rows(side)->accessibleName().isEmpty());
     }
 };
 

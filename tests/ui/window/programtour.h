@@ -157,19 +157,18 @@ protected:
         QVERIFY(open("/app/port"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("2"));
         ctl("put /app/port 9");
-        QVERIFY(waitFor("compareButton"));
+        QVERIFY(waitFor("resolveButton"));
         look("overtaken");
-        QVERIFY(click("compareButton") && waitFor("conflictMine"));
-        look("a conflict");
-        QVERIFY(click("conflictMerge") && waitFor("resolveResult"));
+        QVERIFY(click("resolveButton") && click("resolveOverwrite") && waitFor("diffRows"));
+        look("overwriting");
+        QVERIFY(click("saveCancel") && click("resolveButton") && waitFor("resolveResult"));
         look("merging");
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("3"));
         QVERIFY(click("resolveStage") && trigger("view.changes"));
         look("staged");
         ctl("put /app/port 10");
-        QVERIFY(click("reviewCompare"));
+        QVERIFY(waitFor("reviewKeepMine"));
         look("settling");
-        leave();
     }
 
     void walkWorkspaces()

@@ -31,13 +31,13 @@ private slots:
                 << "texts";
         const QByteArray wanted =
             "AboutDialog AccountPage AccountSheet AcquireSheet AlarmsPage BreakSheet BulkRunView "
-            "ClusterBoard CommandPalette ComparePage ConflictSheet ConnectionsPage CopyPage DeleteKeySheet "
+            "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage DeleteKeySheet "
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog FoundKeys "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "
             "PutBackSheet "
-            "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog SettleSheet "
+            "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
             "WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
         QByteArrayList missed = wanted.split(' ');
@@ -78,9 +78,9 @@ private slots:
         QVERIFY(trigger("keys.save") && click("saveConfirm") && hears("Saved at revision"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("3"));
         ctl("put /app/port 9");
-        QVERIFY(hears("Warning: This key was changed"));
-        QVERIFY(trigger("keys.save") && hears(": 9.") && hears("Mine: 231."));
-        QVERIFY(click("conflictReload") && hears("Your edit was discarded."));
+        QVERIFY(hears("Warning: Another client changed this key"));
+        QVERIFY(trigger("keys.save") && hears("231") && hears("Theirs"));
+        QVERIFY(click("resolveDiscard") && hears("Your edit was discarded."));
         ctl("del /app/port");
         QVERIFY(hears("This key was deleted"));
         goTo("/app/users/");

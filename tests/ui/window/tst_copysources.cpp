@@ -63,7 +63,7 @@ private slots:
         putOddOnes();
         writeFile(server->etcdctl({"get", "--prefix", "", "-w", "json"}));
         openOther();
-        QVERIFY(previewImport("keys") && startCopy() && w->click("kubernetesConfirm") &&
+        QVERIFY(previewImport("keys") && startCopy() && w->click("writeConfirm") &&
                 tells("copyMessage", "Copied"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }

@@ -6,6 +6,7 @@
 #include "core/keychain/keychainsecretstore.h"
 #include "core/profiles/memorysecretstore.h"
 #include "tests/support/memoryworkkeys.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
@@ -58,7 +59,7 @@ bool workWithPasswords(KeySpace &keys)
         write("/pem", "-----BEGIN PRIVATE KEY-----\n" + word + "\n-----END PRIVATE KEY-----\n") &&
         write("/plain", "1");
     keys.drafts().put({.key = "/env", .base = {}, .isNew = true, .value = "DB_PASSWORD=" + word});
-    keys.stage().put({Write::create("/url", "postgres://app:" + word + "@db/shop")});
+    putOnStage(keys, {Write::create("/url", "postgres://app:" + word + "@db/shop")});
     keys.templates().setTexts({{u"rotate"_s, QString::fromUtf8("\nput /db/password " + word + '\n')}});
     return isWritten && endsWell(keys.workKeeper()->save()) && write("/db/password", word);
 }

@@ -62,7 +62,7 @@ private slots:
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", "Folder") &&
                 w->type("fromFolder", QFile::encodeName(path("git"))) && w->click("copyPreview"));
-        QVERIFY(startCopy() && w->click("kubernetesConfirm") && tells("copyMessage", "Copied"));
+        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Copied"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/access/accessworkspace.h"
@@ -183,7 +184,7 @@ private:
             return isReady && w->click("bulkDeleteConfirm") && tells("bulkRunMessage", "Waiting for");
         }
         if (job == "Applying changes") {
-            keys().stage().put({Write::save(entry("/many/1000"), "new")});
+            putOnStage(keys(), {Write::save(entry("/many/1000"), "new")});
             return w->trigger("view.changes") && w->trigger("changes.apply") && confirmAndStall("apply") &&
                    tells("applyText", "Checking");
         }

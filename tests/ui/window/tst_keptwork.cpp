@@ -2,6 +2,7 @@
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
@@ -41,7 +42,7 @@ private slots:
             ctl(words);
         openKept();
         QVERIFY(save("/a", "2") && edit("/b", "edited"));
-        keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(keys(), {Write::create("/c", "staged")});
         const QByteArray first = w->view->session().name().toUtf8();
 
         settings = settingsAt(server->port());
@@ -65,7 +66,7 @@ private slots:
     void workOfAnotherClusterIsOfferedOnce()
     {
         openKept();
-        keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(keys(), {Write::create("/c", "staged")});
         settings = settingsAt(server->port());
         openKept();
         QVERIFY(w->click("session.declineWork") && !w->part("session.takeWork"));
@@ -83,7 +84,7 @@ private slots:
             ctl(words);
         settings.login = {.user = u"ann"_s, .password = u"a"_s};
         openKept();
-        keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(keys(), {Write::create("/c", "staged")});
         settings.login = {.user = u"root"_s, .password = u"r"_s};
         openKept();
         QVERIFY(keys().stage().changes().isEmpty() && !isOffered());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
 #include "tests/support/kubernetesobjects.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/leases/leasesworkspace.h"
@@ -26,9 +27,9 @@ class TestKubernetesGuard : public QObject, TransferFixture
 
     void store(const QByteArray &key, const QByteArray &value) const { server->etcdctl({"put", key}, value); }
     [[nodiscard]] bool exists(const QByteArray &key) const { return field(key, "Version") > 0; }
-    [[nodiscard]] bool asks(const QByteArray &text) const { return tells("kubernetesQuestion", text); }
-    [[nodiscard]] bool goOn() const { return w->click("kubernetesConfirm"); }
-    [[nodiscard]] bool decline() const { return w->click("kubernetesCancel"); }
+    [[nodiscard]] bool asks(const QByteArray &text) const { return tells("writeQuestion", text); }
+    [[nodiscard]] bool goOn() const { return w->click("writeConfirm"); }
+    [[nodiscard]] bool decline() const { return w->click("writeCancel"); }
     /// The bar tells of a choice, not of a failure.
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
@@ -47,7 +48,7 @@ class TestKubernetesGuard : public QObject, TransferFixture
             return false;
         w->part("txnText")->setProperty("plainText", QString::fromUtf8(text));
         const auto isValidated = [this] {
-            return w->part("txnAskConfirm") || w->part("kubernetesConfirm") || w->part("txnOutcome");
+            return w->part("txnAskConfirm") || w->part("writeConfirm") || w->part("txnOutcome");
         };
         return w->click("txnRun") && QTest::qWaitFor(isValidated, 30'000) &&
                (!w->part("txnAskConfirm") || w->confirm("txnAsk", text.contains("--prefix")));
@@ -148,16 +149,16 @@ private slots:
         };
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Escape}) {
             QVERIFY(ask());
-            QTest::keyClick(w->part("kubernetesQuestion")->focusWidget(), key);
+            QTest::keyClick(w->part("writeQuestion")->focusWidget(), key);
             ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
             QVERIFY(exists(web));
         }
         QVERIFY(ask());
-        QWidget *const confirm = w->part("kubernetesConfirm");
+        QWidget *const confirm = w->part("writeConfirm");
         confirm->setFocus();
         QTest::keyClick(confirm, Qt::Key_Return);
         QTest::keyClick(confirm, Qt::Key_Enter, Qt::KeypadModifier);
-        QVERIFY(w->part("kubernetesQuestion") && exists(web));
+        QVERIFY(w->part("writeQuestion") && exists(web));
         QTest::keyClick(confirm, Qt::Key_Space);
         ETCDSCOPE_SOON(!exists(web));
     }
@@ -286,13 +287,13 @@ private slots:
         QVERIFY(asks("Widget") && goOn());
         ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
         const SharedChange undo = sharedChange({Write::create("/w/shop/a", testing::storedWidget("a")), run});
-        keys().stage().add({undo});
-        keys().stage().put({Write::save(entry(web), "text")});
+        (void)keys().pending().add({undo});
+        putOnStage(keys(), {Write::save(entry(web), "text")});
         QVERIFY(startApply() && asks("The new value is not an object") &&
-                !w->says("kubernetesQuestion", "Widget"));
+                !w->says("writeQuestion", "Widget"));
         QVERIFY(decline() && saysDeclined("changesMessage"));
         QCOMPARE(keys().stage().counts().changes, 2);
-        keys().stage().put({Write::save(entry(web), service), Write::create("/mine", "1")});
+        putOnStage(keys(), {Write::save(entry(web), service), Write::create("/mine", "1")});
         QVERIFY(apply() && exists("/w/shop/a") && exists("/mine"));
     }
 
@@ -329,8 +330,7 @@ private slots:
         store(web, "broken");
         QVERIFY(previewImport("all") && tells("copyStatus", "1 conflicting") &&
                 w->choose("copyExisting", "Overwrite al") && startCopy());
-        QVERIFY(asks("serves the change without validating") &&
-                !w->says("kubernetesQuestion", "may be more"));
+        QVERIFY(asks("serves the change without validating") && !w->says("writeQuestion", "may be more"));
         QVERIFY(goOn() && tells("copyMessage", "Copied"));
         QCOMPARE(entry(web).value, service);
     }
@@ -340,7 +340,7 @@ private slots:
         open();
         QVERIFY(rename("keys.duplicate", web, web + '2') && asks("web2"));
         keys().bulk().current()->stop();
-        ETCDSCOPE_SOON(!w->part("kubernetesQuestion") && !keys().bulk().isBusy());
+        ETCDSCOPE_SOON(!w->part("writeQuestion") && !keys().bulk().isBusy());
         keys().bulk().current()->resume();
         QVERIFY(asks("web2"));
         w.reset();

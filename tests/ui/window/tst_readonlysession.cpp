@@ -289,7 +289,7 @@ void TestReadOnlySession::productionIsNamedEverywhere()
     QTRY_VERIFY(view->findChild<KeysWorkspace *>()->current().isOvertaken());
     action("keys.save")->trigger();
     action("keys.new")->trigger();
-    for (const char *sheet : {"saveSheet", "conflictSheet", "newKeyPage"}) {
+    for (const char *sheet : {"saveSheet", "newKeyPage"}) {
         const auto *badge = part<QWidget>(sheet)->findChild<QWidget *>(QStringLiteral("environmentBadge"));
         QVERIFY2(badge && badge->isVisibleTo(part<QWidget>(sheet)), sheet);
     }

@@ -7,7 +7,6 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/codeeditor.h"
-#include "ui/widgets/conflictview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/window/mainwindow.h"
@@ -155,15 +154,11 @@ void TestSavingLargeValues::aConflictOfALargeValueIsMerged()
     Heartbeat heartbeat;
     heartbeat.start();
     m_window->findChild<QAction *>(QStringLiteral("keys.save"))->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(isShown("conflictView"), 20'000);
+    QTRY_VERIFY_WITH_TIMEOUT(isShown("resolveResult"), 20'000);
     reportTime("longest gap while a conflict of a large value opens", heartbeat.longestGap() / 1'000, 250);
-    const auto rows = find<ConflictView>("conflictView")->rows(ConflictView::Theirs)->rows();
-    QVERIFY(rows.size() < 20);
-    QVERIFY(rows.last().text.contains(QStringLiteral("theirs")));
-    QVERIFY(isShown("conflictMergeBoth"));
-    find<QPushButton>("conflictMergeBoth")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(!text()->isLoading(), 30'000);
-    save();
+    find<QPushButton>("resolveSave")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(isShown("saveConfirm") && find<QPushButton>("saveConfirm")->isEnabled(), 30'000);
+    find<QPushButton>("saveConfirm")->click();
     QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     QVERIFY(stored() == "mine " + value + "theirs");
 }

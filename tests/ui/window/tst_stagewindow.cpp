@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/keytreemodel.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 
@@ -39,8 +40,8 @@ private slots:
         begin(v2Options().arguments);
         open();
         ETCDSCOPE_SOON(w->view->session().links().size() == 2);
-        w->view->session().links().back()->keys().stage().put({Write::create("/old", "2")});
-        keys().stage().put({Write::create("/new", "3")});
+        putOnStage(w->view->session().links().back()->keys(), {Write::create("/old", "2")});
+        putOnStage(keys(), {Write::create("/new", "3")});
         QVERIFY(w->trigger("view.changes") && w->click("changesSpacesV2") && w->select("stageList", "/old"));
         QVERIFY(w->says("changesSpacesV2", "(1)") && w->row("stageList", "/new").isEmpty());
         QVERIFY(w->trigger("view.keys") && w->part<QAbstractButton>("keysApiV2")->isChecked());
@@ -173,8 +174,8 @@ private slots:
         open();
         for (const int size : {1, 30'000}) {
             for (int i = 0; i < (size == 1 ? 12 : 4); ++i)
-                keys().stage().put(
-                    {Write::create("/" + QByteArray::number(size + i), QByteArray(size, 'x'))});
+                putOnStage(keys(),
+                           {Write::create("/" + QByteArray::number(size + i), QByteArray(size, 'x'))});
             QVERIFY(apply("too large") && apply());
         }
         QCOMPARE(all().count('/'), 16);
@@ -207,7 +208,7 @@ private slots:
                 w->click("renameStage"));
         ETCDSCOPE_SOON(keys().stage().find("/taken"));
         ctl("put /taken theirs");
-        QCOMPARE(keys().stage().put({Write::remove(entry("/taken")),
+        QCOMPARE(putOnStage(keys(), {Write::remove(entry("/taken")),
                                      Write::setTimeToLive(entry("/many/1000"), TimeToLive::of(5))}),
                  2);
     }
@@ -220,7 +221,7 @@ private slots:
         QVERIFY(keys().stage().find("/a") && w->trigger("changes.undoWrite") && !keys().stage().find("/a") &&
                 w->trigger("changes.redoWrite"));
         ctl("put /a two");
-        QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleResolve"));
+        QVERIFY(w->trigger("view.changes") && w->click("reviewResolve"));
         ETCDSCOPE_SOON(textOf("resolveMineRows").contains("one") &&
                        textOf("resolveTheirRows").contains("two"));
         QVERIFY(w->type("resolveResult", "both") && w->click("resolveStage") && w->trigger("view.changes"));
@@ -249,7 +250,7 @@ private:
         const auto read = awaited(keys().store().commit({{}, {ReadStep{KeyRange::all()}}, {}}));
         for (const Entry &one : read->steps.front().entries)
             writes.push_back(Write::save(one, "mine\nb\nc\n"));
-        keys().stage().put(writes);
+        putOnStage(keys(), writes);
     }
 };
 

@@ -6,6 +6,7 @@
 #include "core/watch/eventlog.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
@@ -238,7 +239,7 @@ private slots:
         start();
         enter(address);
         START_SOON(isLive() && view()->session().firstLink()->keys().workKeeper());
-        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(view()->session().firstLink()->keys(), {Write::create("/c", "staged")});
         m_run->window->showStartPage();
         START_SOON(lists(address + u"|Healthy"_s) && lists(u"1 staged change"_s));
 
@@ -270,7 +271,7 @@ private slots:
         save({at(u"kept"_s, server.port())});
         start({u"--profile"_s, u"kept"_s});
         START_SOON(isLive() && view()->session().firstLink()->keys().drafts().isKept());
-        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(view()->session().firstLink()->keys(), {Write::create("/c", "staged")});
         m_run.reset();
         QVERIFY(QThreadPool::globalInstance()->waitForDone());
         const QFileInfoList files = QDir(m_folder->filePath(u"work"_s)).entryInfoList({u"*.work"_s});
@@ -298,7 +299,7 @@ private slots:
         save({careful});
         start({u"--profile"_s, u"careful"_s});
         START_SOON(isLive());
-        view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
+        putOnStage(view()->session().firstLink()->keys(), {Write::create("/c", "staged")});
         m_run->window->showStartPage();
         START_SOON(lists(u"1 staged change"_s));
         trigger("discardWork");

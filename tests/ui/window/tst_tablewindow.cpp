@@ -247,9 +247,9 @@ private slots:
         QVERIFY(put("'age': 1, 'on': False"));
         ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().current()->modRevision == 3);
         QVERIFY(w->trigger("keys.save"));
-        ETCDSCOPE_SOON(textOf("conflictTheirs").contains("\"on\": false") &&
-                       w->says("conflictSummary", "No conflicts"));
-        QVERIFY(w->click("conflictMergeBoth") && w->trigger("keys.stage"));
+        ETCDSCOPE_SOON(textOf("resolveResult").contains("\"on\": false") &&
+                       w->says("resolveStatus", "No unresolved"));
+        QVERIFY(w->click("resolveStage"));
         ETCDSCOPE_SOON(keys().stage().find("/k"));
 
         QVERIFY(put("'age': 1, 'on': False, 'new': 7") && w->trigger("view.changes"));

@@ -6,6 +6,7 @@
 #include "core/transfer/copyrun.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/putonstage.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/sessionview.h"
@@ -107,7 +108,7 @@ private slots:
         const Entry base = *awaited(keys().store().get("/private", {}))->entry;
         keys().drafts().put({.key = base.key, .base = base, .value = "edited"});
         selectKey(view(), base.key);
-        keys().stage().put({Write::create("/staged", "1")});
+        putOnStage(keys(), {Write::create("/staged", "1")});
         keys().preferences().setFavourite("/favourite", true);
         keys().preferences().noteRecent(base.key);
         saveAKey();

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/changes/changetext.h"
@@ -78,10 +79,10 @@ private slots:
         open();
         QVERIFY(save("/a", "2"));
         ctl("put /a theirs");
-        QVERIFY(w->trigger("changes.undoWrite") && w->click("reviewCompare"));
-        ETCDSCOPE_SOON(w->part("settleSides"));
+        QVERIFY(w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(w->part("reviewKeepMine"));
         QCOMPARE(all(), "/a theirs");
-        QVERIFY(w->confirm("settle") && apply());
+        QVERIFY(w->click("reviewKeepMine") && apply());
         QCOMPARE(all(), "/a 1");
     }
 
@@ -209,7 +210,7 @@ private slots:
         ctl("put /gone 1");
         open();
         QVERIFY(save("/a", "it's $2") && goTo("/gone") && w->trigger("keys.delete") && w->confirm("delete"));
-        keys().stage().put({Write::create("/b", "x\n\xff"), Write::create("/c", "END")});
+        putOnStage(keys(), {Write::create("/b", "x\n\xff"), Write::create("/c", "END")});
         QVERIFY(apply() && w->trigger("view.log") && w->click("log.writes"));
         auto *const table = w->part<QAbstractItemView>("log.table");
         ETCDSCOPE_SOON(table->model()->index(2, 5).data() == u"OK"_s);

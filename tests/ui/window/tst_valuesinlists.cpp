@@ -3,6 +3,7 @@
 #include "core/preferences/preferences.h"
 #include "core/values/valuedecoder.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/keytree/keytreedelegate.h"
@@ -119,7 +120,7 @@ private slots:
         put("/a/db", "{\"dsn\":\"db://app:hunter2@host\"}");
         open();
         QVERIFY(goTo("/a/db"));
-        keys().stage().put({Write::save(entry("/a/db"), edited)});
+        putOnStage(keys(), {Write::save(entry("/a/db"), edited)});
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "dsn: db://app:••••••••@host →"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("db://app:••••••••@host"));
         QVERIFY(!isRevealed() && apply());
@@ -179,8 +180,8 @@ private slots:
         put("/a/db", manifest("hunter4"));
         QVERIFY(w->confirm("save"));
         relay->setPaused(false);
-        ETCDSCOPE_SOON(w->part("conflictViewShowValues"));
-        QVERIFY(!isRevealed() && w->click("conflictViewShowValues"));
+        ETCDSCOPE_SOON(w->part("resolveShowValues"));
+        QVERIFY(!isRevealed() && w->click("resolveShowValues"));
         ETCDSCOPE_SOON(isRevealed());
     }
 

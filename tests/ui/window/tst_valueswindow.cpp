@@ -202,7 +202,7 @@ private slots:
         QVERIFY(w->part<CodeEditor>("valueReader")->isReadOnly() && w->click("valueAsHex") &&
                 w->part("valueHex")->property("readOnly").toBool());
         QVERIFY(w->click("valueAsDecoded") && w->click("noteUnlock") && retype("web", "api"));
-        QVERIFY(w->trigger("keys.save") && w->click("saveConfirm") && w->click("kubernetesConfirm"));
+        QVERIFY(w->trigger("keys.save") && w->click("saveConfirm") && w->click("writeConfirm"));
         ETCDSCOPE_SOON(keys().drafts().size() == 0);
         QCOMPARE(entry("/pod").value, pod.replace("web", "api"));
     }

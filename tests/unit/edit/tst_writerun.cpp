@@ -40,8 +40,9 @@ private slots:
 private:
     WriteRun &start(std::vector<std::vector<Write>> groups, Persistence persistence)
     {
-        m_run = std::make_unique<WriteRun>(m_store, m_journal, m_guard,
-                                           std::make_unique<WriteList>(std::move(groups)), persistence);
+        m_run = std::make_unique<WriteRun>(WriteReview(m_store, m_guard, m_journal.newRun(),
+                                                       std::make_shared<WriteList>(std::move(groups)), {}),
+                                           m_journal, persistence);
         m_run->start();
         return *m_run;
     }

@@ -3,6 +3,7 @@
 #include "core/values/changeline.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
+#include "core/values/valueexit.h"
 #include "core/values/valuemerge.h"
 #include "core/values/visibletext.h"
 #include "tests/support/kubernetessecrets.h"
@@ -11,6 +12,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -69,6 +71,11 @@ private slots:
         add("URL", "postgres://app:§@db:5432/shop?sslpassword=§&x=1");
         add("MySQL", "app:§@tcp(db:3306)/shop");
         add("header", "Accept: text\nAuthorization: Basic §\n");
+        add("password file", "§\n", "/db/password.txt");
+        add("PagerDuty", "- routing_key: §\n  severity: page\n");
+        add("Docker", "{\"auths\":{\"registry.test\":{\"auth\":\"§\"}}}");
+        add(".pgpass", "db:5432:shop:app:§\n", "/home/.pgpass");
+        add("APISIX CSRF", "{\"plugins\":{\"csrf\":{\"key\":\"§\",\"expires\":60}}}");
         add("PEM", "a\n-----BEGIN EC PRIVATE KEY-----\n§\n-----END EC PRIVATE KEY-----\n");
     }
 
@@ -100,10 +107,64 @@ private slots:
               "password: \"{{ .Values.pw }}\"", "{\"password\":\"\",\"use_token\":true}",
               "secret:\n  secretName: db\n", "tls:\n  key: /etc/tls.key\n", "proxy_pass http://backend;",
               "{\"prompt\":\"Enter password:\",\"n\":1}", "http://host:8080/a@b", "image: shop/token:1.2",
-              "max_tokens = 5", "the token expired", "bypass: all", "$1$2", "ssh://git@host:22/x"})
+              "max_tokens = 5", "the token expired", "bypass: all", "$1$2", "ssh://git@host:22/x",
+              "postgres://app:${DB_PASSWORD}@db/shop", "# AUTH <PASSWORD>\nmaxclients 100\n"})
             QVERIFY2(!SecretRules().holdsSecret("/config", text), text);
         QVERIFY(!SecretRules().holdsSecret("/registry/pods/shop/my-secret", "{}"));
         QVERIFY(!SecretRules().holdsSecret("/auth/token/ttl", "60"));
+    }
+
+    void oneMaskerServesMixedFiles()
+    {
+        const QDir folder(dataPath(u"inputs/masks"_s));
+        int files = 0;
+        for (QDirIterator all(folder.path(), QDir::Files, QDirIterator::Subdirectories); all.hasNext();
+             ++files) {
+            QFile file(all.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const QByteArray value = file.readAll();
+            const Encoding encoding = rulesOf("/x/" + folder.relativeFilePath(file.fileName()).toUtf8());
+            const std::optional<ValueText> text = coveredText(value, encoding);
+            QCOMPARE(text.has_value(), value.contains("LEAK"));
+            if (!text)
+                continue;
+            for (const QByteArray &shown : {text->text, coveredDifference({}, value, encoding)->right}) {
+                QVERIFY2(!shown.contains("LEAK"), shown.constData());
+                QCOMPARE(shown.count('\n'), value.count('\n'));
+            }
+            QVERIFY(!valueLine(value, encoding).text.contains(u"LEAK"));
+            QCOMPARE(text->hidden.join().count("LEAK"), value.count("LEAK"));
+        }
+        QCOMPARE(files, 5);
+    }
+
+    void aSecretThatChangesBesideOtherTextIsMarked()
+    {
+        const Encoding encoding = rulesOf("/url");
+        const QByteArray before = "postgres://app:production@db/shop?pool=5";
+        const Difference other =
+            *coveredDifference(before, "postgres://app:staging@db/shop?pool=9", encoding);
+        QCOMPARE(other.right, "postgres://app:••••••••‹changed›@db/shop?pool=9");
+        QCOMPARE(other.changedSecrets, 1);
+        const Difference same =
+            *coveredDifference(before, "postgres://app:production@db/shop?pool=9", encoding);
+        QCOMPARE(same.right, "postgres://app:••••••••@db/shop?pool=9");
+        QCOMPARE(same.changedSecrets, 0);
+    }
+
+    void textForReadingIsMaskedAndDataIsCounted()
+    {
+        const QByteArray value = "{\"password\":\"hunter2\"}";
+        for (const auto purpose : {ValueExit::Purpose::Data, ValueExit::Purpose::Reading}) {
+            ValueExit exit(purpose);
+            DecodedValue decoded = decodeValue(value, {});
+            exit.pass(decoded, value, rulesOf("/a"));
+            exit.passExact("{\"port\":1}", rulesOf("/b"));
+            const bool isData = purpose == ValueExit::Purpose::Data;
+            QCOMPARE(decoded.datum == decodeValue(value, {}).datum, isData);
+            QCOMPARE(exit.exposed(), isData ? 1 : 0);
+            QCOMPARE(exit.masked(), isData ? 0 : 1);
+        }
     }
 
     void someSecretsAreKnownByTheirForm()
@@ -234,15 +295,14 @@ private:
         QVERIFY(mayBeSecret(after, encoding) && hasSecretParts(after, encoding));
         const ChangeLine change = changeLine(before, after, encoding);
         const Difference difference = coveredDifference(before, after, encoding).value_or(Difference());
-        const Merge merge = coveredMerge(before, after, before, encoding).value_or(Merge());
         const QByteArray text = coveredText(after, encoding).value_or(ValueText()).text;
-        QVERIFY(!difference.isEmpty() && merge.mine.bytes.contains(secretMask) && text.contains(secretMask));
-        QCOMPARE(difference.left, difference.right);
+        QVERIFY(!difference.isEmpty() && text.contains(secretMask));
+        QVERIFY(difference.changedSecrets > 0 && difference.right.contains(changedSecretMark));
+        QCOMPARE(difference.left, QByteArray(difference.right).replace(changedSecretMark, ""));
         QCOMPARE(difference.blocks.last().right.end(), difference.rightLines.size());
         const QByteArray shown = valueLine(after, encoding).text.toUtf8() +
                                  change.before.value_or(ValueLine()).text.toUtf8() +
-                                 change.after.value_or(ValueLine()).text.toUtf8() + difference.right +
-                                 merge.base.bytes + merge.mine.bytes + text;
+                                 change.after.value_or(ValueLine()).text.toUtf8() + difference.right + text;
         QVERIFY2(!shown.contains("Zq"), shown.constData());
     }
 };

@@ -244,7 +244,7 @@ void DiffPage::copy()
     m_copying = onWorker(
         this, [result = m_job->result()] { return QString::fromUtf8(differingKeysAsCsv(result, '\t')); },
         [this](const QString &text) {
-            copyValueText(text);
+            copyShownText(text);
             emit messageRequested(tr("Copied the list"));
         });
 }

@@ -15,6 +15,7 @@
 #include "ui/text/decodingtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/query/rightstext.h"
 #include "ui/values/valuefinder.h"
 #include "ui/widgets/announce.h"
@@ -349,18 +350,22 @@ void ReplacePage::finishStaging(const StagedChanges &changes, const QString &ref
     m_problem = refusal;
     if (!refusal.isEmpty())
         return updateStatus();
-    // Only put() merges with a staged change, but add() is much faster.
-    Stage &target = m_keys.stage();
-    if (std::ranges::none_of(changes, [&target](const SharedChange &change) {
-            return target.find(change->write.key) != nullptr;
+    // Only put() merges with what is pending, but add() is much faster.
+    PendingChanges &pending = m_keys.pending();
+    if (std::ranges::none_of(changes, [&pending](const SharedChange &change) {
+            return pending.stage().find(change->write.key) || pending.drafts().contains(change->write.key);
         })) {
-        target.add(changes);
+        (void)pending.add(changes); // nothing is in its way
     } else {
         std::vector<Write> writes;
         writes.reserve(size_t(changes.size()));
         for (const SharedChange &change : changes)
             writes.push_back(change->write);
-        target.put(writes);
+        if (const QByteArray key = pending.put(writes, pending.stage().changes()).blockedKey;
+            !key.isEmpty()) {
+            m_problem = PendingText::blocked(key);
+            return updateStatus();
+        }
     }
     m_matches->keys().clear();
     m_matches->keys().forgetUnchecked();

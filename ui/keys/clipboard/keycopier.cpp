@@ -16,6 +16,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/values/exittext.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/chosenshell.h"
 
@@ -30,14 +31,6 @@
 namespace etcdscope {
 
 namespace {
-
-void putOnClipboard(const QByteArray &bytes, const QString &text)
-{
-    auto *const data = newValueMimeData(text);
-    if (text.toUtf8() != bytes)
-        data->setData(QStringLiteral("application/octet-stream"), bytes);
-    QGuiApplication::clipboard()->setMimeData(data);
-}
 
 bool isText(const QByteArray &value)
 {
@@ -123,6 +116,7 @@ void KeyCopier::copyRemove(const QByteArrayList &keys)
 
 void KeyCopier::copyCommands(const QByteArrayList &keys, const Command &command)
 {
+    m_exit = {};
     QStringList lines;
     for (const QByteArray &key : keys) {
         const auto line = command(key);
@@ -164,14 +158,16 @@ void KeyCopier::copyValues(const QByteArrayList &keys)
     withEntries(keys, [this](const std::vector<Entry> &entries) {
         if (entries.size() == 1) {
             const QByteArray &value = entries.front().value;
-            putOnClipboard(value, isText(value) ? wholeText(value) : hexText(value));
             const QString size = formatExactSize(value.size());
+            QString note = isText(value) ? tr("Value copied, %1").arg(size)
+                                         : tr("Binary value copied as hexadecimal, %1").arg(size);
 #ifdef Q_OS_WIN
             if (isText(value) && value.count('\n') > value.count("\r\n"))
-                return emit noted(tr("Value copied, %1. Other programs get CRLF line endings.").arg(size));
+                note = tr("Value copied, %1. Other programs get CRLF line endings.").arg(size);
 #endif
-            emit noted(isText(value) ? tr("Value copied, %1").arg(size)
-                                     : tr("Binary value copied as hexadecimal, %1").arg(size));
+            const QString text = isText(value) ? wholeText(value) : hexText(value);
+            emit noted(etcdscope::copyValues(text, std::exchange(m_exit, {}), note,
+                                             text.toUtf8() == value ? QByteArray() : value));
             return;
         }
         QStringList lines;
@@ -285,6 +281,7 @@ void KeyCopier::copyRevisions(const QByteArrayList &keys)
         QStringList lines;
         for (const Entry &entry : entries)
             lines += QString::number(entry.modRevision);
+        m_exit = {}; // no value leaves
         const QString one = m_store.features().history ? tr("Revision copied: %1") : tr("Index copied: %1");
         put(lines, lines.size() == 1 ? one.arg(lines.first())
                                      : tr("%1 numbers copied").arg(formatNumber(lines.size())));
@@ -295,6 +292,7 @@ void KeyCopier::withEntries(const QByteArrayList &keys, const Use &use)
 {
     m_toRead = keys;
     m_read.clear();
+    m_exit = {};
     m_use = use;
     readNext();
 }
@@ -314,16 +312,17 @@ void KeyCopier::readNext()
             emit noted(tr("Nothing was copied. %1").arg(errorSentence(result.error())));
             return;
         }
-        if (result->entry)
-            m_read.push_back(*result->entry);
+        if (const std::optional<Entry> &entry = result->entry) {
+            m_read.push_back(*entry);
+            m_exit.passExact(entry->value, m_link.keys().preferences().rules().ruleOf(entry->key).encoding);
+        }
         readNext();
     });
 }
 
 void KeyCopier::put(const QStringList &lines, const QString &note)
 {
-    copyValueText(lines.join(QLatin1Char('\n')));
-    emit noted(note);
+    emit noted(etcdscope::copyValues(lines.join(QLatin1Char('\n')), std::exchange(m_exit, {}), note));
 }
 
 } // namespace etcdscope

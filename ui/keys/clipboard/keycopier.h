@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/commands/shellcommand.h"
 #include "core/store/keystore.h"
+#include "core/values/valueexit.h"
 
 #include <QByteArrayList>
 #include <QObject>
@@ -80,6 +81,7 @@ private:
     Call<ReadResult> m_reading;
     QByteArrayList m_toRead;
     std::vector<Entry> m_read;
+    ValueExit m_exit; // of m_read
     Use m_use;
 };
 

@@ -5,9 +5,11 @@
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/typingguard.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/review/resolvepage.h"
+#include "ui/text/pendingtext.h"
 #include "ui/widgets/listandpage.h"
 
 #include <utility>
@@ -20,7 +22,8 @@ ConflictResolver::ConflictResolver(const OpenKey &key, KeyNavigator &navigator, 
     , m_navigator(navigator)
     , m_panel(navigator.panel())
 {
-    connect(&m_panel.page(), &KeyPage::resolveRequested, this, [this] { open(m_key.key()); });
+    connect(&m_panel.page(), &KeyPage::resolveRequested, this,
+            [this](bool isBySave) { open(m_key.key(), isBySave); });
     connect(&key, &OpenKey::opened, this, &ConflictResolver::followKey);
     connect(&key, &OpenKey::factsChanged, this, &ConflictResolver::followKey);
     connect(&key.keys().drafts(), &DraftStore::changed, this, &ConflictResolver::followDraft);
@@ -31,7 +34,7 @@ bool ConflictResolver::hasConflict() const
     return m_key.isOvertaken() && m_key.current();
 }
 
-void ConflictResolver::open(const QByteArray &key)
+void ConflictResolver::open(const QByteArray &key, bool isBySave)
 {
     m_awaited.clear();
     m_key.keys().drafts().collect(key);
@@ -47,7 +50,8 @@ void ConflictResolver::open(const QByteArray &key)
         leave(); // the merge would drop the text that has the error
         return keyPage.editor().goToProblem();
     }
-    keyPage.compare(); // disables Save, Stage and Discard
+    keyPage.setResolving(true);
+    page.setFocusesBack(isBySave);
     present(page);
     m_navigator.turnToPanel().showPage(&page);
     ListAndPage::setFullWidth(page);
@@ -71,16 +75,30 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
     });
     // The key's editor gets all that was typed as one undo step.
     connect(page, &ResolvePage::replaced, this, [this, page, key, &drafts] {
+        m_panel.page().setResolving(false);
         if (std::exchange(m_edited, nullptr) == page && drafts.contains(key))
             drafts.replace(Draft(*drafts.find(key)));
     });
-    connect(page, &ResolvePage::left, this, &ConflictResolver::leave);
+    connect(page, &ResolvePage::left, this, [this, page] { goBack(*page); });
+    connect(new TypingGuard(*page), &TypingGuard::typed, this, [this, page](const QString &text) {
+        goBack(*page);
+        m_panel.page().resumeTyping(text);
+    });
+    connect(page, &ResolvePage::overwriteRequested, this, [this] {
+        leave();
+        m_panel.page().startOverwrite();
+    });
+    connect(page, &ResolvePage::discardRequested, this, [this] {
+        leave();
+        m_panel.page().revert();
+    });
     connect(page, &ResolvePage::resolved, this, &ConflictResolver::finish);
     return *page;
 }
 
 void ConflictResolver::present(ResolvePage &page)
 {
+    page.setCause(PendingText::overtaken(m_key.author(), m_key.base(), m_key.current(), m_key.features()));
     page.present(*m_key.draft(), *m_key.current(),
                  m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
 }
@@ -120,8 +138,20 @@ void ConflictResolver::finish(const Draft &result, bool stages)
     stages ? page.stage() : page.startSave();
 }
 
+void ConflictResolver::goBack(ResolvePage &page)
+{
+    page.flush();
+    const std::optional<Draft> result = page.result();
+    if (result)
+        m_edited = nullptr;
+    leave();
+    if (result)
+        m_key.keys().drafts().replace(*result);
+}
+
 void ConflictResolver::leave()
 {
+    m_panel.page().setResolving(false);
     m_panel.showKey();
     m_panel.page().backToEditor();
     m_panel.focusValue();

@@ -27,8 +27,9 @@ public:
 
     /// Of the open key.
     [[nodiscard]] bool hasConflict() const;
-    /// Shows the page once `key` is open and read, if its draft is in conflict.
-    void open(const QByteArray &key);
+    /// Shows the page once `key` is open and read, if its draft is in conflict. See
+    /// KeyPage::resolveRequested().
+    void open(const QByteArray &key, bool isBySave = false);
 
 private:
     [[nodiscard]] ResolvePage &pageOf(const QByteArray &key);
@@ -36,6 +37,7 @@ private:
     void followKey();
     void followDraft(const QByteArray &key);
     void finish(const Draft &result, bool stages);
+    void goBack(ResolvePage &page);
     void leave();
 
     const OpenKey &m_key;

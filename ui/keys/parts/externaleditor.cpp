@@ -81,11 +81,10 @@ ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPa
     m_status->setClosable(false);
     connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
     connect(&key, &OpenKey::opened, this, &ExternalEditor::update);
-    connect(&key, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
-        if (ExternalEdit *edit = editOf(outcome.key);
-            edit && !isDeletion && outcome.kind == WriteOutcome::Kind::Done)
-            edit->saved(outcome);
-    });
+    // Queued, because the tab of a renamed key is released before its edit has followed.
+    connect(&page, &KeyPage::released, this, &ExternalEditor::release, Qt::QueuedConnection);
+    connect(&key.keys().pending(), &PendingChanges::renamed, this, &ExternalEditor::update,
+            Qt::QueuedConnection);
     // Queued, so that the stored drafts are restored first.
     connect(&session, &Session::statusChanged, this, &ExternalEditor::recover, Qt::QueuedConnection);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, &ExternalEditor::recover,
@@ -136,6 +135,8 @@ void ExternalEditor::open()
                         {.owner = owner(),
                          .draft = m_key.draft() ? *m_key.draft() : fresh,
                          .encoding = m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding}};
+    if (!m_key.draft())
+        prepared.record.draft = fresh;
     prepared.record.encoding.secrets = m_key.keys().preferences().rules().secrets();
     m_opening = onWorker(
         this,
@@ -167,8 +168,8 @@ void ExternalEditor::confirm(Prepared prepared)
         (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
                            : tr("Write %1 from the production cluster %2 to a temporary file?"))
             .arg(printable(prepared.record.draft.key.left(200)), m_target.text()),
-        tr("The file is not encrypted, and only you can read it. It is removed when you save or discard the "
-           "edit. Your editor may keep its own copies."));
+        tr("The file is not encrypted, and only you can read it. It is removed when you close the key's "
+           "tab and have no unsaved edit. Your editor may keep its own copies."));
     QPushButton *const accept = question->addButton(tr("Open in External Editor"), QMessageBox::AcceptRole);
     accept->setObjectName(QStringLiteral("externalConsent.open"));
     QPushButton *const cancel = question->addButton(tr("Cancel"), QMessageBox::RejectRole);
@@ -183,8 +184,10 @@ void ExternalEditor::launch(const Prepared &prepared)
     const ExternalRecord &record = prepared.record;
     // A file that is open already gets what was typed here, unless it has text that the draft lacks.
     if (ExternalEdit *const edit = editOf(record.draft.key)) {
-        if (edit->readNow() || edit->record().draft.value != record.exported ||
-            edit->record().fileValue == record.exported) {
+        const bool hasNewerText = edit->readNow() || (m_key.keys().drafts().contains(edit->key()) &&
+                                                      edit->record().draft.value != record.exported);
+        if (hasNewerText ||
+            (edit->record().fileText == record.fileText && edit->record().draft.base == record.draft.base)) {
             startEditor(prepared.commandLine);
             return;
         }
@@ -244,6 +247,13 @@ void ExternalEditor::end(ExternalEdit *edit)
     edit->stop();
     edit->deleteLater();
     update();
+}
+
+void ExternalEditor::release(const QByteArray &key)
+{
+    ExternalEdit *const edit = editOf(key);
+    if (edit && !edit->readNow() && !m_key.keys().drafts().contains(key))
+        end(edit);
 }
 
 void ExternalEditor::recover()

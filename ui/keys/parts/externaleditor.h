@@ -52,6 +52,7 @@ private:
     void sayNotStarted();
     ExternalEdit *follow(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record);
     void end(ExternalEdit *edit);
+    void release(const QByteArray &key);
     void recover();
     void update();
     void addButtons(ExternalEdit *edit);

@@ -24,6 +24,7 @@
 #include "ui/tables/tablepanel.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
@@ -178,7 +179,7 @@ void KeyPanel::showHistory()
         });
         connect(m_history, &KeyHistoryPage::restoreRequested, this, [this](bool stages) {
             showKey();
-            stages ? m_page->stage() : m_page->startSave();
+            stages ? m_page->stage(true) : m_page->startSave();
         });
     }
     m_history->present();
@@ -327,9 +328,9 @@ void KeyPanel::showDeleteKey(const QByteArray &key)
                 [this](const QByteArray &name, const std::optional<Entry> &entry) {
                     emit sheetLeft();
                     if (entry)
-                        m_key.remove(*entry);
+                        m_key.remove(*entry, m_deleteKey->consent());
                     else
-                        m_key.removeUnread(name);
+                        m_key.removeUnread(name, m_deleteKey->consent());
                 });
     }
     show(m_deleteKey);
@@ -347,7 +348,7 @@ void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
         connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
         connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
         connect(m_delete, &DeleteSheet::unreadChosen, this, [this](const QByteArray &key) {
-            m_key.removeUnread(key);
+            m_key.removeUnread(key, m_delete->consent());
             emit sheetLeft();
         });
     }
@@ -385,10 +386,8 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
 void KeyPanel::stage(const std::function<StagedChanges()> &changes)
 {
     inBackground(this, changes, [this](const StagedChanges &made) {
-        if (const qint64 leftOut = m_keys.stage().add(made); leftOut > 0)
-            m_kept->showMessage(
-                Severity::Warning,
-                tr("Not staged, because another change is staged already: %1.").arg(keysText(leftOut)));
+        if (const qint64 leftOut = m_keys.pending().add(made); leftOut > 0)
+            m_kept->showMessage(Severity::Warning, PendingText::skipped(leftOut));
         emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
                       int(m_keys.stage().counts().changes)));
     });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/parts/keytabs.h"
 
-#include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/keyeditor/commandplaces.h"
@@ -37,6 +36,7 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     panel.installEventFilter(this);
     connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
     connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
+    connect(&m_bar, &KeyTabBar::previewChanged, &panel.page(), &KeyPage::setPreviewKey);
     connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::update);
     connect(&m_bar, &KeyTabBar::released, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
@@ -54,10 +54,7 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
             entry.reset(); // a restored backup can have other values at the same revisions
     });
 
-    connect(&key.keys().bulk(), &BulkRunner::currentChanged, this, [this] {
-        if (const BulkRun *const run = m_key.keys().bulk().current(); run && run->kind() == BulkKind::Rename)
-            connect(run, &Job::finished, this, [this, run] { followRename(*run); });
-    });
+    connect(&key.keys().pending(), &PendingChanges::renamed, this, &KeyTabs::followRenames);
 
     const DraftStore *const drafts = &key.keys().drafts();
     const auto addTab = [this](const QByteArray &name) {
@@ -116,19 +113,16 @@ void KeyTabs::close(const QByteArrayList &keys)
         emit lastClosed();
 }
 
-void KeyTabs::followRename(const BulkRun &run)
+void KeyTabs::followRenames(const Stage::Renames &renames)
 {
-    const BulkPlan &plan = run.plan();
     const QByteArrayList pinned = m_bar.pinnedKeys();
     for (const QByteArray &key : pinned) {
-        const quint32 number = plan.lowerBound(key);
-        if (number == plan.size() || plan.key(number) != key || run.outcomeOf(number) != KeyOutcome::Done ||
-            m_key.keys().drafts().contains(key))
+        const auto to = renames.constFind(key);
+        if (to == renames.cend() || m_key.keys().drafts().contains(key))
             continue;
-        const QByteArray newName = static_cast<const BulkCopy &>(run).mapping().nameFor(plan, number);
-        m_bar.rename(key, newName);
+        m_bar.rename(key, to->key);
         if (key == m_key.key())
-            m_bar.isActive() ? emit showRequested(newName, false) : open(newName);
+            m_bar.isActive() ? emit showRequested(to->key, false) : open(to->key);
     }
 }
 

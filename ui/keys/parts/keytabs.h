@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/store/entry.h"
+#include "core/edit/stage/stage.h"
 
 #include <QByteArrayList>
 #include <QHash>
@@ -11,7 +11,6 @@
 
 namespace etcdscope {
 
-class BulkRun;
 class CommandPlaces;
 class KeyPanel;
 class KeyTabBar;
@@ -51,7 +50,7 @@ protected:
 
 private:
     void update();
-    void followRename(const BulkRun &run);
+    void followRenames(const Stage::Renames &renames);
 
     OpenKey &m_key;
     KeyTabBar &m_bar;

@@ -175,7 +175,7 @@ void ManifestView::copy()
     const bool hasMasks = text.contains(QString::fromUtf8(secretMask));
     if (hasMasks)
         text.prepend(QLatin1String("# ") + tr("Secret values are masked.") + u'\n');
-    copyValueText(text);
+    copyShownText(text);
     if (hasMasks)
         emit masksCopied();
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/window/kubernetesquestion.h"
+#include "ui/window/writequestion.h"
 
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
@@ -7,6 +7,7 @@
 #include "core/values/kubernetesobject.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/problemtext.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
@@ -127,6 +128,21 @@ public:
     }
 };
 
+QStringList problemParagraphs(const ProblemReport &report)
+{
+    constexpr qsizetype maxListed = 5;
+    QStringList paragraphs;
+    for (const ProblemReport::Row &row : report.rows) {
+        if (row.problem.interrupts() && paragraphs.size() < maxListed)
+            paragraphs += shortName(row.key) + u'\n' + ProblemText::sentence(row.problem);
+    }
+    if (report.problemKeys > 1)
+        paragraphs += ProblemText::summary(report);
+    if (report.changedSecrets > 0)
+        paragraphs += ProblemText::changedSecrets(report);
+    return paragraphs;
+}
+
 /// This runs on the GUI thread, so a huge custom resource is not followed to its end.
 ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, const EncryptionKeys *keys)
 {
@@ -139,15 +155,15 @@ ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, co
 
 } // namespace
 
-void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view)
+void WriteQuestion::install(Session &session, KeySpace &keys, QWidget &view)
 {
     if (keys.guard().hasQuestion())
         return;
-    const auto ask = [&session, view = QPointer(&view)](const WriteEffects &effects) {
+    const auto ask = [&session, view = QPointer(&view)](const WriteFindings &findings) {
         if (!view)
             return answered<bool>(false);
         const Promise<bool> promise;
-        auto *const question = new KubernetesQuestion(session, effects, *view);
+        auto *const question = new WriteQuestion(session, findings, *view);
         promise.onCancel([question = QPointer(question)] {
             if (question)
                 question->reject();
@@ -157,26 +173,40 @@ void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view
         question->open();
         return promise.call();
     };
-    keys.guard().setQuestion(ask, [&keys](const QByteArray &key, const QByteArray &value) {
-        return readingOfObject(key, value, keys.preferences().rules().encryptionKeys().get());
-    });
+    keys.guard().setQuestion(ask, session.settings().environment.isProduction(),
+                             [&keys](const QByteArray &key, const QByteArray &value) {
+                                 return readingOfObject(key, value,
+                                                        keys.preferences().rules().encryptionKeys().get());
+                             });
 }
 
-KubernetesQuestion::KubernetesQuestion(Session &session, const WriteEffects &effects, QWidget &view)
-    : QMessageBox(Warning, tr("Kubernetes Objects"), {}, NoButton, &view)
-    , m_confirm(addButton(effects.onlyDeletes() ? tr("Delete Anyway") : tr("Write Anyway"), DestructiveRole))
+WriteQuestion::WriteQuestion(Session &session, const WriteFindings &findings, QWidget &view)
+    : QMessageBox(Warning, tr("Review"), {}, NoButton, &view)
+    , m_confirm(addButton(tr("Write Anyway"), DestructiveRole))
 {
-    setObjectName(QStringLiteral("kubernetesQuestion"));
+    setObjectName(QStringLiteral("writeQuestion"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setPlainText(*this, tr("Bypass the Kubernetes API server in %1?").arg(WriteTarget(session).text()),
-                 EffectText::all(effects));
-    m_confirm->setObjectName(QStringLiteral("kubernetesConfirm"));
+    const bool concernsApiServer = !findings.effects.findings().empty();
+    QStringList paragraphs = problemParagraphs(findings.problems);
+    if (concernsApiServer)
+        paragraphs += EffectText::all(findings.effects);
+    if (concernsApiServer && findings.effects.onlyDeletes())
+        m_confirm->setText(tr("Delete Anyway"));
+    else if (!concernsApiServer && !findings.problems.interrupts())
+        m_confirm->setText(tr("Write"));
+    if (findings.isProduction)
+        paragraphs += tr("This is a production cluster.");
+    setPlainText(*this,
+                 (concernsApiServer ? tr("Bypass the Kubernetes API server in %1?") : tr("Write to %1?"))
+                     .arg(WriteTarget(session).text()),
+                 paragraphs.join(QLatin1String("\n\n")));
+    m_confirm->setObjectName(QStringLiteral("writeConfirm"));
     m_confirm->setAutoDefault(false);
     m_confirm->setToolTip(tr("Click, or press Space. Enter does not confirm."));
     m_confirm->installEventFilter(this);
     setButtonRole(*m_confirm, etcdscope::ButtonRole::Danger);
     QPushButton *const cancel = addButton(tr("Cancel"), RejectRole);
-    cancel->setObjectName(QStringLiteral("kubernetesCancel"));
+    cancel->setObjectName(QStringLiteral("writeCancel"));
     setDefaultButton(cancel);
     setEscapeButton(cancel);
     constexpr int textWidth = 600; // at its own width, a box of several paragraphs outgrows a small screen
@@ -185,7 +215,7 @@ KubernetesQuestion::KubernetesQuestion(Session &session, const WriteEffects &eff
 }
 
 /// The button may appear just where the user has double-clicked.
-bool KubernetesQuestion::eventFilter(QObject *watched, QEvent *event)
+bool WriteQuestion::eventFilter(QObject *watched, QEvent *event)
 {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
     const bool isTooEasy =

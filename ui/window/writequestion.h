@@ -7,14 +7,14 @@ namespace etcdscope {
 
 class KeySpace;
 class Session;
-class WriteEffects;
+struct WriteFindings;
 
-/// The question of a WriteGuard: it says what a Kubernetes API server will make of a write. Enter and Escape
+/// The question of a WriteGuard: it shows the findings of a review that no sheet has shown. Enter and Escape
 /// never confirm it, because it appears just after the user has confirmed something else.
-class KubernetesQuestion final : public QMessageBox
+class WriteQuestion final : public QMessageBox
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(KubernetesQuestion)
+    Q_DISABLE_COPY_MOVE(WriteQuestion)
 
 public:
     /// Gives the guard of a key space of `session` its question, unless it has one. The questions appear over
@@ -25,7 +25,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    KubernetesQuestion(Session &session, const WriteEffects &effects, QWidget &view);
+    WriteQuestion(Session &session, const WriteFindings &findings, QWidget &view);
 
     QPushButton *m_confirm;
 };

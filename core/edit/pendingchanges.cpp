@@ -1,0 +1,402 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/pendingchanges.h"
+
+#include "core/edit/journal.h"
+#include "core/edit/savedwork.h"
+#include "core/preferences/preferences.h"
+#include "core/values/valuemerge.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// `change` is one of `all`. The edit of a renamed key goes back to the old name.
+std::optional<Draft> draftOfChange(const StagedChange &change, const StagedChanges &all)
+{
+    const Write &write = change.write;
+    if (write.wanted != Write::Wanted::Value || change.undoes != 0 || !change.indexedRows.isEmpty())
+        return {};
+    const SharedChange oldName = changeOf(all, write.partner);
+    const Write &origin = oldName ? oldName->write : write;
+    if (origin.expected && origin.expected->value == write.value)
+        return {};
+    Draft draft{.key = origin.key,
+                .base = origin.expected.value_or(Entry{.key = origin.key}),
+                .isNew = !origin.expected,
+                .value = write.value};
+    if (draft.isNew) {
+        draft.lease = write.lease;
+        draft.timeToLive = write.timeToLive;
+    }
+    return draft;
+}
+
+void keepAsDraft(Draft draft, DraftStore &drafts)
+{
+    const Draft *const newer = drafts.find(draft.key);
+    if (!newer) {
+        drafts.replace(draft);
+    } else if (newer->isNew && draft.isNew) {
+        draft.value = newer->value;
+        draft.unencodedText = newer->unencodedText;
+        drafts.put(draft);
+    }
+}
+
+bool stagesValue(const SharedChange &change, const QByteArray &value)
+{
+    return change && change->write.wanted == Write::Wanted::Value && change->write.value == value;
+}
+
+/// The value on which an edit of the key builds, if the change gives one.
+std::optional<QByteArray> stagedValueOf(const SharedChange &change)
+{
+    return change && change->write.wanted == Write::Wanted::Value ? std::optional(change->write.value)
+                                                                  : std::nullopt;
+}
+
+bool decidesValue(const SharedChange &change)
+{
+    return change && change->write.wanted != Write::Wanted::Unchanged;
+}
+
+} // namespace
+
+PendingChanges::PendingChanges(Journal &journal, const Preferences &preferences)
+    : m_journal(journal)
+    , m_preferences(preferences)
+{
+    m_following.setSingleShot(true);
+    connect(&m_following, &QTimer::timeout, this, &PendingChanges::followRenames);
+    connect(&journal, &Journal::renamed, this,
+            [this](const QByteArray &from, const QByteArray &to, Position at) {
+                m_renames.insert(from, {to, at});
+                if (!m_following.isActive())
+                    m_following.start(0);
+            });
+}
+
+bool PendingChanges::hasValue(const QByteArray &key) const
+{
+    return m_drafts.contains(key) || decidesValue(m_stage.find(key));
+}
+
+PendingChanges::Merged PendingChanges::merged(const QByteArray &key, const QByteArray &base,
+                                              const QByteArray &mine, const QByteArray &theirs) const
+{
+    constexpr qsizetype maxMerged = qsizetype(256) * 1024; // bytes; this runs on the GUI thread
+    if (mine == base || mine == theirs || theirs == base)
+        return {theirs == base ? mine : theirs, true};
+    if (mine.size() > maxMerged || theirs.size() > maxMerged)
+        return {mine};
+    const ValueMerge merge = mergeValues(base, mine, theirs, m_preferences.rules().ruleOf(key).encoding);
+    return {merge.bytes, merge.isWhole};
+}
+
+/// Whether the unsaved edit of the key, if any, can take the write in.
+bool PendingChanges::fitsEdit(const Write &write)
+{
+    if (write.wanted != Write::Wanted::Value || !m_drafts.contains(write.key))
+        return true;
+    m_drafts.collect(write.key);
+    const Draft *const draft = m_drafts.find(write.key);
+    if (!draft)
+        return true;
+    const QByteArray before = stagedValueOf(m_stage.find(write.key)).value_or(draft->base.value);
+    return !draft->unencodedText && draft->base.value == write.expected.value_or(Entry()).value &&
+           draft->isNew == !write.expected && merged(write.key, before, draft->value, write.value).isWhole;
+}
+
+/// Puts into the unsaved edits what has changed on the stage below them.
+void PendingChanges::followStage(const StagedChanges &before)
+{
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited) {
+        const SharedChange was = changeOf(before, key);
+        const SharedChange now = m_stage.find(key);
+        // Typed text that leaves the stage stays in the edit, and so does a value that is deleted or renamed.
+        const bool staysInEdit = !stagedValueOf(now) && (decidesValue(now) || (was && was->write.isTyped));
+        if (was == now || staysInEdit || (!stagedValueOf(was) && !stagedValueOf(now)))
+            continue;
+        m_drafts.collect(key);
+        const Draft *const draft = m_drafts.find(key);
+        if (!draft || draft->unencodedText)
+            continue;
+        Draft next = stagedValueOf(now) ? draft->rebased(now->write.expected) : *draft;
+        const QByteArray from = stagedValueOf(was).value_or(draft->base.value);
+        const bool losesTyped = was && was->write.isTyped && stagesValue(was, draft->value);
+        next.value =
+            losesTyped
+                ? draft->value
+                : merged(key, from, draft->value, stagedValueOf(now).value_or(draft->base.value)).value;
+        if (next.value != draft->value || next.base != draft->base)
+            m_drafts.replace(next);
+    }
+}
+
+void PendingChanges::keepReplacedValues(const StagedChanges &before)
+{
+    qsizetype kept = 0;
+    for (qsizetype i = 0; m_stage.counts().deletions > 0 && i < before.size(); ++i) {
+        const StagedChange &change = *before[i];
+        const SharedChange now = change.write.expected ? m_stage.find(change.write.key) : nullptr;
+        if (!now || now->write.wanted != Write::Wanted::Gone || !now->write.partner.isEmpty())
+            continue;
+        if (const auto draft = draftOfChange(change, before);
+            draft && (change.write.isTyped || ++kept <= maxUnstagedEdits))
+            keepAsDraft(*draft, m_drafts);
+    }
+}
+
+PendingChanges::Put PendingChanges::put(const std::vector<Write> &writes, const StagedChanges &seen,
+                                        const std::map<QByteArray, QByteArrayList> &indexedRows)
+{
+    for (const Write &write : writes) {
+        const SharedChange staged = m_stage.find(write.key);
+        const SharedChange known = changeOf(seen, write.key);
+        const bool replacesUnseen =
+            write.wanted == Write::Wanted::Value && decidesValue(staged) &&
+            !indexedRows.contains(write.key) &&
+            !(decidesValue(known) && known->write.valueAfter() == staged->write.valueAfter());
+        if (replacesUnseen || !fitsEdit(write))
+            return {write.key};
+    }
+    const StagedChanges before = m_stage.changes();
+    const qint64 leftOut = m_stage.put(writes, indexedRows);
+    followStage(before);
+    keepReplacedValues(before);
+    return {.leftOut = leftOut};
+}
+
+qint64 PendingChanges::add(const StagedChanges &changes)
+{
+    QSet<QByteArray> blocked;
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited) {
+        if (const SharedChange change = changeOf(changes, key); change && !fitsEdit(change->write))
+            blocked += key;
+    }
+    StagedChanges fitting = changes;
+    if (!blocked.isEmpty())
+        fitting.removeIf([&blocked](const SharedChange &change) {
+            return blocked.contains(change->write.key) || blocked.contains(change->write.partner);
+        });
+    const StagedChanges before = m_stage.changes();
+    const qint64 leftOut = m_stage.add(fitting);
+    followStage(before);
+    keepReplacedValues(before);
+    return leftOut + blocked.size();
+}
+
+qint64 PendingChanges::addUnstaged(StagedChanges &changes)
+{
+    const qsizetype leftOut = changes.removeIf([this](const SharedChange &change) {
+        return m_stage.find(change->write.key) || !fitsEdit(change->write);
+    });
+    return leftOut + add(changes);
+}
+
+QByteArrayList PendingChanges::stageEdits(const QByteArrayList &keys, bool isVerbatim)
+{
+    std::vector<Write> writes;
+    QByteArrayList moved;
+    QByteArrayList kept;
+    for (const QByteArray &key : keys) {
+        const Draft *const draft = m_drafts.find(key);
+        if (!draft)
+            continue;
+        Write write = draft->write();
+        write.isVerbatim = isVerbatim;
+        if (write.hadExpiry && !write.changesExpiry())
+            write.restoreExpiry(draft->base); // Changes asks for a TTL if the lease has ended
+        if (const SharedChange staged = m_stage.find(key);
+            staged && staged->write.wanted == Write::Wanted::Gone) {
+            const SharedChange newName = m_stage.find(staged->write.partner);
+            const Merged both = newName && !m_drafts.contains(newName->write.key)
+                                    ? merged(key, draft->base.value, draft->value, newName->write.value)
+                                    : Merged();
+            if (!both.isWhole) {
+                kept += key;
+                continue;
+            }
+            write = {.key = newName->write.key, .value = both.value, .isTyped = true};
+        }
+        writes.push_back(write);
+        moved += key;
+    }
+    m_stage.put(writes);
+    for (const QByteArray &key : std::as_const(moved))
+        m_drafts.remove(key);
+    return kept;
+}
+
+PendingChanges::Unstaged PendingChanges::unstage(const Test &test)
+{
+    const StagedChanges before = m_stage.changes();
+    const qint64 count = m_stage.counts().changes;
+    // A draft that is there first spares an open editor the old value, which would end its undo steps.
+    for (const SharedChange &change : before) {
+        const bool isNeeded = change->write.isTyped && test(*change) && !m_drafts.contains(change->write.key);
+        if (const auto draft =
+                isNeeded && !change->isNewName() ? draftOfChange(*change, before) : std::nullopt)
+            m_drafts.put(*draft);
+    }
+    m_stage.dropIf(test);
+    Unstaged unstaged{.changes = count - m_stage.counts().changes};
+    for (const SharedChange &change : before) {
+        if ((!change->write.isTyped && unstaged.changes > maxUnstagedEdits) ||
+            m_stage.find(change->write.key))
+            continue;
+        std::optional<Draft> draft = draftOfChange(*change, before);
+        if (!draft)
+            continue;
+        ++unstaged.edits;
+        // An edit under the old name of a renamed key does not contain the value of the new name.
+        const Draft *const other = change->isNewName() ? m_drafts.find(draft->key) : nullptr;
+        if (!other) {
+            keepAsDraft(*draft, m_drafts);
+            continue;
+        }
+        m_drafts.remember(*draft);
+        Draft both = *other;
+        both.value = merged(both.key, draft->base.value, both.value, draft->value).value;
+        m_drafts.replace(both);
+    }
+    return unstaged;
+}
+
+void PendingChanges::discardStaged(const Test &test)
+{
+    const StagedChanges before = m_stage.changes();
+    m_stage.dropIf(test);
+    followStage(before);
+}
+
+void PendingChanges::discard(const QByteArray &key)
+{
+    if (const SharedChange staged = m_stage.find(key); decidesValue(staged))
+        unstage([&staged](const StagedChange &change) { return &change == staged.get(); });
+    m_drafts.discard(key);
+}
+
+void PendingChanges::undoStaging()
+{
+    const StagedChanges before = m_stage.changes();
+    m_stage.undoLast();
+    followStep(before, true);
+}
+
+void PendingChanges::redoStaging()
+{
+    const StagedChanges before = m_stage.changes();
+    m_stage.redo();
+    followStep(before, false);
+}
+
+void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
+{
+    followStage(before);
+    for (const SharedChange &change : before) {
+        if (!change->write.isTyped)
+            continue;
+        const SharedChange now = m_stage.find(change->write.key);
+        if (isUndo ? stagesValue(now, change->write.value) : bool(now))
+            continue;
+        if (const auto draft = draftOfChange(*change, before))
+            keepAsDraft(*draft, m_drafts);
+    }
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited) {
+        const Draft *const draft = m_drafts.find(key);
+        if (draft && !draft->unencodedText && stagesValue(m_stage.find(key), draft->value))
+            m_drafts.remove(key);
+    }
+}
+
+bool PendingChanges::settle(const SharedChange &seen, const QByteArray &value)
+{
+    const StagedChanges before = m_stage.changes();
+    const bool isSettled = m_stage.rebase(seen, value);
+    followStage(before);
+    return isSettled;
+}
+
+bool PendingChanges::restore(const SavedWork &work, TemplateStore &templates)
+{
+    return restoreWork(work, m_drafts, m_journal, m_stage, templates);
+}
+
+void PendingChanges::settleEdit(const Write &written, Position at)
+{
+    const Draft *const edit = written.wanted == Write::Wanted::Value ? m_drafts.find(written.key) : nullptr;
+    if (edit && edit->value == written.value && !edit->unencodedText)
+        return m_drafts.remove(written.key);
+    if (!edit || edit->base.value != written.expected.value_or(Entry()).value)
+        return;
+    Draft next = *edit;
+    next.isNew = false;
+    next.base.value = written.value;
+    next.base.modRevision = at.value;
+    m_drafts.put(next);
+}
+
+void PendingChanges::settleStaged(const Write &saved, const SharedChange &included)
+{
+    const SharedChange staged = m_stage.find(saved.key);
+    if (!staged)
+        return;
+    Write rest = staged->write;
+    const bool isIncluded = included && rest.valueAfter() == included->write.value;
+    if (isIncluded && !(rest.expected && rest.changesExpiry()))
+        return m_stage.update({{staged, nullptr}});
+    if (isIncluded || (rest.wanted == Write::Wanted::Unchanged && saved.expected &&
+                       saved.expected->value == rest.expected.value_or(Entry()).value)) {
+        rest.wanted = Write::Wanted::Unchanged;
+        rest.expected->value = saved.value;
+        m_stage.update({{staged, sharedChange({rest})}});
+    }
+}
+
+void PendingChanges::removeWritten(const StagedChanges &changes)
+{
+    std::vector<Stage::Replacement> removals;
+    for (const SharedChange &change : changes)
+        removals.emplace_back(change, nullptr);
+    m_stage.update(std::move(removals));
+}
+
+void PendingChanges::followRenames()
+{
+    const Stage::Renames renames = std::exchange(m_renames, {});
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited) {
+        const auto to = renames.constFind(key);
+        if (to == renames.cend() || m_drafts.contains(to->key))
+            continue;
+        m_drafts.collect(key);
+        if (!m_drafts.contains(key))
+            continue;
+        Draft draft = *m_drafts.find(key);
+        draft.key = draft.base.key = to->key;
+        // A staged rename may have changed the value too. If that does not merge, the edit is in conflict.
+        const JournalEntry *const old = m_journal.lastWriteOf(key, to->position.value - 1);
+        const JournalEntry *const now = m_journal.lastWriteOf(to->key, to->position.value - 1);
+        if (old && old->before && now && now->after && old->before->value == draft.base.value) {
+            const Merged both = merged(key, draft.base.value, draft.value, *now->after);
+            if (both.isWhole && (!draft.unencodedText || both.value == draft.value)) {
+                draft.value = both.value;
+                draft.base.value = *now->after;
+                draft.base.modRevision = to->position.value;
+            }
+        }
+        m_drafts.restore(draft);
+        m_drafts.remove(key);
+    }
+    m_stage.followRenames(renames);
+    emit renamed(renames);
+}
+
+} // namespace etcdscope

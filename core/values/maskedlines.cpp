@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/maskedlines.h"
+
+#include "core/values/secret.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QSet>
+
+#include <algorithm>
+#include <span>
+#include <string_view>
+
+namespace etcdscope {
+
+namespace {
+
+/// The part of a secret in one line.
+struct LineMask
+{
+    qsizetype begin = 0;
+    qsizetype end = 0;
+    SecretSpan secret = {};
+    bool isChanged = false;
+
+    [[nodiscard]] QByteArrayView in(const QByteArray &text) const
+    {
+        return QByteArrayView(text).sliced(begin, end - begin);
+    }
+};
+
+std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans)
+{
+    std::ranges::sort(spans, {}, &SecretSpan::begin);
+    std::vector<SecretSpan> united;
+    for (const SecretSpan span : spans) {
+        if (!united.empty() && span.begin <= united.back().end)
+            united.back().end = std::max(united.back().end, span.end);
+        else
+            united.push_back(span);
+    }
+    return united;
+}
+
+std::vector<LineMask> lineMasksOf(const QByteArray &text, const std::vector<SecretSpan> &spans)
+{
+    std::vector<LineMask> masks;
+    for (const SecretSpan span : unitedSpans(spans)) {
+        for (qsizetype at = span.begin; at < span.end; ++at) {
+            if (std::string_view(" \t\r\n").find(text[at]) != std::string_view::npos)
+                continue;
+            const qsizetype begin = at;
+            while (at < span.end && text[at] != '\n' && text[at] != '\r')
+                ++at;
+            masks.push_back({begin, at, span});
+        }
+    }
+    return masks;
+}
+
+QByteArray textWithLineMasks(const QByteArray &text, const std::vector<LineMask> &masks)
+{
+    QByteArray masked;
+    qsizetype done = 0;
+    for (const LineMask &mask : masks) {
+        masked.append(QByteArrayView(text).sliced(done, mask.begin - done)).append(secretMask);
+        masked.append(mask.isChanged ? changedSecretMark : "");
+        done = mask.end;
+    }
+    return masked.append(QByteArrayView(text).sliced(done));
+}
+
+/// The secret itself, without the quotes and escapes of its file.
+QByteArray plainSecret(const QByteArray &text, SecretSpan span)
+{
+    const bool isInQuotes = span.begin > 0 && text[span.begin - 1] == '"' && text.mid(span.end, 1) == "\"";
+    const QByteArray secret = text.sliced(span.begin, span.end - span.begin);
+    if (!isInQuotes && !secret.startsWith('"'))
+        return secret;
+    const QJsonValue string =
+        QJsonDocument::fromJson(isInQuotes ? "[\"" + secret + "\"]" : '[' + secret + ']').array().at(0);
+    return string.isString() ? string.toString().toUtf8() : secret;
+}
+
+SecretSpan bytesOfLines(const QList<LineSpan> &lines, LineRange range)
+{
+    if (range.count == 0)
+        return {};
+    const LineSpan &last = lines[range.end() - 1];
+    return {lines[range.first].offset, last.offset + last.length};
+}
+
+std::span<LineMask> masksWithin(std::vector<LineMask> &masks, SecretSpan bytes)
+{
+    return {std::ranges::lower_bound(masks, bytes.begin, {}, &LineMask::begin),
+            std::ranges::lower_bound(masks, bytes.end, {}, &LineMask::begin)};
+}
+
+/// With as many masks on both sides they are compared in pairs, which also finds two that were swapped.
+void markChangedMasks(const Difference &difference, std::span<const LineMask> left, std::span<LineMask> right)
+{
+    QSet<QByteArrayView> former;
+    for (const LineMask &mask : left)
+        former.insert(mask.in(difference.left));
+    for (size_t i = 0; i < right.size() && !left.empty(); ++i) {
+        const QByteArrayView now = right[i].in(difference.right);
+        right[i].isChanged =
+            left.size() == right.size() ? left[i].in(difference.left) != now : !former.contains(now);
+    }
+}
+
+} // namespace
+
+QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
+                           QByteArrayList &hidden)
+{
+    const std::vector<LineMask> masks = lineMasksOf(text, spans);
+    for (size_t i = 0; i < masks.size(); ++i) {
+        const bool continues = i > 0 && masks[i - 1].secret == masks[i].secret;
+        hidden += continues ? hidden.constLast() : plainSecret(text, masks[i].secret);
+    }
+    return textWithLineMasks(text, masks);
+}
+
+Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> &left,
+                           const std::vector<SecretSpan> &right)
+{
+    std::vector<LineMask> leftMasks = lineMasksOf(difference.left, left);
+    std::vector<LineMask> rightMasks = lineMasksOf(difference.right, right);
+    std::vector<SecretSpan> allLeft = left;
+    std::vector<SecretSpan> allRight = right;
+    for (const DifferenceBlock &block : std::as_const(difference.blocks)) {
+        if (!block.equal)
+            continue;
+        const SecretSpan inLeft = bytesOfLines(difference.leftLines, block.left);
+        const SecretSpan inRight = bytesOfLines(difference.rightLines, block.right);
+        const qsizetype shift = inRight.begin - inLeft.begin;
+        for (const LineMask &mask : masksWithin(leftMasks, inLeft))
+            allRight.push_back({mask.begin + shift, mask.end + shift});
+        for (const LineMask &mask : masksWithin(rightMasks, inRight))
+            allLeft.push_back({mask.begin - shift, mask.end - shift});
+    }
+    leftMasks = lineMasksOf(difference.left, allLeft);
+    rightMasks = lineMasksOf(difference.right, allRight);
+    for (const DifferenceBlock &block : std::as_const(difference.blocks)) {
+        if (!block.equal)
+            markChangedMasks(difference,
+                             masksWithin(leftMasks, bytesOfLines(difference.leftLines, block.left)),
+                             masksWithin(rightMasks, bytesOfLines(difference.rightLines, block.right)));
+    }
+    qsizetype counted = -1; // the start of the last secret
+    for (const LineMask &mask : rightMasks) {
+        if (mask.isChanged && std::exchange(counted, mask.secret.begin) != mask.secret.begin)
+            ++difference.changedSecrets;
+    }
+    difference.left = textWithLineMasks(difference.left, leftMasks);
+    difference.right = textWithLineMasks(difference.right, rightMasks);
+    difference.leftLines = splitLines(difference.left);
+    difference.rightLines = splitLines(difference.right);
+    return difference;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/difference.h"
+#include "core/values/secretrules.h"
+
+#include <QByteArrayList>
+
+#include <vector>
+
+namespace etcdscope {
+
+// These put masks into texts, and keep the lines and their indentation: a secret of several lines gets a mask
+// in each. The spans may overlap, and come in any order.
+
+/// Appends to `hidden` the whole secret that each mask is a part of.
+[[nodiscard]] QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
+                                         QByteArrayList &hidden);
+/// Masks both sides of a line diff, and marks and counts the secrets that differ. An unchanged line is masked
+/// if either side has a secret in it.
+[[nodiscard]] Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> &left,
+                                         const std::vector<SecretSpan> &right);
+
+} // namespace etcdscope

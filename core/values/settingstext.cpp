@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/settingstext.h"
+
+#include <QString>
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+namespace etcdscope {
+
+SettingsText::SettingsText(QByteArrayView text, Use use)
+    : m_text(text)
+    , m_use(use)
+    , m_at(text.startsWith("\xef\xbb\xbf") ? 3 : 0)
+{
+}
+
+std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
+{
+    using enum Fault::Cause;
+    Setting setting;
+    for (;; nextLine()) {
+        if (!findSetting("#"))
+            return std::nullopt;
+        const bool isExported = skipExport();
+        setting = {.line = m_line, .nameBegin = m_at};
+        while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankAt(m_at) == 0)
+            ++m_at;
+        setting.nameEnd = m_at;
+        setting.name = m_text.sliced(setting.nameBegin, m_at - setting.nameBegin).toByteArray();
+        skipBlanks();
+        if (setting.name.isEmpty())
+            return fail(NoName, setting.line, setting.nameBegin);
+        if (isAt("="))
+            break;
+        if (!isExported || m_use != Use::Decoding)
+            return fail(NoAssignment, setting.line, setting.nameEnd);
+    }
+    ++m_at;
+    skipBlanks();
+    setting.valueBegin = m_at;
+    setting.isQuoted = isAt("\"'");
+    if (!setting.isQuoted) {
+        takeBare(setting);
+    } else if (takeQuoted(setting.value)) {
+        setting.valueEnd = m_at;
+        skipBlanks();
+        // A quote that is not closed takes the opening quote of a later line for its end.
+        if (m_at < lineEnd() && !isAt("#"))
+            return m_line == setting.line ? fail(TextAfterQuote, setting.line, setting.valueEnd + 1)
+                                          : fail(OpenQuote, setting.line, setting.valueBegin);
+    } else {
+        return fail(OpenQuote, setting.line, setting.valueBegin);
+    }
+    nextLine();
+    return setting;
+}
+
+std::optional<SettingsText::Setting> SettingsText::nextOfProperties()
+{
+    if (!findSetting("#!"))
+        return std::nullopt;
+    Setting setting{.line = m_line, .nameBegin = m_at};
+    setting.name = takePropertyText(true, setting.line);
+    setting.nameEnd = m_at;
+    const auto skipSpace = [this] {
+        for (skipBlanks(); isAt("\\") && m_at + 1 == lineEnd(); skipBlanks())
+            nextLine();
+    };
+    skipSpace();
+    m_at += isAt("=:") ? 1 : 0;
+    skipSpace();
+    setting.valueBegin = m_at;
+    setting.value = takePropertyText(false, setting.line);
+    setting.valueEnd = m_at;
+    nextLine();
+    if (!m_fault && setting.name.isEmpty() && m_use != Use::Decoding)
+        return fail(Fault::Cause::NoName, setting.line, setting.nameBegin);
+    return m_fault ? std::nullopt : std::optional(std::move(setting));
+}
+
+bool SettingsText::isAt(QByteArrayView signs) const
+{
+    return m_at < m_text.size() && signs.contains(m_text[m_at]);
+}
+
+/// Returns its size. Text from a web page has no-break spaces, and joined files have byte order marks.
+qsizetype SettingsText::blankAt(qsizetype at) const
+{
+    const QByteArrayView text = m_text.sliced(at);
+    if (text.startsWith(' ') || text.startsWith('\t') || text.startsWith('\f'))
+        return 1;
+    if (m_use == Use::Decoding)
+        return 0;
+    return text.startsWith("\xc2\xa0") ? 2 : text.startsWith("\xef\xbb\xbf") ? 3 : 0;
+}
+
+void SettingsText::skipBlanks()
+{
+    while (const qsizetype blank = blankAt(m_at))
+        m_at += blank;
+}
+
+/// Before the line ending.
+qsizetype SettingsText::lineEnd() const
+{
+    const qsizetype feed = m_text.indexOf('\n', m_at);
+    const qsizetype end = feed < 0 ? m_text.size() : feed;
+    return end > m_at && m_text[end - 1] == '\r' ? end - 1 : end;
+}
+
+void SettingsText::nextLine()
+{
+    const qsizetype feed = m_text.indexOf('\n', m_at);
+    m_at = feed < 0 ? m_text.size() : feed + 1;
+    ++m_line;
+}
+
+/// Skips empty lines, comments, and the blanks before a name.
+bool SettingsText::findSetting(QByteArrayView commentSigns)
+{
+    for (; !m_fault && m_at < m_text.size(); nextLine()) {
+        skipBlanks();
+        if (m_at < lineEnd() && !isAt(commentSigns))
+            return true;
+    }
+    return false;
+}
+
+bool SettingsText::skipExport()
+{
+    const qsizetype start = m_at;
+    for (const QByteArrayView word : {"export", "declare -x"}) {
+        if (!rest().startsWith(word) || blankAt(m_at + word.size()) == 0)
+            continue;
+        m_at += word.size();
+        skipBlanks();
+        m_at = isAt("=") ? start : m_at;
+    }
+    return m_at > start;
+}
+
+void SettingsText::takeBare(Setting &setting)
+{
+    qsizetype end = lineEnd();
+    for (qsizetype at = m_at; at < end; ++at) {
+        if (m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t') && takesAsSyntax())
+            end = at;
+    }
+    while (end > m_at && std::isspace(uchar(m_text[end - 1])) != 0)
+        --end;
+    setting.valueEnd = end;
+    setting.value = m_text.sliced(m_at, end - m_at).toByteArray();
+    if (m_backtickLine == 0 && setting.value.contains('`'))
+        m_backtickLine = m_line;
+}
+
+/// Also takes the parts that follow at once, as a shell writes an apostrophe: 'it'\''s' or 'it'"'"'s'.
+bool SettingsText::takeQuoted(QByteArray &value)
+{
+    constexpr QByteArrayView escapes = "nrt\"\\$`";
+    constexpr QByteArrayView meanings = "\n\r\t\"\\$`";
+    const bool isLenient = m_use == Use::Decoding;
+    char quote = 0;
+    for (; m_at < m_text.size(); ++m_at) {
+        const char c = m_text[m_at];
+        const char next = m_at + 1 < m_text.size() && c == '\\' ? m_text[m_at + 1] : '\0';
+        if (quote == 0 && (c == '"' || c == '\'')) {
+            if (!isLenient && c == m_text[m_at - 1] && !m_text.first(m_at).endsWith("\\'"))
+                break; // in "say ""hi""", the inner quotes would vanish
+            quote = c;
+        } else if (quote == 0 && (next == '\'' || (isLenient && (next == '"' || next == '\\')))) {
+            value += m_text[++m_at];
+        } else if (quote == 0 && (!isLenient || isAt(" \t\r\n"))) {
+            break;
+        } else if (quote != 0 && c == quote) {
+            quote = 0;
+        } else if (quote == '"' && next == '\n') {
+            ++m_at;
+        } else if (quote == '"' && escapes.contains(next) &&
+                   (!escapes.first(3).contains(next) || takesAsSyntax())) {
+            value += meanings[escapes.indexOf(m_text[++m_at])];
+        } else {
+            value += c;
+        }
+        m_line += m_text[m_at] == '\n' ? 1 : 0;
+    }
+    return quote == 0;
+}
+
+/// Reads a name or a value as java.util.Properties does.
+QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
+{
+    QByteArray text;
+    QString escaped; // a surrogate pair takes two escapes
+    const auto takeEscaped = [&] {
+        if (!escaped.isValidUtf16() && m_use != Use::Decoding)
+            fail(Fault::Cause::BadUnicodeEscape, line, m_at);
+        text += std::exchange(escaped, {}).toUtf8();
+    };
+    while (!m_fault && m_at < m_text.size() && !isAt("\r\n") &&
+           !(isName && (isAt("=:") || blankAt(m_at) > 0))) {
+        const QByteArrayView from = rest();
+        if (from.startsWith("\\u")) {
+            const QByteArray digits = from.sliced(2, std::min<qsizetype>(4, from.size() - 2)).toByteArray();
+            if (std::ranges::count_if(digits, [](uchar c) { return std::isxdigit(c) != 0; }) != 4)
+                fail(Fault::Cause::BadUnicodeEscape, line, m_at);
+            escaped += QChar(digits.toUShort(nullptr, 16));
+            m_at += 2 + digits.size();
+            continue;
+        }
+        ++m_at;
+        if (from[0] == '\\' && isAt("\r\n")) {
+            nextLine();
+            skipBlanks();
+            continue;
+        }
+        if (!escaped.isEmpty())
+            takeEscaped();
+        if (from[0] != '\\') {
+            text += from[0];
+        } else if (from.size() > 1) {
+            const qsizetype known = QByteArrayView("tnrf").indexOf(from[1]);
+            text += known < 0 ? from[1] : "\t\n\r\f"[known];
+            ++m_at;
+        }
+    }
+    takeEscaped();
+    return text;
+}
+
+bool SettingsText::takesAsSyntax()
+{
+    m_doubtfulLine = m_doubtfulLine == 0 ? m_line : m_doubtfulLine;
+    return m_use != Use::LiteralImport;
+}
+
+std::nullopt_t SettingsText::fail(Fault::Cause cause, qint64 line, qsizetype at)
+{
+    m_fault = m_fault.value_or(Fault{cause, line, at});
+    return std::nullopt;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/valueexit.h"
+
+#include "core/kubernetes/valuemarks.h"
+#include "core/values/secret.h"
+
+namespace etcdscope {
+
+void ValueExit::passExact(const QByteArray &value, const Encoding &encoding)
+{
+    const bool hasSecret =
+        isEncrypted(value)
+            ? encoding.encryptionKeys && isAnySecret(encoding.key, value) // it may leave decrypted
+            : isClearSecret(encoding.key, value) || holdsSecretQuickly(encoding.secrets, encoding.key, value);
+    m_exposed += hasSecret ? 1 : 0;
+}
+
+void ValueExit::pass(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding)
+{
+    if (m_purpose == Purpose::Data || (encoding.secrets && maskingRules(encoding) == nullptr))
+        return passExact(bytes, encoding);
+    Datum shown = coveredSecret(bytes, encoding).value_or(Datum());
+    if (shown.kind == Datum::Kind::Null) {
+        shown = value.datum;
+        maskFields(shown, encoding);
+    }
+    m_masked += shown != value.datum ? 1 : 0;
+    value.datum = std::move(shown);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "tests/ui/review/walkwindow.h"
+
+#include <QCheckBox>
+#include <QMenu>
+#include <QSlider>
+
+namespace etcdscope::walk {
+
+/// Answers whatever a step of the random walk has opened, by chance, and notes what each review promises.
+/// What it does not know is left with Escape.
+class WalkSheets : public WalkWindow
+{
+protected:
+    [[nodiscard]] bool chance(int percent) { return dice.bounded(100) < percent; }
+    [[nodiscard]] QByteArray anyKey() { return QByteArray("/w/") + char('a' + dice.bounded(5)); }
+    void count(const char *what) { ++counts[what]; }
+
+    void answerAll()
+    {
+        for (int round = 0; round < 6 && failure.isEmpty(); ++round) {
+            settle();
+            if (!answerOne())
+                return;
+        }
+    }
+
+    void apply()
+    {
+        run("view.changes");
+        awaitReview();
+        const StagedChanges staged = keys().stage().changes();
+        if (!run("changes.apply"))
+            return;
+        soon([this] { return !w->says("applyText", "Checking the values"); });
+        const bool asks = shows("applyConfirm");
+        if (asks && shows("applyTyped"))
+            (void)w->type("applyTyped", w->view->session().name().toUtf8());
+        if (asks && !soon([this] { return isOn("applyConfirm"); }, 2'000))
+            return (void)press("applyCancel");
+        const bool warns = w->says("applyConfirm", "Anyway");
+        if (!asks && settings.environment.isProduction())
+            fail("production was written without a question");
+        for (const SharedChange &change : staged) {
+            const Write &write = change->write;
+            promised[write.key] = write.valueAfter();
+            isRenaming |= !write.partner.isEmpty();
+            if (write.isTyped && write.expected && isBroken(write.value) &&
+                !isBroken(write.expected->value) && !warns)
+                fail("broken JSON is applied without a word", write.key);
+            if (!write.isTyped || write.expected ? write.changesExpiry() || !write.expected
+                                                 : w->says("applyValueProblems", "never expire"))
+                mayLoseLease += write.key;
+        }
+        count("apply");
+        if (asks && shows("applyTyped") && !warns) {
+            QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);
+            if (shows("applyConfirm"))
+                fail("Enter after the cluster's name does not confirm");
+        }
+        press("applyConfirm");
+    }
+
+    /// Waits until Changes shows the stage as it is, and judges its diffs.
+    void awaitReview()
+    {
+        const auto isShown = [this] {
+            const qint64 changes = keys().stage().counts().changes;
+            const auto *const review = w->visible<ReviewPage>("review");
+            return review && review->isFilled() &&
+                   (changes == 0 || w->says("stageTitle", QByteArray::number(changes)));
+        };
+        settle();
+        soon([] { return false; }, 20); // the page follows the stage after a pause
+        soon(isShown, 2'000);
+        for (const SharedChange &change : keys().stage().changes()) {
+            const Write &write = change->write;
+            const bool isCurrent = stored.contains(write.key)
+                                       ? write.expected && write.expected->value == stored[write.key].value
+                                       : !write.expected;
+            if (write.wanted == Write::Wanted::Value && write.partner.isEmpty() && isCurrent &&
+                shows("applyText"))
+                checkShown(write.key, write.value, rowsOf("reviewRows"), nullptr);
+        }
+    }
+
+    void forgivePending(const QByteArray &key)
+    {
+        for (const auto &[name, value] : pendingValues(keys())) {
+            if (name == key)
+                unwritten.forgive(value);
+        }
+    }
+
+    QRandomGenerator dice;
+    std::map<QByteArray, int> counts;
+
+private:
+    bool answerOne()
+    {
+        if (QWidget *const popup = QApplication::activePopupWidget(); popup && !shows("timeToLivePopover"))
+            return popup->close();
+        if (shows("writeQuestion"))
+            return press("writeConfirm");
+        if (press("externalConsent.open"))
+            return true;
+        if (QWidget *const dialog = QApplication::activeModalWidget())
+            return dialog->close();
+        if (shows("replaceStagedButton"))
+            return chance(60) && press("replaceStagedButton");
+        for (const auto &[part, answer] : {std::pair{"saveConfirm", &WalkSheets::answerSave},
+                                           {"resolvePage", &WalkSheets::answerResolve},
+                                           {"deleteConfirm", &WalkSheets::answerDelete},
+                                           {"bulkDeleteConfirm", &WalkSheets::answerBulkDelete},
+                                           {"renameConfirm", &WalkSheets::answerRename},
+                                           {"timeToLivePopover", &WalkSheets::answerTimeToLive},
+                                           {"historyStage", &WalkSheets::answerHistory}}) {
+            if (shows(part)) {
+                (this->*answer)();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void answerSave()
+    {
+        const QByteArray key = view().current().key();
+        const QByteArray value = view().current().value();
+        if (!soon([this] { return isOn("saveConfirm"); }, 2'000) || chance(15))
+            return (void)press("saveCancel");
+        if (chance(15))
+            return (void)press("saveStage");
+        checkShown(key, value, rowsOf("diffRows"), "saveProblems");
+        if (isBroken(value) && stored.contains(key) && !isBroken(stored[key].value) &&
+            !w->says("saveProblems", "Not valid JSON"))
+            fail("broken JSON is saved without a word", key);
+        if (w->says("saveProblems", "never expire"))
+            mayLoseLease += key;
+        count(!shows("saveCause") ? "save" : stored.contains(key) ? "overwrite" : "recreate");
+        promised[key] = value;
+        press("saveConfirm");
+    }
+
+    void answerResolve()
+    {
+        const QByteArray key = view().current().key();
+        soon([this] { return w->says("resolveStatus", "unresolved"); }, 2'000);
+        if (chance(25))
+            return (void)press("resolveOverwrite");
+        if (chance(5)) {
+            forgivePending(key);
+            return (void)press("resolveDiscard");
+        }
+        if (!shows("resolveResult"))
+            press("resolveShowValues");
+        for (int turn = 0; turn < 5 && !w->says("resolveStatus", "No unresolved") && shows("resolveResult");
+             ++turn)
+            resolveOne();
+        count("resolve");
+        const Tokens result = tokensIn(rowsOf("resolveResult"));
+        const bool isResolved = w->says("resolveStatus", "No unresolved") && m_hasResolved;
+        m_hasResolved = false;
+        if (chance(60) && press(chance(50) ? "resolveSave" : "resolveStage"))
+            return;
+        press("resolveBack");
+        if (isResolved && tokensIn(view().current().value()) != result)
+            fail("going back has lost the resolution", view().current().value());
+    }
+
+    /// Takes one side of the current conflict, or types into it.
+    void resolveOne()
+    {
+        m_hasResolved = true;
+        const int way = dice.bounded(3);
+        if (way == 0)
+            return (void)press("resolveMine");
+        unwritten.forgive(rowsOf("resolveMineRows"));
+        auto *const result = w->visible<QPlainTextEdit>("resolveResult");
+        QTextCursor line = result->textCursor();
+        line.select(QTextCursor::LineUnderCursor);
+        if (way == 1 || !line.selectedText().contains(u':'))
+            return (void)press("resolveTheirs");
+        line.setPosition(line.selectionStart() + int(line.selectedText().indexOf(u':')) + 3);
+        result->setTextCursor(line);
+        QTest::keyClicks(result, QStringLiteral("_"));
+        if (!w->says("resolveStatus", "No unresolved"))
+            press("resolveNext");
+    }
+
+    void answerDelete()
+    {
+        soon([this] { return isOn("deleteConfirm"); }, 500);
+        if (chance(40) ? press("deleteStage") && !shows("deleteConfirm") : false)
+            return count("stage deletion");
+        for (const auto &[key, one] : stored) {
+            if (w->says("deleteTitle", key))
+                promised[key] = std::nullopt;
+        }
+        chance(70) && press("deleteConfirm") ? count("delete") : (void)press("deleteCancel");
+    }
+
+    void answerBulkDelete()
+    {
+        soon([this] { return isOn("bulkDeleteStage"); }, 500);
+        if (chance(40) && press("bulkDeleteStage"))
+            return count("stage deletion");
+        const QByteArray selected = view().currentTarget().bytes;
+        for (const auto &[key, one] : stored) {
+            if (key.startsWith(selected))
+                promised[key] = std::nullopt;
+        }
+        if (shows("bulkDeleteTyped"))
+            (void)w->type("bulkDeleteTyped", w->view->session().name().toUtf8());
+        chance(50) && press("bulkDeleteConfirm") ? count("delete") : (void)press("bulkDeleteCancel");
+    }
+
+    void answerRename()
+    {
+        const QByteArray from = view().currentTarget().bytes;
+        const QByteArray to = from.endsWith('/') ? QByteArray(from == "/w/" ? "/x/" : "/w/") : anyKey();
+        const bool removesOld = !w->says("renameTitle", "Duplicate");
+        (void)w->type("renameName", to);
+        const bool isFree = from != to && !stored.contains(to);
+        if (isFree && soon([this] { return isOn("renameStage"); }, 700) && chance(40) && press("renameStage"))
+            return count("stage rename");
+        for (const auto &[key, one] : stored) {
+            if (!key.startsWith(from))
+                continue;
+            promised[to + key.mid(from.size())] = one.value;
+            mayLoseLease += one.expires ? QByteArray() : to + key.mid(from.size());
+            if (removesOld)
+                promised[key] = std::nullopt;
+        }
+        if (shows("renameTyped"))
+            (void)w->type("renameTyped", w->view->session().name().toUtf8());
+        isRenaming = removesOld;
+        if (isFree && press("renameConfirm"))
+            return count("rename");
+        QTest::keyClick(w->visible<QWidget>("renameName"), Qt::Key_Escape);
+    }
+
+    void answerTimeToLive()
+    {
+        if (auto *const stages = w->visible<QCheckBox>("timeToLiveStage"))
+            stages->setChecked(chance(40));
+        if (chance(30)) {
+            mayLoseLease += view().current().key();
+            press("timeToLiveRemove");
+        } else if (isOn("timeToLiveText") && w->type("timeToLiveText", "1 h")) {
+            press("timeToLiveSet");
+        }
+        count("TTL");
+        settle();
+        if (auto *const popover = w->visible<QWidget>("timeToLivePopover"))
+            popover->close();
+    }
+
+    void answerHistory()
+    {
+        const QByteArray key = view().current().key();
+        if (auto *const slider = w->visible<QWidget>("history")->findChild<QSlider *>())
+            slider->setValue(slider->minimum() + dice.bounded(slider->maximum() - slider->minimum() + 1));
+        settle();
+        if (soon([this] { return isOn("historyStage"); }, 80) &&
+            press(chance(60) ? "historyStage" : "historyRestore"))
+            count("restore");
+        if (shows("historyReplace") && chance(50)) {
+            forgivePending(key);
+            press("historyReplace");
+        }
+        if (!shows("historyStage"))
+            owedLeases -= key; // the version has the lease that it had then
+        press("historyBack");
+    }
+
+    bool m_hasResolved = false;
+};
+
+} // namespace etcdscope::walk

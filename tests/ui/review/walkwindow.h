@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/storage/workshelf.h"
+#include "tests/ui/review/walkjudge.h"
+#include "tests/ui/window/transferfixture.h"
+#include "ui/keyeditor/external/editorcommand.h"
+#include "ui/keyeditor/external/externaledit.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/review/reviewpage.h"
+
+#include <QClipboard>
+#include <QDirIterator>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QRandomGenerator>
+#include <QThread>
+#include <QThreadPool>
+
+namespace etcdscope::walk {
+
+/// The window of the random walk, and what must hold after every step. Nothing here fails a test at once:
+/// the first broken rule goes to `failure`, so that the walk can be replayed with fewer steps.
+class WalkWindow : public TransferFixture
+{
+protected:
+    enum class Author { You, Other, Expiry };
+
+    void fail(const QByteArray &rule, const QByteArray &details = {})
+    {
+        if (failure.isEmpty())
+            failure = rule + ": " + details;
+    }
+
+    /// Unlike QTest::qWaitFor(), it does not sleep ten milliseconds at a time.
+    static bool soon(const std::function<bool()> &condition, int milliseconds = 20'000)
+    {
+        for (const QDeadlineTimer end(milliseconds); !end.hasExpired(); QThread::usleep(300)) {
+            QCoreApplication::processEvents();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            if (condition())
+                return true;
+        }
+        return false;
+    }
+
+    [[nodiscard]] KeySpaceView &view() const { return *w->view->findChild<KeySpaceView *>(); }
+    [[nodiscard]] bool shows(const char *name) const { return w->visible<QWidget>(name) != nullptr; }
+    [[nodiscard]] bool isOn(const char *name) const
+    {
+        return shows(name) && w->visible<QWidget>(name)->isEnabled();
+    }
+    bool press(const char *name) const
+    {
+        const bool canPress = isOn(name);
+        if (canPress)
+            w->visible<QAbstractButton>(name)->click();
+        return canPress;
+    }
+    bool run(const QByteArray &id) const
+    {
+        auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
+        const bool canRun = action && action->isEnabled();
+        if (canRun)
+            action->trigger();
+        return canRun;
+    }
+    [[nodiscard]] QByteArray rowsOf(const char *name) const
+    {
+        QByteArray text;
+        for (const QPlainTextEdit *const one : w->window.findChildren<QPlainTextEdit *>(QLatin1String(name)))
+            text += one->isVisible() ? one->toPlainText().toUtf8() + '\n' : QByteArray();
+        return text;
+    }
+
+    /// Waits until nothing is under way but what waits for the user. Returns the server's position.
+    qint64 settle()
+    {
+        qint64 position = 0;
+        for (int calm = 0, round = 0; calm < 2 && round < 2'000; ++round) {
+            QThreadPool::globalInstance()->waitForDone();
+            bool isAnswered = false;
+            Call<ReadResult> probe = keys().store().get("/probe");
+            probe.then(&keys(), [&](const Result<ReadResult> &read) {
+                isAnswered = true;
+                position = read ? read->position.value : 0;
+            });
+            soon([&] { return isAnswered; });
+            const OpenKey &open = view().current();
+            const auto row = keys().index().find(open.key());
+            const bool isBehind = row && !keys().index().row(*row).isGoing && open.current() &&
+                                  view().panel().isVisible() && shows("keyPage") &&
+                                  keys().index().row(*row).modRevision > open.current()->modRevision;
+            const bool isBusy =
+                position == 0 || keys().isBeingWritten() || keys().writer().writesUnderWay() > 0 ||
+                keys().apply().isActive() || open.state() == OpenKey::State::Reading || isBehind ||
+                (keys().feed().state() == LiveFeed::State::Live && keys().feed().position().value < position);
+            calm = !isBusy || shows("writeQuestion") ? calm + 1 : 0;
+        }
+        return position;
+    }
+
+    void openWindow()
+    {
+        w.reset();
+        QThreadPool::globalInstance()->waitForDone();
+        openTransfer();
+        new WorkShelf(*w->view, path("work"));
+        emit w->view->session().statusChanged();
+        soon([this] { return keys().drafts().isKept() && keys().feed().isComplete(); });
+        linkedFiles.clear();
+    }
+
+    /// Takes note of what another client, or an expiry, has just done.
+    void noteForeignChange(Author author)
+    {
+        m_position = settle();
+        take(contentsOf(*server, isV2), author);
+    }
+
+    /// Judges the diff of one write before the user confirms it.
+    void checkShown(const QByteArray &key, const QByteArray &value, const QByteArray &rows,
+                    const char *problems)
+    {
+        const QByteArray before = stored.contains(key) ? stored[key].value : QByteArray();
+        const Tokens changed = (tokensIn(value) - tokensIn(before)) + (tokensIn(before) - tokensIn(value));
+        if (!tokensIn(rows).contains(changed))
+            fail("the review hides a change", key + '\n' + rows);
+        if (!secretOf(before).isEmpty() && !secretOf(value).isEmpty() &&
+            secretOf(before) != secretOf(value) &&
+            !(rows.contains("‹changed›") && (!problems || w->says(problems, "secret"))))
+            fail("the review hides that a secret changes", key + '\n' + rows);
+    }
+
+    /// All rules. `mayRemoveFiles` is for steps that close a tab.
+    void judge(bool mayRemoveFiles)
+    {
+        if (const qint64 position = settle(); std::exchange(m_position, position) != position)
+            judgeServer(contentsOf(*server, isV2));
+        const auto pending = pendingValues(keys());
+        if (const Tokens lost = unwritten.lost(pending, stored); !lost.isEmpty())
+            fail("pending work has vanished", lost.values().join(' '));
+        for (const auto &[key, value] : pending) {
+            const QByteArrayList fields =
+                matchesIn(value, QStringLiteral("\"(edit|cell|file|swap|other)\":"));
+            if (fields.size() != Tokens(fields.begin(), fields.end()).size())
+                fail("a line is doubled", value);
+        }
+        owedLeases.removeIf(
+            [&](const QByteArray &key) { return stored.contains(key) || !pending.contains(key); });
+        for (const QString &file : std::exchange(linkedFiles, externalFiles())) {
+            if (!mayRemoveFiles && !QFile::exists(file))
+                fail("the external editor was unlinked");
+        }
+        judgeWords();
+        judgeSecrets();
+        promised.clear();
+        isRenaming = false;
+        mayLoseLease.clear();
+    }
+
+    [[nodiscard]] QStringList externalFiles() const
+    {
+        QStringList all;
+        for (const ExternalEdit *const edit : w->view->findChildren<ExternalEdit *>())
+            all += edit->file()->path(edit->record());
+        return all;
+    }
+
+    /// Only secrets that the user has agreed to hand to an editor, or has exported, may be in files.
+    void judgeWorkFiles()
+    {
+        for (QDirIterator all(path("work"), QDir::Files, QDirIterator::Subdirectories); all.hasNext();) {
+            QFile file(all.next());
+            if (file.open(QIODevice::ReadOnly) && !secretOf(file.readAll()).isEmpty())
+                fail("a secret is in a work file");
+        }
+    }
+
+    bool isV2 = false;
+    bool isRenaming = false; ///< in this step
+    QByteArray failure;
+    Contents stored; ///< as the judge has read it last
+    Promise promised;
+    Tokens mayLoseLease; ///< keys of which the user has agreed to that in this step
+    Tokens owedLeases;   ///< keys that had a lease when they vanished under an edit
+    UnwrittenTokens unwritten;
+    QStringList linkedFiles;
+    std::map<QByteArray, Author> authors;
+
+private:
+    void take(const Contents &now, Author author)
+    {
+        for (const auto &[key, one] : stored) {
+            if (!now.contains(key))
+                authors[key] = author;
+            if (!now.contains(key) && one.expires && keys().pending().hasValue(key))
+                owedLeases += key;
+        }
+        for (const auto &[key, one] : now) {
+            if (!stored.contains(key) || stored[key].revision != one.revision)
+                authors[key] = author;
+        }
+        stored = now;
+    }
+
+    void judgeServer(const Contents &now)
+    {
+        const auto valueIn = [](const Contents &contents, const QByteArray &key) {
+            return contents.contains(key) ? std::optional(contents.at(key).value) : std::nullopt;
+        };
+        Contents both = stored;
+        both.insert(now.begin(), now.end());
+        for (const auto &[key, one] : both) {
+            const std::optional<QByteArray> after = valueIn(now, key);
+            if (after != valueIn(stored, key) && !(promised.contains(key) && promised[key] == after))
+                fail("the server has what no review showed", key + '\n' + after.value_or("deleted"));
+            const bool hadLease = stored.contains(key) ? one.expires : owedLeases.contains(key);
+            if (after && hadLease && !now.at(key).expires && !mayLoseLease.contains(key))
+                fail("a lease was lost unasked", key);
+            if (!after && keys().pending().hasValue(key) && renamedTo(one.value, now))
+                fail("pending work has not followed a rename", key);
+        }
+        take(now, Author::You);
+    }
+
+    /// Whether a new key without an edit of its own has this value.
+    [[nodiscard]] bool renamedTo(const QByteArray &value, const Contents &now) const
+    {
+        return std::ranges::any_of(now, [&](const auto &one) {
+            return isRenaming && !stored.contains(one.first) && one.second.value == value &&
+                   !keys().pending().hasValue(one.first);
+        });
+    }
+
+    void judgeWords()
+    {
+        const QByteArray key = view().current().key();
+        for (const char *const name : {"keyMessage", "resolveCause", "saveCause"}) {
+            if (authors.contains(key) &&
+                ((w->says(name, "Another client") && authors[key] != Author::Other) ||
+                 (w->says(name, "You changed") && authors[key] != Author::You)))
+                fail("the wrong author is named", key);
+        }
+        if (w->says("applyText", "conflict") && w->says("reviewAlert", "does not conflict"))
+            fail("a conflict is denied");
+        if (keys().stage().changes().isEmpty() &&
+            (w->says("undoText", "is staged") || w->says("changesMessage", "is staged")))
+            fail("an undo is called staged");
+    }
+
+    /// The editor of a key that the user has opened may show secrets, and so may what Show Values has
+    /// revealed.
+    void judgeSecrets()
+    {
+        const bool isOpened = view().panel().tabBar().previewKey() != view().current().key();
+        for (const QWidget *const part : w->window.findChildren<QWidget *>()) {
+            const QString name = part->objectName();
+            if (!part->isVisible() || name == u"newKeyValueText" ||
+                (isOpened && (name.startsWith(u"value") || name.startsWith(u"resolve"))))
+                continue;
+            QString text = part->property(part->inherits("QPlainTextEdit") ? "plainText" : "text").toString();
+            const auto *const list = qobject_cast<const QAbstractItemView *>(part);
+            for (int row = 0; list && list->model() && row < list->model()->rowCount(); ++row) {
+                for (int column = 0; column < list->model()->columnCount(); ++column)
+                    text += list->model()->index(row, column).data(Qt::AccessibleTextRole).toString();
+            }
+            if (text.contains(QLatin1String(secretStart)) && !secretOf(text.toUtf8()).isEmpty())
+                fail("a secret is on the screen", name.toUtf8() + ' ' + part->metaObject()->className());
+        }
+        if (!secretOf(QGuiApplication::clipboard()->text().toUtf8()).isEmpty()) {
+            if (!w->says("status.note", "in the clear"))
+                fail("a secret is in the clipboard without a word");
+            QGuiApplication::clipboard()->clear();
+        }
+    }
+
+    qint64 m_position = 0;
+};
+
+} // namespace etcdscope::walk

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/pendingtext.h"
+
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
+
+namespace etcdscope {
+
+QString PendingText::overtaken(Author author, const Entry &before, const std::optional<Entry> &now,
+                               const StoreFeatures &features)
+{
+    if (now && now->modRevision <= before.modRevision)
+        return tr("This key has another value now, probably from a restored backup.");
+    const QString at = now ? positionText(features, now->modRevision) : QString();
+    switch (author) {
+    case Author::You:
+        return now ? tr("You changed this key at %1.").arg(at) : tr("You deleted or renamed this key.");
+    case Author::OtherClient:
+        return now ? tr("Another client changed this key at %1.").arg(at)
+                   : tr("Another client deleted this key.");
+    case Author::Expiry:
+        return tr("This key expired.");
+    case Author::Unknown:
+        break;
+    }
+    return now ? tr("This key was changed at %1.").arg(at) : tr("This key was deleted.");
+}
+
+QString PendingText::skipped(qint64 keys)
+{
+    return tr("Skipped %Ln key(s) with a staged change or an unsaved edit. Apply or discard those first.",
+              nullptr, int(keys));
+}
+
+QString PendingText::blocked(const QByteArray &key)
+{
+    return tr("Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply "
+              "or "
+              "discard that first.")
+        .arg(shortName(key));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/exittext.h"
+
+#include "ui/widgets/valueclipboard.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMimeData>
+
+namespace etcdscope {
+
+namespace {
+struct ExitText
+{
+    Q_DECLARE_TR_FUNCTIONS(ExitText)
+};
+} // namespace
+
+QString exitText(const ValueExit &exit)
+{
+    if (exit.exposed() > 0)
+        return ExitText::tr("Secrets are in the clear in %Ln value(s).", nullptr, int(exit.exposed()));
+    return exit.masked() > 0
+               ? ExitText::tr("Secrets are masked in %Ln value(s).", nullptr, int(exit.masked()))
+               : QString();
+}
+
+QString copyValues(const QString &text, const ValueExit &exit, const QString &note, const QByteArray &bytes)
+{
+    QMimeData *const data = newValueMimeData(text);
+    if (!bytes.isNull())
+        data->setData(QStringLiteral("application/octet-stream"), bytes);
+    QGuiApplication::clipboard()->setMimeData(data);
+    const QString secrets = exitText(exit);
+    return secrets.isEmpty() ? note : note + QStringLiteral(" · ") + secrets;
+}
+
+} // namespace etcdscope

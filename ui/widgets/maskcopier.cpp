@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/maskcopier.h"
+
+#include "core/base/utf8.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/valueclipboard.h"
+
+#include <QKeyEvent>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QTextBlock>
+#include <QToolTip>
+
+namespace etcdscope {
+
+namespace {
+constexpr QStringView shownMask = u"••••••••"; // secretMask, whose header knows Kubernetes
+}
+
+MaskCopier::MaskCopier(QPlainTextEdit &view, Hidden hidden)
+    : QObject(&view)
+    , m_view(view)
+    , m_hidden(std::move(hidden))
+{
+    view.installEventFilter(this);
+    view.viewport()->installEventFilter(this);
+}
+
+bool MaskCopier::hasMask(const QTextCursor &selection)
+{
+    return selection.selectedText().contains(shownMask);
+}
+
+/// The mask that is selected, or the only one in the line of a cursor without a selection. Empty if there is
+/// none, or if its secret is not known or no text.
+QByteArray MaskCopier::secretAt(const QTextCursor &cursor) const
+{
+    const QTextBlock line = cursor.block();
+    qsizetype at = -1;
+    if (cursor.selectedText() == shownMask)
+        at = cursor.selectionStart();
+    else if (!cursor.hasSelection() && line.text().count(shownMask) == 1)
+        at = line.position() + line.text().indexOf(shownMask);
+    if (at < 0)
+        return {};
+    const QString text = m_view.document()->toRawText();
+    const QByteArrayList hidden = m_hidden().value_or(QByteArrayList());
+    const QByteArray secret = text.count(shownMask) == hidden.size()
+                                  ? hidden.value(QStringView(text).first(at).count(shownMask))
+                                  : QByteArray();
+    return firstInvalidUtf8(secret) < 0 ? secret : QByteArray();
+}
+
+void MaskCopier::copy(const QByteArray &secret)
+{
+    copyShownText(QString::fromUtf8(secret));
+    say(tr("The secret was copied."));
+}
+
+void MaskCopier::say(const QString &text)
+{
+    QToolTip::showText(m_view.viewport()->mapToGlobal(m_view.cursorRect().bottomLeft()), plainToolTip(text),
+                       &m_view);
+    announce(m_view, text);
+}
+
+bool MaskCopier::showMenu(const QContextMenuEvent &event)
+{
+    const QTextCursor cursor = m_view.textCursor();
+    const bool isByMouse = event.reason() == QContextMenuEvent::Mouse && !cursor.hasSelection();
+    const QByteArray secret = secretAt(
+        isByMouse ? m_view.cursorForPosition(m_view.viewport()->mapFromGlobal(event.globalPos())) : cursor);
+    if (secret.isEmpty() && !hasMask(cursor))
+        return false;
+    auto *const menu = new QMenu(&m_view);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->addAction(tr("&Copy Value"), this, [this, secret] { copy(secret); })->setEnabled(!secret.isEmpty());
+    menu->addAction(tr("Select &All"), &m_view, &QPlainTextEdit::selectAll);
+    menu->popup(event.globalPos());
+    return true;
+}
+
+bool MaskCopier::eventFilter(QObject *, QEvent *event)
+{
+    const bool isCopy =
+        event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Copy);
+    if ((!isCopy && event->type() != QEvent::ContextMenu) || !m_hidden())
+        return false;
+    if (!isCopy)
+        return showMenu(*static_cast<QContextMenuEvent *>(event));
+    const QByteArray secret = secretAt(m_view.textCursor());
+    if (!secret.isEmpty())
+        copy(secret);
+    else if (hasMask(m_view.textCursor()))
+        say(tr("Masked text is not copied. Choose Show Values first."));
+    else
+        return false;
+    return true;
+}
+
+} // namespace etcdscope
