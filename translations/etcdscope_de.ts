@@ -22466,6 +22466,10 @@ Nicht verfügbar: %2</translation>
         <source>Replace</source>
         <translation>Ersetzen</translation>
     </message>
+    <message>
+        <source>Keys at This Revision</source>
+        <translation>Schlüssel bei dieser Revision</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>

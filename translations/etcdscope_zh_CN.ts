@@ -22264,6 +22264,10 @@ Not available: %2</source>
         <source>Replace</source>
         <translation>替换</translation>
     </message>
+    <message>
+        <source>Keys at This Revision</source>
+        <translation>此修订版本的键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>

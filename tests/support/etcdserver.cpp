@@ -66,6 +66,18 @@ void removeStaleFolders(const QString &parent)
     }
 }
 
+/// The server of another test may have answered on the same port. etcd creates its data only after it has
+/// bound its ports, and ends if it cannot.
+bool hasBoundItsPorts(QProcess &etcd, const QString &data)
+{
+    const QDeadlineTimer deadline(stopTime);
+    while (!QDir(data).exists(QStringLiteral("member")) && !deadline.hasExpired()) {
+        if (etcd.waitForFinished(10) || etcd.state() == QProcess::NotRunning)
+            return false;
+    }
+    return true;
+}
+
 QString folderTemplate()
 {
     const QString parent = place();
@@ -112,7 +124,7 @@ bool EtcdServer::start()
             m_clientPort = ports[0];
             m_peerPort = ports[1];
         }
-        if (launch() && waitUntilReady())
+        if (launch() && waitUntilReady() && hasBoundItsPorts(*m_process, dataDirectory()))
             return true;
 #ifdef Q_OS_WIN
         const bool taken = log().contains(": bind: "); // the reason is in the user's language

@@ -80,6 +80,9 @@ KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &ta
     , m_effect(new CutLabel(this))
     , m_question(new MessageBar(this))
     , m_copy(newButton(tr("Copy Value"), "historyCopy", [this] { copyValue(); }))
+    , m_travel(newButton(
+          tr("Keys at This Revision"), "historyTravel",
+          [this] { Workspace::lead(this, ToPast{.item = m_key.key(), .revision = chosen()->revision}); }))
     , m_stage(newButton(tr("Stage"), "historyStage", [this] { restore(true); }))
     , m_restore(newButton(tr("Restore…"), "historyRestore", [this] { restore(false); }))
 {

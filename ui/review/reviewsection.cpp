@@ -8,6 +8,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
+#include "ui/widgets/taborder.h"
 
 #include <QEvent>
 #include <QFontMetricsF>
@@ -144,33 +145,55 @@ void ReviewSection::showRows(const ReviewRows &rows)
 
 void ReviewSection::showAlert()
 {
-    if (m_item.alert.isEmpty()) {
+    const bool canMerge = m_merged && m_item.takeBoth;
+    const QString text = canMerge ? tr("%1 The two changes can be merged.").arg(m_item.alert) : m_item.alert;
+    if (m_alert && !m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
+        return;
+    if (FrameRow *const former = std::exchange(m_remedies, nullptr)) {
+        former->hide();
+        former->deleteLater(); // one of its buttons may be the caller
+    }
+    if (text.isEmpty()) {
         if (m_alert)
             m_alert->dismiss();
         return;
     }
     if (!m_alert) {
+        MessageBar::showAll(*this); // its remedies are always shown
         m_alert = new MessageBar(this);
         m_alert->setObjectName(QStringLiteral("reviewAlert"));
         m_alert->setClosable(false);
         static_cast<QVBoxLayout *>(layout())->insertWidget(0, m_alert);
-        m_head->raise();
     }
-    const bool canMerge = m_merged && m_item.takeBoth;
-    const QString text = canMerge ? tr("%1 The two changes can be merged.").arg(m_item.alert) : m_item.alert;
-    if (!m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
-        return;
     m_alert->setProperty("key", m_item.key);
     m_alert->showMessage(Severity::Warning, text);
+    if (canMerge || !m_item.remedies.isEmpty())
+        showRemedies(canMerge);
+    m_head->raise();
+}
+
+/// In a row of their own, which wraps: up to four would leave the alert no room.
+void ReviewSection::showRemedies(bool canMerge)
+{
+    m_remedies = new FrameRow(FrameRow::Kind::Actions, this);
+    m_remedies->parts().addStretch(1);
+    const auto add = [this](const QString &text, const char *name, const std::function<void()> &run) {
+        auto *const button = new QPushButton(text, m_remedies);
+        button->setObjectName(QLatin1String(name));
+        button->setAccessibleDescription(m_alert->text());
+        m_remedies->parts().addWidget(button);
+        connect(button, &QPushButton::clicked, this, run);
+    };
     if (canMerge)
-        connect(m_alert->addButton(tr("Merge Both"), QStringLiteral("reviewTakeBoth")), &QPushButton::clicked,
-                this, [this] { std::function(m_item.takeBoth)(*m_merged); });
+        add(tr("Merge Both"), "reviewTakeBoth", [this] { std::function(m_item.takeBoth)(*m_merged); });
     for (qsizetype i = 0; i < m_item.remedies.size(); ++i)
-        connect(m_alert->addButton(m_item.remedies[i].text, QLatin1String(m_item.remedies[i].name)),
-                &QPushButton::clicked, this, [this, i] {
-                    if (const auto run = m_item.remedies.value(i).run)
-                        run();
-                });
+        add(m_item.remedies[i].text, m_item.remedies[i].name, [this, i] {
+            if (const auto run = m_item.remedies.value(i).run)
+                run();
+        });
+    static_cast<QVBoxLayout *>(layout())->insertWidget(1, m_remedies);
+    m_remedies->show();
+    orderTabsByLayout(*this);
 }
 
 void ReviewSection::setScrolledOut(int pixels)

@@ -46,6 +46,7 @@ private:
     void compare(bool isOtherKey);
     void showRows(const ReviewRows &rows);
     void showAlert();
+    void showRemedies(bool canMerge);
     [[nodiscard]] RowTextView *addSide();
 
     ReviewItem m_item;
@@ -59,6 +60,7 @@ private:
     QPushButton *m_act;
     QHBoxLayout *m_sides;
     MessageBar *m_alert = nullptr; // these are made when they are needed
+    FrameRow *m_remedies = nullptr;
     RowTextView *m_left = nullptr;
     RowTextView *m_right = nullptr;
 };

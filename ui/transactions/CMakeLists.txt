@@ -27,6 +27,7 @@ etcdscope_room(
   commands
   widgets
   ui_workspace
+  ui_values
   ui_text
   LIBRARIES
   Qt6::Gui

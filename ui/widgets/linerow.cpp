@@ -2,7 +2,6 @@
 #include "ui/widgets/linerow.h"
 
 #include "core/base/utf8.h"
-#include "core/values/secret.h"
 #include "core/values/visibletext.h"
 #include "ui/text/format.h"
 
@@ -106,10 +105,11 @@ QString visibleLine(QByteArrayView line)
 
 TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from, qsizetype changed)
 {
+    constexpr QByteArrayView mark = "‹changed›"; // changedSecretMark, whose header knows Kubernetes
     QByteArray translated;
-    if (kind > RowKind::Heading && line.contains(changedSecretMark)) {
-        translated = line.toByteArray().replace(
-            changedSecretMark, LineRow::tr("‹changed›", "after the mask of a secret").toUtf8());
+    if (kind > RowKind::Heading && line.contains(mark)) {
+        translated =
+            line.toByteArray().replace(mark, LineRow::tr("‹changed›", "after the mask of a secret").toUtf8());
         changed += changed > 0 ? translated.size() - line.size() : 0;
         line = translated;
     }

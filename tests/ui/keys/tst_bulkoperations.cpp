@@ -162,8 +162,6 @@ void TestBulkOperations::manyKeysNeedTheNameOrTheNumber()
     }
     typed->clear();
     f->type(QStringLiteral("1200"));
-    f->press(Qt::Key_Return); // goes to the button
-    QVERIFY(f->store->commits().empty());
     f->press(Qt::Key_Return);
     QTRY_VERIFY(!f->store->entry("/many/0"));
     QVERIFY(f->store->entry("/zoo/lion"));

@@ -3,6 +3,7 @@
 // Open in External Editor against a real etcd. The "editor" exits at once, and the tests save its file.
 #include "core/base/owneronly.h"
 #include "core/edit/openkey.h"
+#include "core/edit/stage/stageapply.h"
 #include "core/values/valuedecoder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/keys/keysfixture.h"
@@ -109,7 +110,7 @@ private slots:
     }
     void cleanup() { quit(); }
 
-    void followsEverySaveAndEndsWithTheWrite()
+    void followsEverySaveUntilTheTabCloses()
     {
         edit("one");
         const QString file = path();
@@ -128,9 +129,15 @@ private slots:
         QCOMPARE(stored(), "one");
         save("four");
         m_ui->saveByKeyboard();
-        QTRY_VERIFY(isClean());
+        QTRY_COMPARE(draft(), "none");
         QCOMPARE(stored(), "four");
-        QCOMPARE(draft(), "none");
+        save("five");
+        QTRY_COMPARE(draft(), "five");
+        m_ui->saveByKeyboard();
+        QTRY_COMPARE(draft(), "none");
+        QCOMPARE(stored(), "five");
+        m_ui->action("keys.closeTab")->trigger();
+        QTRY_VERIFY(isClean());
     }
 
     void aColleaguesWriteIsAConflict()
@@ -223,7 +230,6 @@ private slots:
         edit("one");
         save("late");
         m_ui->action("keys.revert")->trigger();
-        QTRY_VERIFY(isClean());
         QCOMPARE(draft(), "none");
         m_ui->keys->drafts().undoDiscard("/a");
         QCOMPARE(draft(), "late");
@@ -234,8 +240,13 @@ private slots:
         edit("one");
         save("late");
         m_ui->action("keys.stage")->trigger();
-        QTRY_VERIFY(isClean());
         QCOMPARE(m_ui->keys->stage().find("/a")->write.value, "late");
+        m_ui->keys->apply().start(StageApply::Manner::AtOnce);
+        QTRY_VERIFY(m_ui->keys->stage().changes().isEmpty());
+        save("later");
+        QTRY_COMPARE(draft(), "later");
+        m_ui->saveByKeyboard();
+        QTRY_COMPARE(stored(), "later");
     }
 
     void quitReadsALastTime()

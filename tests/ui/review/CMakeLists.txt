@@ -24,4 +24,3 @@ etcdscope_tests(
   Qt6::Widgets)
 etcdscope_test_classes(ui_review CLASSES resolving takingacross LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_review CLASSES writepaths appwrites LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_review CLASSES randomwalk LABELS ui integration TIMEOUT 900)

@@ -91,6 +91,7 @@ private slots:
                          .total = survey.progress()},
                         keys());
             run.resume();
+            QVERIFY(!empties || w->click("writeConfirm")); // no sheet has shown that /a loses its number
             ETCDSCOPE_SOON(run.state() == Job::State::Finished);
             QVERIFY(contentsOf(*server) == (Contents{{"/a", empties ? "" : "1"}, {"/b", ""}}));
         }

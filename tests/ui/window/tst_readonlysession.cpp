@@ -150,7 +150,7 @@ void TestReadOnlySession::aRefusedSaveOffersTheWayOut()
     QVERIFY(!action("keys.save")->isEnabled());
     QVERIFY(!part<QPushButton>("saveButton")->isEnabled());
     QVERIFY(part<QPushButton>("saveButton")->toolTip().contains(QStringLiteral("read-only")));
-    open.save(); // past the button: the guard is the policy
+    open.save({ProblemReport(), true}); // past the button: the guard is the policy
     auto *message = part<MessageBar>("keyMessage");
     QTRY_VERIFY(message->isVisible());
     QVERIFY2(message->text().contains(QStringLiteral("This session is read-only")),
@@ -159,7 +159,7 @@ void TestReadOnlySession::aRefusedSaveOffersTheWayOut()
     part<QPushButton>("unlockButton")->click();
     QVERIFY(!view->session().isReadOnly()); // no production: at once
     QVERIFY(action("keys.save")->isEnabled());
-    open.save();
+    open.save({ProblemReport(), true});
     QTRY_COMPARE(revision(), before + 1);
 }
 
@@ -257,7 +257,7 @@ void TestReadOnlySession::aWriteUnderWayHoldsTheLockOff()
     std::optional<WriteOutcome> outcome;
     connect(&writer, &KeyWriter::finished, view, [&outcome](const WriteOutcome &one) { outcome = one; });
     m_server.freeze();
-    writer.start(Write::create("/app/slow", "x"));
+    writer.start(Write::create("/app/slow", "x"), {ProblemReport(), true});
     view->readOnly().relock().setIdleTime(200ms);
     const bool locked = QTest::qWaitFor([view] { return view->session().isReadOnly(); }, 700);
     m_server.thaw();

@@ -35,6 +35,9 @@ private slots:
         for (int i = 0; i < 5; ++i) // in the editor it never writes
             QTest::keyClick(w->part("valueText"), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(keys().writer().writesUnderWay(), 0);
+        QVERIFY(w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "an unsaved edit"));
+        keys().drafts().discard("/a");
         for (const QByteArray expected : {"/a 2", "/a of /a"}) {
             const QByteArray before = all();
             QVERIFY(w->trigger("view.keys"));

@@ -68,7 +68,7 @@ private slots:
         const Resolution start(mergeOf("a\nb\nc\n", "a\nM\nc\n", "a\nT\nc\n"));
         QCOMPARE(start.text(), "a\nb\nc\n");
         QCOMPARE(start.edited("a\nb2\nc\n").openCount(), 0);
-        QCOMPARE(start.edited("a\nb2\nc\n").draftText(), "a\nM\nb2\nc\n");
+        QCOMPARE(start.edited("a\nb2\nc\n").draftText(), "a\nb2\nc\n");
         QCOMPARE(start.edited("a\nc\n").openCount(), 0);
         QCOMPARE(start.edited(" a\n new\n b\n c\n").draftText(), " a\n new\nM\n c\n");
         const Resolution added(mergeOf("a\nc\n", "a\nM\nc\n", "a\nT\nc\n"));

@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(valueLine(after).text, u"Secret · password: ••••••••, user: ••••••••"_s);
         QVERIFY(said(changeLine(before, after)).endsWith("ata.password|••••••••|••••••••|0"));
         const Difference difference = coveredDifference(before, after).value_or(Difference());
-        QCOMPARE(difference.left, difference.right);
+        QCOMPARE(difference.left, QByteArray(difference.right).replace(changedSecretMark, ""));
         QByteArray added;
         for (const DifferenceHunk &hunk : hunksOf(difference, 0)) {
             for (const DifferenceLine &line : hunk.lines)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/storage/workshelf.h"
-#include "tests/ui/review/walkjudge.h"
+#include "tests/ui/walk/walkjudge.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keyeditor/external/externaledit.h"
@@ -46,17 +46,43 @@ protected:
         return false;
     }
 
+    /// Quicker than findChildren(), because it skips the pages that are hidden.
+    [[nodiscard]] static QWidgetList visibleParts(QWidget *root)
+    {
+        QWidgetList parts{root};
+        for (qsizetype i = 0; i < parts.size(); ++i) {
+            for (QObject *const child : parts[i]->children()) {
+                if (child->isWidgetType() && static_cast<QWidget *>(child)->isVisible())
+                    parts += static_cast<QWidget *>(child);
+            }
+        }
+        return parts;
+    }
+    template<class T> [[nodiscard]] T *visible(const char *name) const
+    {
+        const QWidgetList parts = visibleParts(&w->window);
+        const auto found = std::ranges::find(parts, QLatin1String(name), &QObject::objectName);
+        return found == parts.end() ? nullptr : qobject_cast<T *>(*found);
+    }
+    [[nodiscard]] bool says(const char *name, const QByteArray &text) const
+    {
+        auto *const root = visible<QWidget>(name);
+        return root && std::ranges::any_of(visibleParts(root), [&](const QWidget *part) {
+                   return part->property("text").toString().contains(QString::fromUtf8(text));
+               });
+    }
+
     [[nodiscard]] KeySpaceView &view() const { return *w->view->findChild<KeySpaceView *>(); }
-    [[nodiscard]] bool shows(const char *name) const { return w->visible<QWidget>(name) != nullptr; }
+    [[nodiscard]] bool shows(const char *name) const { return visible<QWidget>(name) != nullptr; }
     [[nodiscard]] bool isOn(const char *name) const
     {
-        return shows(name) && w->visible<QWidget>(name)->isEnabled();
+        return shows(name) && visible<QWidget>(name)->isEnabled();
     }
     bool press(const char *name) const
     {
         const bool canPress = isOn(name);
         if (canPress)
-            w->visible<QAbstractButton>(name)->click();
+            visible<QAbstractButton>(name)->click();
         return canPress;
     }
     bool run(const QByteArray &id) const
@@ -117,7 +143,7 @@ protected:
     void noteForeignChange(Author author)
     {
         m_position = settle();
-        take(contentsOf(*server, isV2), author);
+        take(stateOf(*server, isV2), author);
     }
 
     /// Judges the diff of one write before the user confirms it.
@@ -130,7 +156,7 @@ protected:
             fail("the review hides a change", key + '\n' + rows);
         if (!secretOf(before).isEmpty() && !secretOf(value).isEmpty() &&
             secretOf(before) != secretOf(value) &&
-            !(rows.contains("‹changed›") && (!problems || w->says(problems, "secret"))))
+            !(rows.contains("‹changed›") && (!problems || says(problems, "secret"))))
             fail("the review hides that a secret changes", key + '\n' + rows);
     }
 
@@ -138,7 +164,7 @@ protected:
     void judge(bool mayRemoveFiles)
     {
         if (const qint64 position = settle(); std::exchange(m_position, position) != position)
-            judgeServer(contentsOf(*server, isV2));
+            judgeServer(stateOf(*server, isV2));
         const auto pending = pendingValues(keys());
         if (const Tokens lost = unwritten.lost(pending, stored); !lost.isEmpty())
             fail("pending work has vanished", lost.values().join(' '));
@@ -181,8 +207,9 @@ protected:
 
     bool isV2 = false;
     bool isRenaming = false; ///< in this step
+    QByteArray searchedKey;  ///< Find in Value reveals it
     QByteArray failure;
-    Contents stored; ///< as the judge has read it last
+    ServerState stored; ///< as the judge has read it last
     Promise promised;
     Tokens mayLoseLease; ///< keys of which the user has agreed to that in this step
     Tokens owedLeases;   ///< keys that had a lease when they vanished under an edit
@@ -191,7 +218,7 @@ protected:
     std::map<QByteArray, Author> authors;
 
 private:
-    void take(const Contents &now, Author author)
+    void take(const ServerState &now, Author author)
     {
         for (const auto &[key, one] : stored) {
             if (!now.contains(key))
@@ -206,12 +233,12 @@ private:
         stored = now;
     }
 
-    void judgeServer(const Contents &now)
+    void judgeServer(const ServerState &now)
     {
-        const auto valueIn = [](const Contents &contents, const QByteArray &key) {
+        const auto valueIn = [](const ServerState &contents, const QByteArray &key) {
             return contents.contains(key) ? std::optional(contents.at(key).value) : std::nullopt;
         };
-        Contents both = stored;
+        ServerState both = stored;
         both.insert(now.begin(), now.end());
         for (const auto &[key, one] : both) {
             const std::optional<QByteArray> after = valueIn(now, key);
@@ -227,7 +254,7 @@ private:
     }
 
     /// Whether a new key without an edit of its own has this value.
-    [[nodiscard]] bool renamedTo(const QByteArray &value, const Contents &now) const
+    [[nodiscard]] bool renamedTo(const QByteArray &value, const ServerState &now) const
     {
         return std::ranges::any_of(now, [&](const auto &one) {
             return isRenaming && !stored.contains(one.first) && one.second.value == value &&
@@ -239,15 +266,14 @@ private:
     {
         const QByteArray key = view().current().key();
         for (const char *const name : {"keyMessage", "resolveCause", "saveCause"}) {
-            if (authors.contains(key) &&
-                ((w->says(name, "Another client") && authors[key] != Author::Other) ||
-                 (w->says(name, "You changed") && authors[key] != Author::You)))
+            if (authors.contains(key) && ((says(name, "Another client") && authors[key] != Author::Other) ||
+                                          (says(name, "You changed") && authors[key] != Author::You)))
                 fail("the wrong author is named", key);
         }
-        if (w->says("applyText", "conflict") && w->says("reviewAlert", "does not conflict"))
+        if (says("applyText", "conflict") && says("reviewAlert", "does not conflict"))
             fail("a conflict is denied");
         if (keys().stage().changes().isEmpty() &&
-            (w->says("undoText", "is staged") || w->says("changesMessage", "is staged")))
+            (says("undoText", "is staged") || says("changesMessage", "is staged")))
             fail("an undo is called staged");
     }
 
@@ -255,10 +281,11 @@ private:
     /// revealed.
     void judgeSecrets()
     {
-        const bool isOpened = view().panel().tabBar().previewKey() != view().current().key();
-        for (const QWidget *const part : w->window.findChildren<QWidget *>()) {
+        const QByteArray key = view().current().key();
+        const bool isOpened = key != view().panel().tabBar().previewKey() || key == searchedKey;
+        for (const QWidget *const part : visibleParts(&w->window)) {
             const QString name = part->objectName();
-            if (!part->isVisible() || name == u"newKeyValueText" ||
+            if (name == u"newKeyValueText" ||
                 (isOpened && (name.startsWith(u"value") || name.startsWith(u"resolve"))))
                 continue;
             QString text = part->property(part->inherits("QPlainTextEdit") ? "plainText" : "text").toString();
@@ -271,7 +298,7 @@ private:
                 fail("a secret is on the screen", name.toUtf8() + ' ' + part->metaObject()->className());
         }
         if (!secretOf(QGuiApplication::clipboard()->text().toUtf8()).isEmpty()) {
-            if (!w->says("status.note", "in the clear"))
+            if (!says("status.note", "in the clear"))
                 fail("a secret is in the clipboard without a word");
             QGuiApplication::clipboard()->clear();
         }

@@ -3,7 +3,6 @@
 
 #include "core/edit/keyspace.h"
 #include "tests/support/otherclient.h"
-#include "tests/ui/window/rafttrace.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -77,16 +76,27 @@ struct Stored
     qint64 lease = 0;
     qint64 revision = 0;
 };
-using Contents = std::map<QByteArray, Stored>;
+using ServerState = std::map<QByteArray, Stored>;
 /// What a review has shown of each key that it writes; empty = the key is deleted.
 using Promise = std::map<QByteArray, std::optional<QByteArray>>;
 
-/// Reads all keys with etcdctl, or those of v2 with curl.
-inline Contents contentsOf(const EtcdServer &server, bool isV2)
+/// `options` have blanks between them.
+inline QByteArray curl(const EtcdServer &server, const QByteArray &path, const QByteArray &options = {})
 {
-    Contents contents;
+    QProcess program;
+    program.start(QStringLiteral("curl"),
+                  QString::fromUtf8("-s --noproxy * " + options + ' ' + server.url().toEncoded() + path)
+                      .split(u' ', Qt::SkipEmptyParts));
+    program.waitForFinished();
+    return program.readAllStandardOutput();
+}
+
+/// Reads all keys with etcdctl, or those of v2 with curl.
+inline ServerState stateOf(const EtcdServer &server, bool isV2)
+{
+    ServerState contents;
     if (isV2) {
-        QJsonArray nodes{QJsonDocument::fromJson(curlAt(server, "/v2/keys/?recursive=true"))[u"node"]};
+        QJsonArray nodes{QJsonDocument::fromJson(curl(server, "/v2/keys/?recursive=true"))[u"node"]};
         while (!nodes.isEmpty()) {
             const QJsonObject node = nodes.takeAt(0).toObject();
             for (const QJsonValue child : node[u"nodes"].toArray())
@@ -143,7 +153,7 @@ public:
     void forgiveAll() { m_tokens.clear(); }
 
     /// Returns the tokens that are neither pending nor written.
-    Tokens lost(const std::multimap<QByteArray, QByteArray> &pending, const Contents &stored)
+    Tokens lost(const std::multimap<QByteArray, QByteArray> &pending, const ServerState &stored)
     {
         for (const auto &[key, one] : stored)
             forgive(one.value);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "tests/ui/review/walkwindow.h"
+#include "tests/ui/walk/walkwindow.h"
 
+#include <QAbstractSlider>
 #include <QCheckBox>
 #include <QMenu>
-#include <QSlider>
 
 namespace etcdscope::walk {
 
@@ -34,14 +34,14 @@ protected:
         const StagedChanges staged = keys().stage().changes();
         if (!run("changes.apply"))
             return;
-        soon([this] { return !w->says("applyText", "Checking the values"); });
+        soon([this] { return !says("applyText", "Checking the values"); });
         const bool asks = shows("applyConfirm");
         if (asks && shows("applyTyped"))
             (void)w->type("applyTyped", w->view->session().name().toUtf8());
         if (asks && !soon([this] { return isOn("applyConfirm"); }, 2'000))
             return (void)press("applyCancel");
-        const bool warns = w->says("applyConfirm", "Anyway");
-        if (!asks && settings.environment.isProduction())
+        const bool warns = says("applyConfirm", "Anyway");
+        if (keys().apply().isActive() && settings.environment.isProduction())
             fail("production was written without a question");
         for (const SharedChange &change : staged) {
             const Write &write = change->write;
@@ -51,7 +51,7 @@ protected:
                 !isBroken(write.expected->value) && !warns)
                 fail("broken JSON is applied without a word", write.key);
             if (!write.isTyped || write.expected ? write.changesExpiry() || !write.expected
-                                                 : w->says("applyValueProblems", "never expire"))
+                                                 : says("applyValueProblems", "never expire"))
                 mayLoseLease += write.key;
         }
         count("apply");
@@ -68,9 +68,9 @@ protected:
     {
         const auto isShown = [this] {
             const qint64 changes = keys().stage().counts().changes;
-            const auto *const review = w->visible<ReviewPage>("review");
+            const auto *const review = visible<ReviewPage>("review");
             return review && review->isFilled() &&
-                   (changes == 0 || w->says("stageTitle", QByteArray::number(changes)));
+                   (changes == 0 || says("stageTitle", QByteArray::number(changes)));
         };
         settle();
         soon([] { return false; }, 20); // the page follows the stage after a pause
@@ -135,9 +135,9 @@ private:
             return (void)press("saveStage");
         checkShown(key, value, rowsOf("diffRows"), "saveProblems");
         if (isBroken(value) && stored.contains(key) && !isBroken(stored[key].value) &&
-            !w->says("saveProblems", "Not valid JSON"))
+            !says("saveProblems", "Not valid JSON"))
             fail("broken JSON is saved without a word", key);
-        if (w->says("saveProblems", "never expire"))
+        if (says("saveProblems", "never expire"))
             mayLoseLease += key;
         count(!shows("saveCause") ? "save" : stored.contains(key) ? "overwrite" : "recreate");
         promised[key] = value;
@@ -147,7 +147,7 @@ private:
     void answerResolve()
     {
         const QByteArray key = view().current().key();
-        soon([this] { return w->says("resolveStatus", "unresolved"); }, 2'000);
+        soon([this] { return says("resolveStatus", "unresolved"); }, 2'000);
         if (chance(25))
             return (void)press("resolveOverwrite");
         if (chance(5)) {
@@ -156,12 +156,12 @@ private:
         }
         if (!shows("resolveResult"))
             press("resolveShowValues");
-        for (int turn = 0; turn < 5 && !w->says("resolveStatus", "No unresolved") && shows("resolveResult");
+        for (int turn = 0; turn < 5 && !says("resolveStatus", "No unresolved") && shows("resolveResult");
              ++turn)
             resolveOne();
         count("resolve");
         const Tokens result = tokensIn(rowsOf("resolveResult"));
-        const bool isResolved = w->says("resolveStatus", "No unresolved") && m_hasResolved;
+        const bool isResolved = says("resolveStatus", "No unresolved") && m_hasResolved;
         m_hasResolved = false;
         if (chance(60) && press(chance(50) ? "resolveSave" : "resolveStage"))
             return;
@@ -178,7 +178,7 @@ private:
         if (way == 0)
             return (void)press("resolveMine");
         unwritten.forgive(rowsOf("resolveMineRows"));
-        auto *const result = w->visible<QPlainTextEdit>("resolveResult");
+        auto *const result = visible<QPlainTextEdit>("resolveResult");
         QTextCursor line = result->textCursor();
         line.select(QTextCursor::LineUnderCursor);
         if (way == 1 || !line.selectedText().contains(u':'))
@@ -186,7 +186,7 @@ private:
         line.setPosition(line.selectionStart() + int(line.selectedText().indexOf(u':')) + 3);
         result->setTextCursor(line);
         QTest::keyClicks(result, QStringLiteral("_"));
-        if (!w->says("resolveStatus", "No unresolved"))
+        if (!says("resolveStatus", "No unresolved"))
             press("resolveNext");
     }
 
@@ -196,7 +196,7 @@ private:
         if (chance(40) ? press("deleteStage") && !shows("deleteConfirm") : false)
             return count("stage deletion");
         for (const auto &[key, one] : stored) {
-            if (w->says("deleteTitle", key))
+            if (says("deleteTitle", key))
                 promised[key] = std::nullopt;
         }
         chance(70) && press("deleteConfirm") ? count("delete") : (void)press("deleteCancel");
@@ -221,10 +221,13 @@ private:
     {
         const QByteArray from = view().currentTarget().bytes;
         const QByteArray to = from.endsWith('/') ? QByteArray(from == "/w/" ? "/x/" : "/w/") : anyKey();
-        const bool removesOld = !w->says("renameTitle", "Duplicate");
+        const bool removesOld = !says("renameTitle", "Duplicate");
         (void)w->type("renameName", to);
         const bool isFree = from != to && !stored.contains(to);
-        if (isFree && soon([this] { return isOn("renameStage"); }, 700) && chance(40) && press("renameStage"))
+        if (isFree &&
+            soon([this] { return isOn("renameStage") && (isOn("renameConfirm") || shows("renameTyped")); },
+                 700) &&
+            chance(40) && press("renameStage"))
             return count("stage rename");
         for (const auto &[key, one] : stored) {
             if (!key.startsWith(from))
@@ -239,12 +242,12 @@ private:
         isRenaming = removesOld;
         if (isFree && press("renameConfirm"))
             return count("rename");
-        QTest::keyClick(w->visible<QWidget>("renameName"), Qt::Key_Escape);
+        QTest::keyClick(visible<QWidget>("renameName"), Qt::Key_Escape);
     }
 
     void answerTimeToLive()
     {
-        if (auto *const stages = w->visible<QCheckBox>("timeToLiveStage"))
+        if (auto *const stages = visible<QCheckBox>("timeToLiveStage"))
             stages->setChecked(chance(40));
         if (chance(30)) {
             mayLoseLease += view().current().key();
@@ -254,14 +257,15 @@ private:
         }
         count("TTL");
         settle();
-        if (auto *const popover = w->visible<QWidget>("timeToLivePopover"))
+        if (auto *const popover = visible<QWidget>("timeToLivePopover"))
             popover->close();
     }
 
     void answerHistory()
     {
         const QByteArray key = view().current().key();
-        if (auto *const slider = w->visible<QWidget>("history")->findChild<QSlider *>())
+        if (auto *const slider = visible<QWidget>("keyHistoryPage")
+                                     ->findChild<QAbstractSlider *>(QString(), Qt::FindDirectChildrenOnly))
             slider->setValue(slider->minimum() + dice.bounded(slider->maximum() - slider->minimum() + 1));
         settle();
         if (soon([this] { return isOn("historyStage"); }, 80) &&

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/ui/review/walksheets.h"
+#include "tests/ui/walk/walksheets.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/parts/keynavigator.h"
@@ -82,8 +82,8 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     void putAsOther(const QByteArray &key, const QByteArray &value, bool expires, qint64 lease = 0)
     {
         if (isV2)
-            curlAt(*server, "/v2/keys" + key,
-                   "-X PUT -d value=" + value.toPercentEncoding() + (expires ? " -d ttl=3600" : ""));
+            walk::curl(*server, "/v2/keys" + key,
+                       "-X PUT -d value=" + value.toPercentEncoding() + (expires ? " -d ttl=3600" : ""));
         else
             server->etcdctl(
                 {"put", key,
@@ -100,7 +100,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         files.emplace();
         externalEditorSettings() = {u"true"_s, path("external")};
         for (const char *const folder : {"/w/", "/x/"})
-            isV2 ? curlAt(*server, "/v2/keys"_qba + folder + "?recursive=true", "-X DELETE")
+            isV2 ? walk::curl(*server, "/v2/keys"_qba + folder + "?recursive=true", "-X DELETE")
                  : ctl("del --prefix "_qba + folder);
         for (const char name : {'a', 'b', 'c'})
             putAsOther("/w/"_qba + name, walk::firstValue(name, name == 'b'), name == 'c');
@@ -123,6 +123,8 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     void take(const Step &step)
     {
         dice.seed(step.seed);
+        w->window.activateWindow(); // the offscreen platform does not do that after a dialog
+        soon([this] { return w->window.isActiveWindow(); }, 1'000);
         const auto act = std::ranges::find(acts(), step.act, &Act::name);
         act != acts().end() ? (this->*act->run)(step.key) : runCommand(step.act, step.key);
         answerAll();
@@ -167,6 +169,8 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             settle();
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
+        if (id.startsWith("keys.find") || id == "keys.replace")
+            searchedKey = view().current().key();
         if (run(id))
             count("command");
         if (!QByteArrayList{"keys.readOnDemand", "keys.stopReading", "keys.typedTables"}.contains(id))
@@ -220,7 +224,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         const bool isListed =
             stored.contains(key) &&
             soon([&] { return !w->row("tableRows", key.sliced(3) + '|', true).isEmpty(); }, 500);
-        return isListed ? w->visible<QTableView>("tableRows") : nullptr;
+        return isListed ? visible<QTableView>("tableRows") : nullptr;
     }
 
     void editCell(const QByteArray &key)
@@ -235,11 +239,11 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             const QByteArray token = unwritten.next(former);
             if (!run("table.edit") || !shows("tableCell") || !w->type("tableCell", token))
                 return;
-            QTest::keyClick(w->visible<QWidget>("tableCell"), Qt::Key_Return);
-            soon([&] { return isPending(token) || w->says("tableMessage", "Nothing was staged"); }, 1'000);
+            QTest::keyClick(visible<QWidget>("tableCell"), Qt::Key_Return);
+            soon([&] { return isPending(token) || says("tableMessage", "Nothing was staged"); }, 1'000);
             if (shows("tableCell"))
-                QTest::keyClick(w->visible<QWidget>("tableCell"), Qt::Key_Escape);
-            return noteEntered(token, former, "cell", w->says("tableMessage", "Nothing was staged"));
+                QTest::keyClick(visible<QWidget>("tableCell"), Qt::Key_Escape);
+            return noteEntered(token, former, "cell", says("tableMessage", "Nothing was staged"));
         }
     }
 
@@ -304,9 +308,9 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         for (const auto &[name, text] : {std::pair<const char *, QByteArray>{"replacePrefix", key},
                                          {"replaceText", former + '"'},
                                          {"replaceWith", token + '"'}})
-            w->visible<QLineEdit>(name)->setText(QString::fromUtf8(text));
-        w->visible<QWidget>("replaceText")->setFocus();
-        QTest::keyClick(w->visible<QWidget>("replaceText"), Qt::Key_Return);
+            visible<QLineEdit>(name)->setText(QString::fromUtf8(text));
+        visible<QWidget>("replaceText")->setFocus();
+        QTest::keyClick(visible<QWidget>("replaceText"), Qt::Key_Return);
         settle();
         if (soon([this] { return isOn("replaceStage"); }, 200) && press("replaceStage"))
             soon([&] { return isPending(token); }, 200);
@@ -318,24 +322,24 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         if (m_exported.empty()) {
             if (!run("view.transfer") || !press("transferExport") || !w->choose("exportFormat", "Folder") ||
                 !w->type("exportPrefix", "/w/") || !startExport("git") ||
-                !soon([this] { return w->says("exportMessage", "Exported"); }, 2'000))
+                !soon([this] { return says("exportMessage", "Exported"); }, 2'000))
                 return;
             std::ranges::copy_if(stored, std::inserter(m_exported, m_exported.end()),
                                  [](const auto &one) { return one.first.startsWith("/w/"); });
             const bool hasSecret = std::ranges::any_of(
                 m_exported, [](const auto &one) { return one.second.value.contains(walk::secretStart); });
-            if (hasSecret != w->says("exportMessage", "in the clear"))
+            if (hasSecret != says("exportMessage", "in the clear"))
                 fail("an export does not count its secrets");
             return;
         }
         if (!run("view.transfer") || !press("transferCopy") || !w->choose("fromPlace", "Folder") ||
             !w->type("fromFolder", QFile::encodeName(path("git"))) || !w->type("toPrefix", "/w/") ||
             !w->choose("copyExisting", "Overwrite always") || !press("copyPreview") ||
-            !soon([this] { return w->says("copyStatus", "conflict"); }, 2'000))
+            !soon([this] { return says("copyStatus", "conflict"); }, 2'000))
             return;
         for (const auto &[key, one] : m_exported) {
             if (stored.contains(key) && stored[key].value != one.value &&
-                w->says("copyStatus", " 0 conflicting"))
+                says("copyStatus", " 0 conflicting"))
                 fail("an import denies a conflict", key);
             owedLeases -= key;
         }
@@ -349,7 +353,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     {
         run("view.changes");
         awaitReview();
-        auto *const list = w->visible<GroupedList>("stageList");
+        auto *const list = visible<GroupedList>("stageList");
         if (list && list->select(key) && run("changes.drop"))
             count("unstage");
     }
@@ -398,7 +402,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     {
         const qint64 lease = stored.contains(key) && chance(70) ? stored[key].lease : 0;
         if (isV2)
-            curlAt(*server, "/v2/keys" + key, "-X DELETE");
+            walk::curl(*server, "/v2/keys" + key, "-X DELETE");
         else
             ctl(lease != 0 ? "lease revoke " + QByteArray::number(lease, 16) : "del " + key);
         noteForeignChange(lease != 0 ? Author::Expiry : Author::Other);
@@ -435,7 +439,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         count("reopen");
     }
 
-    walk::Contents m_exported;
+    walk::ServerState m_exported;
 
 private slots:
     void cleanup() { end(); }
@@ -465,14 +469,24 @@ private slots:
             if (failure.isEmpty())
                 continue;
             const QByteArray found = failure;
+            if (qEnvironmentVariableIsSet("SURVEY")) { // TEMP
+                QByteArray tail;
+                for (const Step &step : all.first(done))
+                    if (step.key == all[done - 1].key)
+                        tail += step.act + ", "; // TEMP
+                qInfo("SEED %u step %d key %s: %s\n   after %s", seed, int(done),
+                      all[done - 1].key.constData(), found.simplified().constData(),
+                      tail.right(260).constData());
+                continue;
+            } // TEMP
             for (const Step &step : shortened(all.first(done), seed))
-                qInfo("%s: %s", step.key.constData(), step.act.constData());
+                printf("%s: %s\n", step.key.constData(), step.act.constData());
             QFAIL(QByteArray("seed " + QByteArray::number(seed) + ": " + found).constData());
         }
         QByteArray report;
         for (const auto &[what, times] : counts)
             report += what + ' ' + QByteArray::number(times) + "; ";
-        qInfo("%s", report.constData());
+        printf("%s\n", report.constData());
         for (const char *const what :
              {"type", "cell", "external save", "save", "apply", "rename", "resolve", "restore", "undo"})
             QVERIFY2(steps < 500 || counts[what] > 0, what);

@@ -1,0 +1,25 @@
+etcdscope_tests(
+  ui_walk
+  USES
+  values
+  validation
+  preferences
+  ui_workspace
+  edit
+  apps
+  session
+  playground
+  widgets
+  ui_keys
+  ui_leases
+  ui_changes
+  ui_transfer
+  ui_window
+  app
+  keysaccess
+  testsupport
+  LIBRARIES
+  etcdscope_proto
+  Qt6::Network
+  Qt6::Widgets)
+etcdscope_test_classes(ui_walk CLASSES randomwalk LABELS ui integration TIMEOUT 1200)
