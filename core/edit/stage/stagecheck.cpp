@@ -44,6 +44,29 @@ qint64 knownRevision(const StagedChange &change)
     return known ? known->modRevision : 0;
 }
 
+/// Tables and searches read v2 keys without their TTLs. A change must know that its key expires, or
+/// recreating the key would make it permanent.
+void noteTimesToLive(Stage &stage, const KeyIndex &index)
+{
+    if (!index.nextExpiry())
+        return;
+    std::vector<Stage::Replacement> replacements;
+    for (const SharedChange &change : stage.changes()) {
+        const Write &write = change->write;
+        const bool mayLackIt =
+            write.wanted == Write::Wanted::Value && write.expected && !write.expected->timeToLive;
+        const auto row = mayLackIt ? index.find(write.key) : std::nullopt;
+        if (!row || index.row(*row).expires == 0 ||
+            index.row(*row).modRevision != write.expected->modRevision)
+            continue;
+        StagedChange known = *change;
+        known.write.expected->timeToLive =
+            std::max<qint64>((index.row(*row).expires - steadyNow()) / 1'000, 1);
+        replacements.emplace_back(change, sharedChange(std::move(known)));
+    }
+    stage.update(std::move(replacements));
+}
+
 } // namespace
 
 StageCheck::StageCheck(KeySpace &keys, Stage &stage)
@@ -51,6 +74,9 @@ StageCheck::StageCheck(KeySpace &keys, Stage &stage)
     , m_stage(stage)
     , m_limits(keys.store().features())
 {
+    connect(
+        &stage, &Stage::edited, this, [this] { noteTimesToLive(m_stage, m_keys.index()); },
+        Qt::QueuedConnection);
     m_pause.setSingleShot(true);
     m_pause.setInterval(checkPause);
     connect(&m_pause, &QTimer::timeout, this, [this] {

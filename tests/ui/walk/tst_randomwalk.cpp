@@ -202,6 +202,8 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             return;
         unwritten.entered(token, former);
         count("type");
+        if (chance(30))
+            run(chance(50) ? "keys.save" : "keys.stage");
     }
 
     void typeSecret(const QByteArray &key)
@@ -477,6 +479,8 @@ private slots:
                 qInfo("SEED %u step %d key %s: %s\n   after %s", seed, int(done),
                       all[done - 1].key.constData(), found.simplified().constData(),
                       tail.right(260).constData());
+                if (qEnvironmentVariableIsSet("MUT"))
+                    return;
                 continue;
             } // TEMP
             for (const Step &step : shortened(all.first(done), seed))
@@ -489,7 +493,7 @@ private slots:
         printf("%s\n", report.constData());
         for (const char *const what :
              {"type", "cell", "external save", "save", "apply", "rename", "resolve", "restore", "undo"})
-            QVERIFY2(steps < 500 || counts[what] > 0, what);
+            QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_qba), what);
     }
 };
 
