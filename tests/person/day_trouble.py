@@ -100,7 +100,7 @@ def sleep_while_a_backup_without_v2_keys_is_restored(me):
     me.has("new", "1")
     me.sees("*This endpoint now has different data*")  # the v3 tree may be the first to notice
     me.compares()
-    me.selects("new")
+    me.opens("new")  # by name, because the reload closes the folders
     me.compares()
     me.turns_to("v3")
 
