@@ -125,7 +125,10 @@ void PendingChanges::followStage(const StagedChanges &before)
         const Draft *const draft = m_drafts.find(key);
         if (!draft || draft->unencodedText)
             continue;
-        Draft next = stagedValueOf(now) ? draft->rebased(now->write.expected) : *draft;
+        // At the same revision, the edit's own base may know more, such as a TTL.
+        const bool hasOtherBase = stagedValueOf(now) && now->write.expected.value_or(Entry()).modRevision !=
+                                                            draft->base.modRevision;
+        Draft next = hasOtherBase ? draft->rebased(now->write.expected) : *draft;
         const QByteArray from = stagedValueOf(was).value_or(draft->base.value);
         const bool losesTyped = was && was->write.isTyped && stagesValue(was, draft->value);
         next.value =
@@ -298,7 +301,15 @@ void PendingChanges::redoStaging()
 
 void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
 {
-    followStage(before);
+    // Undo takes typed text off the stage, but not out of an edit that was built on it.
+    StagedChanges followed = before;
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited) {
+        const SharedChange was = changeOf(before, key);
+        if (const SharedChange now = m_stage.find(key); isUndo && was && was->write.isTyped && now)
+            followed[placeOf(before, key)] = now;
+    }
+    followStage(followed);
     for (const SharedChange &change : before) {
         if (!change->write.isTyped)
             continue;
@@ -308,7 +319,6 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
         if (const auto draft = draftOfChange(*change, before))
             keepAsDraft(*draft, m_drafts);
     }
-    const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
         const Draft *const draft = m_drafts.find(key);
         if (draft && !draft->unencodedText && stagesValue(m_stage.find(key), draft->value))

@@ -568,7 +568,7 @@ void KeyPage::focusValue(bool unmasks)
 {
     m_unmasksWhenRead = unmasks;
     if (m_body->currentIndex() == EditorPage) {
-        if (!unmasks && m_cover->focusMasked())
+        if ((!unmasks || m_key.key() == m_previewKey) && m_cover->focusMasked())
             return;
         m_cover->uncover();
         return m_editor->focusViewer();

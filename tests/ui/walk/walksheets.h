@@ -73,6 +73,8 @@ protected:
                    (changes == 0 || says("stageTitle", QByteArray::number(changes)));
         };
         settle();
+        if (!shows("applyText")) // an entry of the history is selected, and this shows the stage instead
+            run("changes.apply");
         soon([] { return false; }, 20); // the page follows the stage after a pause
         soon(isShown, 2'000);
         for (const SharedChange &change : keys().stage().changes()) {
