@@ -328,7 +328,8 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 
 void KeyPage::coverSecret()
 {
-    m_cover->maskAllSecrets(m_key.key() == m_previewKey && !m_editors->isAncestorOf(window()->focusWidget()));
+    const bool isInUse = m_editors->isVisible() && m_editors->isAncestorOf(window()->focusWidget());
+    m_cover->maskAllSecrets(m_key.key() == m_previewKey && !isInUse);
     if (m_key.hasValue())
         m_cover->present(m_key.value(), m_format->encoding());
 }

@@ -111,7 +111,10 @@ void SecretCover::reset()
 void SecretCover::arrange()
 {
     m_tools->setVisible(m_isSecret);
+    const bool hadFocus = m_stack->isAncestorOf(window()->focusWidget());
     m_stack->setCurrentWidget(m_isSecret && !m_button->showsValues() ? m_rows : m_editor);
+    if (hadFocus) // typing must not reach an editor that is covered
+        (void)focusMasked();
 }
 
 } // namespace etcdscope

@@ -295,7 +295,8 @@ private:
                     text += list->model()->index(row, column).data(Qt::AccessibleTextRole).toString();
             }
             if (text.contains(QLatin1String(secretStart)) && !secretOf(text.toUtf8()).isEmpty())
-                fail("a secret is on the screen", name.toUtf8() + " of " + key + ", focus in " + w->window.focusWidget()->objectName().toUtf8());
+                fail("a secret is on the screen", name.toUtf8() + " of " + key + ", focus in " +
+                                                      w->window.focusWidget()->objectName().toUtf8());
         }
         if (!secretOf(QGuiApplication::clipboard()->text().toUtf8()).isEmpty()) {
             if (!says("status.note", "in the clear"))
