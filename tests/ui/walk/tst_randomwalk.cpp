@@ -471,18 +471,6 @@ private slots:
             if (failure.isEmpty())
                 continue;
             const QByteArray found = failure;
-            if (qEnvironmentVariableIsSet("SURVEY")) { // TEMP
-                QByteArray tail;
-                for (const Step &step : all.first(done))
-                    if (step.key == all[done - 1].key)
-                        tail += step.act + ", "; // TEMP
-                qInfo("SEED %u step %d key %s: %s\n   after %s", seed, int(done),
-                      all[done - 1].key.constData(), found.simplified().constData(),
-                      tail.right(260).constData());
-                if (qEnvironmentVariableIsSet("MUT"))
-                    return;
-                continue;
-            } // TEMP
             for (const Step &step : shortened(all.first(done), seed))
                 printf("%s: %s\n", step.key.constData(), step.act.constData());
             QFAIL(QByteArray("seed " + QByteArray::number(seed) + ": " + found).constData());
