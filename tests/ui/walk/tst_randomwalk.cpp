@@ -123,6 +123,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     void take(const Step &step)
     {
         dice.seed(step.seed);
+        pasted.clear();
         w->window.activateWindow(); // the offscreen platform does not do that after a dialog
         soon([this] { return w->window.isActiveWindow(); }, 1'000);
         const auto act = std::ranges::find(acts(), step.act, &Act::name);
@@ -171,8 +172,12 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
         if (id.startsWith("keys.find") || id == "keys.replace")
             searchedKey = view().current().key();
-        if (run(id))
-            count("command");
+        const QByteArray target = view().currentTarget().bytes;
+        if (!run(id))
+            return;
+        count("command");
+        m_copied = id == "keys.copyKey" || id == "keys.cut" ? target : m_copied;
+        pasted = id == "keys.paste" ? m_copied : QByteArray();
         if (!QByteArrayList{"keys.readOnDemand", "keys.stopReading", "keys.typedTables"}.contains(id))
             return;
         judge(false);
@@ -442,6 +447,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     }
 
     walk::ServerState m_exported;
+    QByteArray m_copied;
 
 private slots:
     void cleanup() { end(); }

@@ -83,8 +83,9 @@ protected:
                                        ? write.expected && write.expected->value == stored[write.key].value
                                        : !write.expected;
             if (write.wanted == Write::Wanted::Value && write.partner.isEmpty() && isCurrent &&
-                shows("applyText"))
-                checkShown(write.key, write.value, rowsOf("reviewRows"), nullptr);
+                shows("applyText") &&
+                !soon([&] { return showsChange(write.key, write.value, rowsOf("reviewRows")); }))
+                fail("the review hides a change", write.key);
         }
     }
 
@@ -97,6 +98,7 @@ protected:
     }
 
     QRandomGenerator dice;
+    QByteArray pasted; ///< the key that this step pastes
     std::map<QByteArray, int> counts;
 
 private:
@@ -135,14 +137,16 @@ private:
             return (void)press("saveCancel");
         if (chance(15))
             return (void)press("saveStage");
-        checkShown(key, value, rowsOf("diffRows"), "saveProblems");
+        if (rowsOf("diffRows").contains("‹changed›") && !says("saveProblems", "secret"))
+            fail("a changed secret is not counted", key);
         if (isBroken(value) && stored.contains(key) && !isBroken(stored[key].value) &&
             !says("saveProblems", "Not valid JSON"))
             fail("broken JSON is saved without a word", key);
         if (says("saveProblems", "never expire"))
             mayLoseLease += key;
         count(!shows("saveCause") ? "save" : stored.contains(key) ? "overwrite" : "recreate");
-        promised[key] = value;
+        if (showsChange(key, value, rowsOf("diffRows"))) // otherwise the save must meet a conflict
+            promised[key] = value;
         press("saveConfirm");
     }
 
@@ -221,7 +225,7 @@ private:
 
     void answerRename()
     {
-        const QByteArray from = view().currentTarget().bytes;
+        const QByteArray from = pasted.isEmpty() ? view().currentTarget().bytes : pasted;
         const QByteArray to = from.endsWith('/') ? QByteArray(from == "/w/" ? "/x/" : "/w/") : anyKey();
         const bool removesOld = !says("renameTitle", "Duplicate");
         (void)w->type("renameName", to);

@@ -146,18 +146,14 @@ protected:
         take(stateOf(*server, isV2), author);
     }
 
-    /// Judges the diff of one write before the user confirms it.
-    void checkShown(const QByteArray &key, const QByteArray &value, const QByteArray &rows,
-                    const char *problems)
+    /// Whether a diff shows all that `value` changes on the server, also under a mask.
+    [[nodiscard]] bool showsChange(const QByteArray &key, const QByteArray &value, const QByteArray &rows)
     {
         const QByteArray before = stored.contains(key) ? stored[key].value : QByteArray();
         const Tokens changed = (tokensIn(value) - tokensIn(before)) + (tokensIn(before) - tokensIn(value));
-        if (!tokensIn(rows).contains(changed))
-            fail("the review hides a change", key + '\n' + rows);
-        if (!secretOf(before).isEmpty() && !secretOf(value).isEmpty() &&
-            secretOf(before) != secretOf(value) &&
-            !(rows.contains("‹changed›") && (!problems || says(problems, "secret"))))
-            fail("the review hides that a secret changes", key + '\n' + rows);
+        const bool keepsSecret =
+            secretOf(before).isEmpty() || secretOf(value).isEmpty() || secretOf(before) == secretOf(value);
+        return tokensIn(rows).contains(changed) && (keepsSecret || rows.contains("‹changed›"));
     }
 
     /// All rules. `mayRemoveFiles` is for steps that close a tab.
