@@ -46,7 +46,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             {"copy rows", 1, &TestRandomWalk::copyRows},
             {"save in the external editor", 7, &TestRandomWalk::saveExternally},
             {"replace in keys", 2, &TestRandomWalk::replaceInKeys},
-            {"export or import the folder", 2, &TestRandomWalk::transferFolder},
+            {"export and import the folder", 2, &TestRandomWalk::transferFolder},
             {"apply", 7, &TestRandomWalk::applyStage},
             {"unstage", 3, &TestRandomWalk::unstage},
             {"settle a staged conflict", 3, &TestRandomWalk::settleConflict},
@@ -324,9 +324,10 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         noteEntered(token, former, "replace", true);
     }
 
-    void transferFolder(const QByteArray &)
+    void transferFolder(const QByteArray &changed)
     {
         if (m_exported.empty()) {
+            QDir().mkpath(path("git"));
             if (!run("view.transfer") || !press("transferExport") || !w->choose("exportFormat", "Folder") ||
                 !w->type("exportPrefix", "/w/") || !startExport("git") ||
                 !soon([this] { return says("exportMessage", "Exported"); }, 2'000))
@@ -337,7 +338,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
                 m_exported, [](const auto &one) { return one.second.value.contains(walk::secretStart); });
             if (hasSecret != says("exportMessage", "in the clear"))
                 fail("an export does not count its secrets");
-            return;
+            writeAsOther(changed);
         }
         if (!run("view.transfer") || !press("transferCopy") || !w->choose("fromPlace", "Folder") ||
             !w->type("fromFolder", QFile::encodeName(path("git"))) || !w->type("toPrefix", "/w/") ||
@@ -350,7 +351,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
                 fail("an import denies a conflict", key);
             owedLeases -= key;
         }
-        if (press("copyStage"))
+        if (soon([this] { return isOn("copyStage"); }, 300) && press("copyStage"))
             count("import");
     }
 
@@ -485,8 +486,8 @@ private slots:
         for (const auto &[what, times] : counts)
             report += what + ' ' + QByteArray::number(times) + "; ";
         printf("%s\n", report.constData());
-        for (const char *const what :
-             {"type", "cell", "external save", "save", "apply", "rename", "resolve", "restore", "undo"})
+        for (const char *const what : {"type", "cell", "external save", "save", "apply", "rename", "resolve",
+                                       "restore", "undo", "import"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_qba), what);
     }
 };
