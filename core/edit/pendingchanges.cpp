@@ -105,6 +105,8 @@ bool PendingChanges::fitsEdit(const Write &write)
     const Draft *const draft = m_drafts.find(write.key);
     if (!draft)
         return true;
+    if (!write.expected && !draft->isNew && write.value == draft->base.value)
+        return true; // it brings back what the edit began with, as the undo of a deletion does
     const QByteArray before = stagedValueOf(m_stage.find(write.key)).value_or(draft->base.value);
     return !draft->unencodedText && draft->base.value == write.expected.value_or(Entry()).value &&
            draft->isNew == !write.expected && merged(write.key, before, draft->value, write.value).isWhole;

@@ -7,6 +7,7 @@
 #include <QThreadPool>
 
 #include <atomic>
+#include <thread>
 #include <utility>
 
 namespace etcdscope {
@@ -17,6 +18,9 @@ struct ExportRun::Writing
     Result<ExportCounts> write(SourceFacts facts, const SharedPart &part)
     {
         facts.prefix = order.prefix;
+        std::optional<std::jthread> counting; // takes about as long as formatting, so it runs beside that
+        if (part)
+            counting.emplace([&] { part->passThrough(exit, order.rules); });
         QByteArray text;
         if (!file) {
             file.emplace(order.path, WholeFile::Rights::Owner);
@@ -28,8 +32,6 @@ struct ExportRun::Writing
             counts.expiring += part->seconds[size_t(i)] != 0;
             counts.bytes += part->keys.value(i).size();
         }
-        if (part)
-            part->passThrough(exit, order.rules);
         Result<void> written = file->append(text);
         if (written && !part)
             written = file->replaceStart(order.format->head(facts, counts));

@@ -74,7 +74,7 @@ QByteArray textWithLineMasks(const QByteArray &text, const std::vector<LineMask>
 QByteArray plainSecret(const QByteArray &text, SecretSpan span)
 {
     const bool isInQuotes = span.begin > 0 && text[span.begin - 1] == '"' && text.mid(span.end, 1) == "\"";
-    const QByteArray secret = text.sliced(span.begin, span.end - span.begin);
+    QByteArray secret = text.sliced(span.begin, span.end - span.begin);
     if (!isInQuotes && !secret.startsWith('"'))
         return secret;
     const QJsonValue string =

@@ -76,6 +76,18 @@ private slots:
         undo();
     }
 
+    void aDeletionIsUndoneUnderAnUnsavedEdit()
+    {
+        ctl("put /a 1");
+        open();
+        QVERIFY(edit("/a", "2") && w->trigger("keys.delete") && w->confirm("delete"));
+        ETCDSCOPE_SOON(w->says("keyMessage", "You deleted"));
+        QVERIFY(w->trigger("changes.undoWrite") && apply());
+        QCOMPARE(all(), "/a 1");
+        QVERIFY(goTo("/a") && w->trigger("keys.save") && w->confirm("save"));
+        ETCDSCOPE_SOON(all() == "/a 2");
+    }
+
     void aForeignChangeIsNeverOverwritten()
     {
         ctl("put /a 1");
