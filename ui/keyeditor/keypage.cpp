@@ -372,8 +372,12 @@ void KeyPage::showFacts()
         m_editor->setSaved(draft->base.value);
     m_editor->problems().setLease(m_key.current() ? m_key.current()->lease.stored() : 0);
     m_editor->setEditable(m_key.features().changes); // typing may go on during a save
-    if (m_body->currentIndex() == SavePage && m_save->overwrites() && m_key.draft())
-        m_save->follow(m_key.saving(true), m_messages->cause());
+    if (m_body->currentIndex() == SavePage && m_save->overwrites() && m_key.draft()) {
+        if (m_key.isOvertaken())
+            m_save->follow(m_key.saving(true), m_messages->cause());
+        else // the key is again what the edit began with
+            m_save->present(m_key.saving(), m_format->encoding(), m_editor->problems().siblings());
+    }
     m_messages->update(m_body->currentIndex() == SavePage && m_save->overwrites());
     updateFooter();
 }
