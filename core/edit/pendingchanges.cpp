@@ -147,7 +147,7 @@ void PendingChanges::keepReplacedValues(const StagedChanges &before)
     qsizetype kept = 0;
     for (qsizetype i = 0; m_stage.counts().deletions > 0 && i < before.size(); ++i) {
         const StagedChange &change = *before[i];
-        const SharedChange now = change.write.expected ? m_stage.find(change.write.key) : nullptr;
+        const SharedChange now = m_stage.find(change.write.key);
         if (!now || now->write.wanted != Write::Wanted::Gone || !now->write.partner.isEmpty())
             continue;
         if (const auto draft = draftOfChange(change, before);
