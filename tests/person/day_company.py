@@ -72,7 +72,7 @@ def resolve_conflicts_with_both_at_hand(me):
     me.sees("1 unresolved conflict")
     everything = me.window.outline()
     assert "mine" in everything and "theirs" in everything, everything
-    me.clicks("Result")
+    me.clicks("Result", "text")
     me.replaces_all("mine and theirs")
     me.saves()
     me.expects("key", "mine and theirs")
