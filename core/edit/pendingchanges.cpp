@@ -343,7 +343,8 @@ bool PendingChanges::restore(const SavedWork &work, TemplateStore &templates)
 
 void PendingChanges::settleEdit(const Write &written, Position at)
 {
-    const Draft *const edit = written.wanted == Write::Wanted::Value ? m_drafts.find(written.key) : nullptr;
+    const bool mayHaveEdit = m_drafts.size() > 0 && written.wanted == Write::Wanted::Value;
+    const Draft *const edit = mayHaveEdit ? m_drafts.find(written.key) : nullptr;
     if (edit && edit->value == written.value && !edit->unencodedText)
         return m_drafts.remove(written.key);
     if (!edit || edit->base.value != written.expected.value_or(Entry()).value)

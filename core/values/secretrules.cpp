@@ -61,8 +61,9 @@ QByteArrayList lowerPatterns(const QStringList &patterns, const char *before = "
 SecretPath namesInPath(QByteArrayView path, std::string_view separators)
 {
     SecretPath names;
+    names.reserve(path.isEmpty() ? 0 : 8);
     for (std::string_view rest(path.data(), size_t(path.size())); !rest.empty();) {
-        const std::string_view name = rest.substr(0, rest.find_first_of(separators));
+        const std::string_view name(rest.begin(), std::ranges::find_first_of(rest, separators));
         if (name.size() > 3 || name.find_first_not_of("0123456789*") != std::string_view::npos)
             names.push_back(name);
         rest.remove_prefix(std::min(rest.size(), name.size() + 1));

@@ -27,10 +27,26 @@ bool isLower(char c)
     return c >= 'a' && c <= 'z';
 }
 
+/// An export scans every byte of every value, so the classes of bytes are looked up.
+using ByteSet = std::array<bool, 256>;
+
+constexpr ByteSet setOf(std::string_view bytes, bool withNonAscii = false)
+{
+    ByteSet set{};
+    std::fill(set.begin() + 0x80, set.end(), withNonAscii);
+    for (const char c : bytes)
+        set[uchar(c)] = true;
+    return set;
+}
+
+constexpr ByteSet nameBytes =
+    setOf("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.", true);
+/// The first bytes of what takeForm() looks for.
+constexpr ByteSet formStarts = setOf(":@-${Ae");
+
 bool isNameByte(char c)
 {
-    return isLower(c) || isUpper(c) || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.' ||
-           uchar(c) >= 0x80;
+    return nameBytes[uchar(c)];
 }
 
 bool isOneOf(std::string_view text, Words words)
@@ -40,7 +56,9 @@ bool isOneOf(std::string_view text, Words words)
 
 bool endsWithOneOf(std::string_view text, Words words)
 {
-    return std::ranges::any_of(words, [text](std::string_view word) { return text.ends_with(word); });
+    return std::ranges::any_of(words, [text](std::string_view word) {
+        return !text.empty() && text.back() == word.back() && text.ends_with(word);
+    });
 }
 
 bool startsWithOneOf(std::string_view text, Words words)
@@ -132,7 +150,7 @@ public:
             at = isNameByte(m_text[at]) ? takeWord(at) : takeSign(at);
         const auto named = std::ptrdiff_t(m_found.size());
         for (size_t at = 0; at < m_text.size();)
-            at = takeForm(at);
+            at = formStarts[uchar(m_text[at])] ? takeForm(at) : at + 1;
         std::ranges::inplace_merge(m_found, m_found.begin() + named, {}, &SecretSpan::begin);
         std::vector<SecretSpan> merged;
         for (const SecretSpan span : m_found) {
@@ -178,11 +196,15 @@ private:
     // These three return the end of the text if they find nothing.
     [[nodiscard]] size_t skip(size_t at, std::string_view bytes) const
     {
-        return std::min(m_text.find_first_not_of(bytes, at), m_text.size());
+        while (at < m_text.size() && std::ranges::find(bytes, m_text[at]) != bytes.end())
+            ++at;
+        return std::min(at, m_text.size());
     }
     [[nodiscard]] size_t until(size_t at, std::string_view bytes) const
     {
-        return std::min(m_text.find_first_of(bytes, at), m_text.size());
+        while (at < m_text.size() && std::ranges::find(bytes, m_text[at]) == bytes.end())
+            ++at;
+        return std::min(at, m_text.size());
     }
     [[nodiscard]] size_t find(size_t at, std::string_view text) const
     {

@@ -225,7 +225,6 @@ void ChangesView::refresh()
     if (m_keys.stage().changes().isEmpty() && m_sides->isAncestorOf(window()->focusWidget()) &&
         !m_journal->isAncestorOf(window()->focusWidget()))
         m_stage->setFocus(Qt::OtherFocusReason); // what has the focus is about to go
-    m_stage->refresh();
     qsizetype bytes = 0;
     for (const SharedChange &change : m_keys.stage().changes()) {
         const Write &write = change->write;
@@ -233,7 +232,8 @@ void ChangesView::refresh()
         bytes += Journal::bytesFor(write.key.size(), before,
                                    write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
     }
-    m_undoNote->expect(bytes);
+    m_undoNote->expect(bytes); // first, since it may resize the list
+    m_stage->refresh();
     fillReview();
     const Stage::Counts &counts = m_keys.stage().counts();
     if (!std::exchange(m_wasBlocked, counts.conflicts + counts.endedLeases > 0) && m_wasBlocked &&

@@ -78,12 +78,8 @@ void StagePanel::refresh()
     m_lines->clear();
     m_all = m_keys.stage().changes();
     m_rows = m_all;
-    m_rows.removeIf(std::mem_fn(&StagedChange::isNewName));
-    std::vector<QByteArray> keys;
-    keys.reserve(size_t(m_rows.size()));
-    for (const SharedChange &change : std::as_const(m_rows))
-        keys.push_back(change->write.key);
-    m_list->setRows(std::move(keys));
+    if (m_keys.stage().counts().changes < m_all.size())
+        m_rows.removeIf(std::mem_fn(&StagedChange::isNewName));
     m_list->setVisible(!m_rows.isEmpty());
     m_hint->setVisible(m_rows.isEmpty());
     const int rows = int(std::min<qsizetype>(m_rows.size(), 100)) * listRowHeight(fontMetrics());
@@ -92,6 +88,12 @@ void StagePanel::refresh()
                      (m_rows.isEmpty() ? 2 * fontMetrics().height() + 16 : rows));
     m_title->setText(m_rows.isEmpty() ? tr("Staged changes")
                                       : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
+    // The rows come last: resizing the list would lay all of them out in this turn.
+    std::vector<QByteArray> keys;
+    keys.reserve(size_t(m_rows.size()));
+    for (const SharedChange &change : std::as_const(m_rows))
+        keys.push_back(change->write.key);
+    m_list->setRows(std::move(keys));
 }
 
 void StagePanel::fill(ReviewPage &review)
@@ -106,6 +108,8 @@ void StagePanel::fill(ReviewPage &review)
 void StagePanel::selectFirstObstacle()
 {
     const Stage &stage = m_keys.stage();
+    if (stage.changes().isEmpty()) // the rows follow later
+        return;
     const auto first = std::ranges::find_if(std::as_const(m_rows), [&](const SharedChange &change) {
         const SharedChange newName = stage.find(change->write.partner);
         return stage.isInConflict(*change) || stage.hasEndedLease(newName ? *newName : *change) ||

@@ -178,11 +178,15 @@ void ValueFiles::save(const QString &path)
 {
     const QByteArray bytes = m_editor->value();
     emit savingFile(path);
-    ValueExit exit;
-    exit.passExact(bytes, m_editor->chosenEncoding());
     inBackground(
-        this, [path, bytes] { return WholeFile(path, WholeFile::Rights::Usual).write(bytes); },
-        [this, path, exit, size = bytes.size()](const Result<void> &written) {
+        this,
+        [path, bytes, encoding = m_editor->chosenEncoding()] {
+            ValueExit exit;
+            exit.passExact(bytes, encoding);
+            return std::pair(WholeFile(path, WholeFile::Rights::Usual).write(bytes), exit);
+        },
+        [this, path, size = bytes.size()](const std::pair<Result<void>, ValueExit> &saved) {
+            const auto &[written, exit] = saved;
             if (written)
                 m_bar.showMessage(Severity::Note,
                                   QString(tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)) +

@@ -246,16 +246,21 @@ void Stage::update(std::vector<Replacement> replacements)
 {
     if (replacements.empty())
         return;
-    StagedChanges changes = m_changes;
-    Edits edits;
+    std::vector<const SharedChange *> successors(size_t(m_changes.size()));
     qsizetype place = 0;
-    for (auto &[before, after] : replacements) {
+    for (const auto &[before, after] : replacements) {
         if (++place >= m_changes.size() || m_changes.at(place) != before) // they mostly come in order
             place = placeOf(m_changes, before->write.key);
         if (place < m_changes.size() && m_changes.at(place) == before)
-            changes[place] = std::move(after);
+            successors[size_t(place)] = &after;
     }
-    if (changes.removeAll(nullptr) > 0) {
+    StagedChanges changes; // copying those that go would touch each of them twice
+    for (qsizetype i = 0; i < m_changes.size(); ++i) {
+        if (const SharedChange &next = successors[size_t(i)] ? *successors[size_t(i)] : m_changes.at(i))
+            changes += next;
+    }
+    Edits edits;
+    if (changes.size() < m_changes.size()) {
         m_steps.clear();
         m_undone.clear();
         for (const SharedChange &change : std::as_const(changes)) {

@@ -68,41 +68,55 @@ private:
     }
 };
 
-/// Both halves of a renaming are in one part. A directory is deleted after its contents.
-QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &limits)
+/// Calls `take` for each change in the order of writing, and tells it whether the change begins a part. Both
+/// halves of a renaming are in one part. A directory is deleted after its contents.
+void divide(const StagedChanges &changes, const StoreFeatures &limits,
+            const std::function<void(const SharedChange &, bool)> &take)
 {
-    QList<StagedChanges> parts;
-    QList<StagedChanges> directories;
+    StagedChanges directories;
     TransactionRoom room(limits);
+    bool isFirst = true;
     for (const SharedChange &change : changes) {
         const Write &write = change->write;
         if (change->isNewName())
             continue;
         if (write.isDirectory() && write.wanted == Write::Wanted::Gone) {
-            directories.prepend({change});
+            directories.prepend(change);
             continue;
         }
-        const SharedChange newName = changeOf(changes, write.partner);
+        const SharedChange newName = write.partner.isEmpty() ? nullptr : changeOf(changes, write.partner);
         const bool fits = newName ? room.add(std::array{write, newName->write}) : room.add({&write, 1});
-        if (!fits || parts.isEmpty())
-            parts.emplaceBack();
-        parts.last().append(change);
+        take(change, std::exchange(isFirst, false) || !fits);
         if (newName)
-            parts.last().append(newName);
+            take(newName, false);
     }
-    return parts + directories;
+    for (const SharedChange &directory : std::as_const(directories))
+        take(directory, true);
+}
+
+QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &limits)
+{
+    QList<StagedChanges> parts;
+    divide(changes, limits, [&parts](const SharedChange &change, bool beginsPart) {
+        (beginsPart ? parts.emplaceBack() : parts.last()).append(change);
+    });
+    return parts;
+}
+
+qsizetype countParts(const StagedChanges &changes, const StoreFeatures &limits)
+{
+    qsizetype parts = 0;
+    divide(changes, limits, [&parts](const SharedChange &, bool beginsPart) { parts += beginsPart ? 1 : 0; });
+    return parts;
 }
 
 /// Changes that take several transactions anyway get smaller ones on a slow link, so that other calls pass
 /// between them. The size is rounded, because the sheet has told the number of parts.
-QList<StagedChanges> partsFor(const LinkSpeed &link, const StagedChanges &changes,
-                              const StoreFeatures &limits)
+StoreFeatures limitsOn(const LinkSpeed &link, const StagedChanges &changes, const StoreFeatures &limits)
 {
-    QList<StagedChanges> parts = partsOf(changes, limits);
-    if (parts.size() < 2 || !link.isSlow())
-        return parts;
-    const auto bytes = qint64(std::bit_floor(quint64(link.expectedRate() * 3 / 4)));
-    return partsOf(changes, TransactionRoom::narrowed(limits, bytes));
+    if (!link.isSlow() || countParts(changes, limits) < 2)
+        return limits;
+    return TransactionRoom::narrowed(limits, qint64(std::bit_floor(quint64(link.expectedRate() * 3 / 4))));
 }
 
 } // namespace
@@ -130,7 +144,8 @@ StageApply::~StageApply() = default;
 
 qsizetype StageApply::parts() const
 {
-    return partsFor(m_keys.store().linkSpeed(), m_stage.changes(), m_check.limits()).size();
+    const StagedChanges &changes = m_stage.changes();
+    return countParts(changes, limitsOn(m_keys.store().linkSpeed(), changes, m_check.limits()));
 }
 
 qint64 StageApply::progress() const
@@ -186,8 +201,9 @@ WriteReview StageApply::reviewOfParts()
     const StagedChanges &changes = m_stage.changes();
     const StoreFeatures unlimited{.transactionLimit = std::numeric_limits<int>::max(),
                                   .requestLimit = std::numeric_limits<qint64>::max()};
-    m_parts = m_manner == Manner::AtOnce ? partsOf(changes, unlimited)
-                                         : partsFor(m_keys.store().linkSpeed(), changes, m_check.limits());
+    m_parts = partsOf(changes, m_manner == Manner::AtOnce
+                                   ? unlimited
+                                   : limitsOn(m_keys.store().linkSpeed(), changes, m_check.limits()));
     quint64 undoes = changes.first()->undoes;
     quint64 previous = 0;
     QSet<quint64> undone;

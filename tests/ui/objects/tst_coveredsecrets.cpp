@@ -17,6 +17,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QByteArray>
+#include <QClipboard>
 #include <QMetaProperty>
 #include <QObject>
 #include <QString>
@@ -76,6 +77,19 @@ private:
                          QVariant::fromValue(QByteArrayList{"data", "password"}),
                          QVariant::fromValue(QByteArrayList{"metadata", "annotations"})});
         QVERIFY(goTo(folder) && w->select("tableRows", "|••••••••|"));
+        QVERIFY(covers("tableValue"));
+
+        auto *const rows = w->window.findChild<QAbstractItemView *>(u"tableRows"_s);
+        for (int column = 0; column < rows->model()->columnCount(); ++column) {
+            if (const QModelIndex cell = rows->currentIndex().siblingAtColumn(column);
+                cell.data() == u"••••••••"_s)
+                rows->setCurrentIndex(cell);
+        }
+        QGuiApplication::clipboard()->clear();
+        QVERIFY(w->trigger("table.copyValue"));
+        ETCDSCOPE_SOON(!QGuiApplication::clipboard()->text().isEmpty());
+        QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(),
+                 "hunter2"_qba.toBase64()); // as the field has it
         QVERIFY(covers("tableValue"));
     }
 

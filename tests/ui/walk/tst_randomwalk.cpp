@@ -108,6 +108,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             seed % 4 == 3 ? Environment::Kind::Production : Environment::Kind::Unspecified;
         openWindow();
         failure.clear();
+        trace.clear();
         stored.clear();
         owedLeases.clear();
         unwritten = {};
@@ -124,6 +125,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
     {
         dice.seed(step.seed);
         pasted.clear();
+        trace += '\n' + step.key + ": " + step.act;
         w->window.activateWindow(); // the offscreen platform does not do that after a dialog
         soon([this] { return w->window.isActiveWindow(); }, 1'000);
         const auto act = std::ranges::find(acts(), step.act, &Act::name);
@@ -478,6 +480,7 @@ private slots:
             if (failure.isEmpty())
                 continue;
             const QByteArray found = failure;
+            printf("%s\n\n", trace.right(6'000).constData()); // for a failure that depends on timing
             for (const Step &step : shortened(all.first(done), seed))
                 printf("%s: %s\n", step.key.constData(), step.act.constData());
             QFAIL(QByteArray("seed " + QByteArray::number(seed) + ": " + found).constData());

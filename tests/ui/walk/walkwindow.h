@@ -81,6 +81,7 @@ protected:
     bool press(const char *name) const
     {
         const bool canPress = isOn(name);
+        trace += canPress ? " ["_qba + name + ']' : QByteArray();
         if (canPress)
             visible<QAbstractButton>(name)->click();
         return canPress;
@@ -89,6 +90,7 @@ protected:
     {
         auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
         const bool canRun = action && action->isEnabled();
+        trace += canRun ? " <"_qba + id + '>' : QByteArray();
         if (canRun)
             action->trigger();
         return canRun;
@@ -162,6 +164,10 @@ protected:
         if (const qint64 position = settle(); std::exchange(m_position, position) != position)
             judgeServer(stateOf(*server, isV2));
         const auto pending = pendingValues(keys());
+        for (const auto &[key, value] : pending)
+            trace += "\n    pending " + key + ' ' + tokensIn(value).values().join(' ');
+        for (const auto &[key, one] : stored)
+            trace += "\n    stored " + key + ' ' + tokensIn(one.value).values().join(' ');
         if (const Tokens lost = unwritten.lost(pending, stored); !lost.isEmpty())
             fail("pending work has vanished", lost.values().join(' '));
         for (const auto &[key, value] : pending) {
@@ -205,7 +211,8 @@ protected:
     bool isRenaming = false; ///< in this step
     QByteArray searchedKey;  ///< Find in Value reveals it
     QByteArray failure;
-    ServerState stored; ///< as the judge has read it last
+    mutable QByteArray trace; ///< what was pressed, and what came of it
+    ServerState stored;       ///< as the judge has read it last
     Promise promised;
     Tokens mayLoseLease; ///< keys of which the user has agreed to that in this step
     Tokens owedLeases;   ///< keys that had a lease when they vanished under an edit

@@ -124,6 +124,26 @@ private slots:
         QVERIFY(view.rows()->toPlainText().contains(QStringLiteral("- a")));
     }
 
+    void aMaskAloneCopiesItsSecret()
+    {
+        RowTextView view;
+        view.setRows({{.text = QStringLiteral("host: a"), .gutter = {}},
+                      {.text = QStringLiteral("password: ••••••••"), .gutter = {}, .hidden = {"first"}},
+                      {.text = QStringLiteral("token: ••••••••"), .gutter = {}, .hidden = {"second"}}});
+        QApplication::clipboard()->setText(QStringLiteral("before"));
+        view.selectAll();
+        QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("before"));
+
+        view.moveCursor(QTextCursor::Start);
+        for (const char *const word : {"first", "second"}) {
+            QVERIFY(view.find(QStringLiteral("••••••••")));
+            QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
+            QCOMPARE(QApplication::clipboard()->text(), QLatin1String(word));
+            QVERIFY(!view.toPlainText().contains(QLatin1String(word)));
+        }
+    }
+
     void keysGoFromChangeToChange()
     {
         QByteArray right = numberedLines(100);

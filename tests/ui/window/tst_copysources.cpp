@@ -56,6 +56,16 @@ private slots:
         QCOMPARE(contentsOf(*server).size(), 3U);
     }
 
+    void aFileWithoutARevisionClaimsNoConflictCount()
+    {
+        begin();
+        files.emplace();
+        openTransfer();
+        put({{"/a", "changed since"}});
+        writeExport({"/a"});
+        QVERIFY(previewImport("keys") && tells("copyStatus", "conflicts unknown"));
+    }
+
     void aDumpOfEtcdctlComesBackExactly()
     {
         beginBoth();

@@ -138,6 +138,18 @@ private slots:
         QVERIFY(w->window.close());
     }
 
+    void aLeaseChangeInProductionAsks()
+    {
+        const qint64 lease = leaseWithKeys(m_server, 600, {"/key"});
+        open({}, Environment::Kind::Production);
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", QByteArray::number(lease, 16)) &&
+                w->select("leaseKeys", "/key") && w->trigger("leases.detach"));
+        ETCDSCOPE_SOON(w->part("writeQuestion"));
+        QCOMPARE(leaseOf("/key"), lease);
+        QVERIFY(w->click("writeConfirm"));
+        ETCDSCOPE_SOON(leaseOf("/key") == 0);
+    }
+
     void revokingShowsAllKeysAndTheyCanComeBack()
     {
         const qint64 id = leaseWithKeys(m_server, 600, {"/app/a", "/app/needle", "/far/b"});
@@ -322,10 +334,11 @@ private:
         QVERIFY(w->click("timeToLiveOpen"));
     }
 
-    void open(const QByteArrayList &prefixes)
+    void open(const QByteArrayList &prefixes, Environment::Kind kind = Environment::Kind::Unspecified)
     {
         SessionSettings settings = sessionOn(QString::fromLatin1(m_server.endpoint()))->settings();
         settings.prefixes = prefixes;
+        settings.environment.kind = kind;
         w.reset();
         w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()},
                                            settings);
