@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 
+#include "core/base/steadytime.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/journalrecovery.h"
 #include "core/edit/renewal.h"
@@ -11,6 +12,34 @@
 #include <algorithm>
 
 namespace etcdscope {
+
+namespace {
+
+/// A key can get a lease after an edit has begun. The edit has to know, or recreating the key would make it
+/// permanent without a word.
+void noteGainedExpiries(DraftStore &drafts, const KeyIndex &index)
+{
+    const QList<QByteArray> edited = drafts.keys();
+    for (const QByteArray &key : edited) {
+        const std::optional<RowRef> found = index.find(key);
+        const Draft *const draft = drafts.find(key);
+        if (!found || !draft || draft->base.lease != 0 || draft->base.timeToLive)
+            continue;
+        const KeyIndex::Row row = index.row(*found);
+        if (row.modRevision <= draft->base.modRevision || (row.lease == 0 && row.expires == 0))
+            continue;
+        drafts.collect(key);
+        if (!drafts.contains(key))
+            continue;
+        Draft known = *drafts.find(key);
+        known.base.lease = row.lease;
+        if (row.lease == 0)
+            known.base.timeToLive = std::max<qint64>((row.expires - steadyNow()) / 1'000, 1);
+        drafts.put(known);
+    }
+}
+
+} // namespace
 
 KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *parent)
     : QObject(parent)
@@ -28,6 +57,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     followQuietRefreshes(*this);
     m_guard.setValidator(
         [this](std::shared_ptr<const Writes> writes) { return validateRun(*this, std::move(writes)); });
+    connect(&m_feed, &LiveFeed::applied, this, [this] { noteGainedExpiries(m_pending.m_drafts, m_index); });
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
         if (BulkRun *const run = m_bulk.current())

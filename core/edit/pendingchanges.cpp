@@ -318,7 +318,8 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
         const SharedChange now = m_stage.find(change->write.key);
         if (isUndo ? stagesValue(now, change->write.value) : bool(now))
             continue;
-        if (const auto draft = draftOfChange(*change, before))
+        // While a rename stays staged, an edit of its new name belongs there.
+        if (const auto draft = draftOfChange(*change, now ? StagedChanges() : before))
             keepAsDraft(*draft, m_drafts);
     }
     for (const QByteArray &key : edited) {

@@ -199,6 +199,10 @@ void StageCheck::judge(const SharedChange &change, const std::optional<Entry> &n
         return;
     StagedChange next = *change;
     next.isOvertaken = isOvertaken;
+    if (!now && next.theirs && next.write.expected) { // Recreate needs the expiry that the key had last
+        next.write.expected->lease = next.theirs->lease;
+        next.write.expected->timeToLive = next.theirs->timeToLive;
+    }
     (isOvertaken ? next.theirs : next.write.expected) = now;
     m_found.emplace_back(change, sharedChange(std::move(next)));
 }

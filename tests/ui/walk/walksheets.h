@@ -47,7 +47,7 @@ protected:
             const Write &write = change->write;
             promised[write.key] = write.valueAfter();
             isRenaming |= !write.partner.isEmpty();
-            if (write.isTyped && write.expected && isBroken(write.value) &&
+            if (write.isTyped && !write.isVerbatim && write.expected && isBroken(write.value) &&
                 !isBroken(write.expected->value) && !warns)
                 fail("broken JSON is applied without a word", write.key);
             if (!write.isTyped || write.expected ? write.changesExpiry() || !write.expected
