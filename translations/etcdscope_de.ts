@@ -104,105 +104,8 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Endpoint lost</source>
-        <translation>Endpunkt verloren</translation>
-    </message>
-    <message>
-        <source>No leader</source>
-        <translation>Kein Leader</translation>
-    </message>
-    <message>
-        <source>nobody can sign in</source>
-        <translation>niemand kann sich anmelden</translation>
-    </message>
-    <message>
-        <source>No quorum</source>
-        <translation>Kein Quorum</translation>
-    </message>
-    <message>
-        <source>writes are refused</source>
-        <translation>Schreiben wird abgelehnt</translation>
-    </message>
-    <message>
-        <source>Corrupt</source>
-        <translation>Beschädigt</translation>
-    </message>
-    <message>
-        <source>Full</source>
-        <translation>Voll</translation>
-    </message>
-    <message>
-        <source>Data differs</source>
-        <translation>Daten weichen ab</translation>
-    </message>
-    <message>
-        <source>%1 down</source>
-        <comment>a number of members</comment>
-        <translation>%1 ausgefallen</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Nicht gestartet</translation>
-    </message>
-    <message>
-        <source>the quorum is at risk</source>
-        <translation>das Quorum ist gefährdet</translation>
-    </message>
-    <message>
         <source>Almost full</source>
         <translation>Fast voll</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>Zertifikat</translation>
-    </message>
-    <message>
-        <source>expires soon</source>
-        <translation>läuft bald ab</translation>
-    </message>
-    <message>
-        <source>has expired</source>
-        <translation>ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>Langsame Platte</translation>
-    </message>
-    <message>
-        <source>Slow peers</source>
-        <translation>Langsame Peers</translation>
-    </message>
-    <message>
-        <source>Unstable</source>
-        <translation>Instabil</translation>
-    </message>
-    <message>
-        <source>the leader keeps changing</source>
-        <translation>der Leader wechselt ständig</translation>
-    </message>
-    <message>
-        <source>Lagging</source>
-        <translation>Im Rückstand</translation>
-    </message>
-    <message>
-        <source>Older version</source>
-        <translation>Ältere Version</translation>
-    </message>
-    <message>
-        <source>Downgrading</source>
-        <translation>Downgrade läuft</translation>
-    </message>
-    <message>
-        <source>Mixed versions</source>
-        <translation>Gemischte Versionen</translation>
-    </message>
-    <message>
-        <source>Fragmented</source>
-        <translation>Fragmentiert</translation>
-    </message>
-    <message>
-        <source>Member error</source>
-        <translation>Member-Fehler</translation>
     </message>
     <message>
         <source>Full in %1</source>
@@ -211,70 +114,6 @@
     <message>
         <source>Full in about %1</source>
         <translation>Voll in etwa %1</translation>
-    </message>
-    <message>
-        <source>it can lose data</source>
-        <translation>Daten können verloren gehen</translation>
-    </message>
-    <message>
-        <source>Invalid certificate</source>
-        <translation>Zertifikat ungültig</translation>
-    </message>
-    <message>
-        <source>Reads fail</source>
-        <translation>Lesen scheitert</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>Stockt</translation>
-    </message>
-    <message>
-        <source>Members differ</source>
-        <translation>Member weichen ab</translation>
-    </message>
-    <message>
-        <source>Dead endpoint</source>
-        <translation>Toter Endpunkt</translation>
-    </message>
-    <message>
-        <source>a different cluster answers</source>
-        <translation>ein anderer Cluster antwortet</translation>
-    </message>
-    <message>
-        <source>Split brain</source>
-        <translation>Split-Brain</translation>
-    </message>
-    <message>
-        <source>Partitioned</source>
-        <translation>Isoliert</translation>
-    </message>
-    <message>
-        <source>Unreachable</source>
-        <translation>Nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>no member is reachable</source>
-        <translation>kein Member ist erreichbar</translation>
-    </message>
-    <message>
-        <source>another member is reachable</source>
-        <translation>ein anderer Member ist erreichbar</translation>
-    </message>
-    <message>
-        <source>Two voting members</source>
-        <translation>Zwei Voter</translation>
-    </message>
-    <message>
-        <source>Known issue</source>
-        <translation>Bekannter Fehler</translation>
-    </message>
-    <message>
-        <source>RPC errors</source>
-        <translation>RPC-Fehler</translation>
-    </message>
-    <message>
-        <source>Duplicate URL</source>
-        <translation>Doppelte URL</translation>
     </message>
 </context>
 <context>
@@ -3980,6 +3819,22 @@ Hilfe: &apos;%1 --help&apos;
         <source>etcd 3.5 still starts on these files. 3.6 replays the WAL since the last snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is %1.</source>
         <translation>etcd 3.5 startet mit diesen Dateien weiterhin. 3.6 spielt das WAL seit dem letzten Snapshot ab und stürzt mit „detected disallowed v2 WAL“ ab. Der letzte v2-Eintrag ist %1.</translation>
     </message>
+    <message>
+        <source>Disk full</source>
+        <translation>Datenträger voll</translation>
+    </message>
+    <message>
+        <source>The disk with the files of %1 is full.</source>
+        <translation>Der Datenträger mit den Dateien von %1 ist voll.</translation>
+    </message>
+    <message>
+        <source>It has %1 free, and etcd needs 64 MB for its next WAL segment. Without that, it stops with “no space left on device”.</source>
+        <translation>Frei sind %1, und etcd braucht 64 MB für das nächste WAL-Segment. Sonst bricht es mit „no space left on device“ ab.</translation>
+    </message>
+    <message>
+        <source>If the member runs on this disk, free space or enlarge the volume. Do not delete files in “wal” or “snap”.</source>
+        <translation>Falls der Member auf diesem Datenträger läuft, schaffen Sie Platz oder vergrößern Sie das Volume. Löschen Sie keine Dateien in „wal“ oder „snap“.</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -4829,28 +4684,12 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>Check its process and its log, and restart it.</source>
-        <translation>Prüfen Sie seinen Prozess und sein Log, und starten Sie ihn neu.</translation>
-    </message>
-    <message>
-        <source>Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>Prüfen Sie seinen Prozess und sein Log. Ist er endgültig weg, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
-    </message>
-    <message>
         <source>WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
         <translation>WAL-fsync p99 beträgt %1, das Limit ist %2. Geben Sie etcd eine schnellere oder eigene Platte.</translation>
     </message>
     <message>
         <source>Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.</source>
         <translation>Backend-Commit p99 beträgt %1, das Limit ist %2. Suchen Sie nach anderer Last auf dieser Platte.</translation>
-    </message>
-    <message>
-        <source>%1 has a high peer RTT.</source>
-        <translation>%1 hat eine hohe Peer-RTT.</translation>
-    </message>
-    <message>
-        <source>Peer RTT p99 is %1, and the limit is %2. Check the network and the load of the members.</source>
-        <translation>Die Peer-RTT p99 beträgt %1, das Limit ist %2. Prüfen Sie das Netz und die Last der Member.</translation>
     </message>
     <message>
         <source>RPCs to %1 no longer fail.</source>
@@ -4959,6 +4798,320 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>%1 has no v2 API, and panics on v2 entries in the WAL. Each v2 write and quorum read is one, and so is /health with --enable-v2 or on etcd 3.4. “etcdutl check v2store” can miss them. To be safe, do this first:</source>
         <translation>%1 hat keine v2-API und stürzt bei v2-Einträgen im WAL ab. Jeder v2-Schreibzugriff und Quorum-Read ist ein solcher, ebenso /health mit --enable-v2 oder unter etcd 3.4. „etcdutl check v2store“ kann sie übersehen. Tun Sie zur Sicherheit zuerst Folgendes:</translation>
+    </message>
+    <message>
+        <source>%1 is on this computer, and the members are not. If it is a port-forward or a tunnel, start that again.</source>
+        <translation>%1 liegt auf diesem Computer, die Member nicht. Falls es eine Portweiterleitung oder ein Tunnel ist, starten Sie diese neu.</translation>
+    </message>
+    <message>
+        <source>%1 has no leader.</source>
+        <translation>%1 hat keinen Leader.</translation>
+    </message>
+    <message>
+        <source>Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. Check them from a node before you recover anything.</source>
+        <translation>Entweder ist er abgeschnitten, oder der Cluster hat sein Quorum verloren. Von hier nicht erreichbar: %1. Prüfen Sie diese von einem Knoten aus, bevor Sie etwas wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it. It may be frozen or overloaded, or the network between you may be down.</source>
+        <translation>Seine Peers sind noch mit ihm verbunden. Er kann eingefroren oder überlastet sein, oder das Netzwerk dorthin ist gestört.</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it, so it runs. Check the network between you, and its client port.</source>
+        <translation>Seine Peers sind noch mit ihm verbunden, er läuft also. Prüfen Sie das Netzwerk dorthin und seinen Client-Port.</translation>
+    </message>
+    <message>
+        <source>Its peers have lost it too. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
+        <translation>Auch seine Peers haben ihn verloren. Prüfen Sie seinen Prozess und sein Log. Ist er dauerhaft verloren, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
+    </message>
+    <message>
+        <source>Check its process, its log, and the network between you.</source>
+        <translation>Prüfen Sie seinen Prozess, sein Log und das Netzwerk dorthin.</translation>
+    </message>
+    <message>
+        <source>New TLS connections to %1 fail.</source>
+        <translation>Neue TLS-Verbindungen zu %1 schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>Open connections keep working. Check the certificate and key files.</source>
+        <translation>Offene Verbindungen funktionieren weiter. Prüfen Sie die Zertifikats- und Schlüsseldateien.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a member, its quota</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The members have different quotas.</source>
+        <translation>Die Member haben unterschiedliche Quotas.</translation>
+    </message>
+    <message>
+        <source>The whole cluster refuses writes when the smallest is reached (%1). Give all members the same --quota-backend-bytes.</source>
+        <translation>Der ganze Cluster lehnt Schreibvorgänge ab, sobald die kleinste erreicht ist (%1). Geben Sie allen Membern dasselbe --quota-backend-bytes.</translation>
+    </message>
+    <message>
+        <source>Switch as Read-Only</source>
+        <translation>Schreibgeschützt wechseln</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>Anmelden…</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>Ersetzt</translation>
+    </message>
+    <message>
+        <source>another cluster answers</source>
+        <translation>ein anderer Cluster antwortet</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced.</source>
+        <translation>Der Cluster wurde wiederhergestellt oder ersetzt.</translation>
+    </message>
+    <message>
+        <source>The restore has finished.</source>
+        <translation>Die Wiederherstellung ist abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>The cluster of your plan answers, with the ID %1. Switch to it to check its health.</source>
+        <translation>Der Cluster Ihres Plans antwortet mit der ID %1. Wechseln Sie zu ihm, um seinen Zustand zu prüfen.</translation>
+    </message>
+    <message>
+        <source>Split brain</source>
+        <translation>Split-Brain</translation>
+    </message>
+    <message>
+        <source>a different cluster answers</source>
+        <translation>ein anderer Cluster antwortet</translation>
+    </message>
+    <message>
+        <source>Invalid certificate</source>
+        <translation>Zertifikat ungültig</translation>
+    </message>
+    <message>
+        <source>Tunnel down</source>
+        <translation>Tunnel unterbrochen</translation>
+    </message>
+    <message>
+        <source>The tunnel is down.</source>
+        <translation>Der Tunnel ist unterbrochen.</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s health is unknown until it is up again.</source>
+        <translation>Der Zustand des Clusters ist unbekannt, bis er wieder steht.</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>no member is reachable</source>
+        <translation>kein Member ist erreichbar</translation>
+    </message>
+    <message>
+        <source>Endpoint lost</source>
+        <translation>Endpunkt verloren</translation>
+    </message>
+    <message>
+        <source>another member is reachable</source>
+        <translation>ein anderer Member ist erreichbar</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Kein Leader</translation>
+    </message>
+    <message>
+        <source>nobody can sign in</source>
+        <translation>niemand kann sich anmelden</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>Kein Quorum</translation>
+    </message>
+    <message>
+        <source>writes are refused</source>
+        <translation>Schreiben wird abgelehnt</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Voll</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>Daten weichen ab</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <comment>a number of members</comment>
+        <translation>%1 ausgefallen</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>the quorum is at risk</source>
+        <translation>das Quorum ist gefährdet</translation>
+    </message>
+    <message>
+        <source>Two voting members</source>
+        <translation>Zwei Voter</translation>
+    </message>
+    <message>
+        <source>Crash loop</source>
+        <translation>Absturzschleife</translation>
+    </message>
+    <message>
+        <source>%1 keeps restarting.</source>
+        <translation>%1 startet immer wieder neu.</translation>
+    </message>
+    <message>
+        <source>%1 keeps dropping out.</source>
+        <translation>%1 fällt immer wieder aus.</translation>
+    </message>
+    <message>
+        <source>It did so %1 times in five minutes. Check its log, its memory limit and its liveness probe, and whether its disk is full.</source>
+        <translation>Das geschah %1-mal in fünf Minuten. Prüfen Sie sein Log, sein Speicherlimit, seine Liveness-Probe und ob sein Datenträger voll ist.</translation>
+    </message>
+    <message>
+        <source>Partitioned</source>
+        <translation>Isoliert</translation>
+    </message>
+    <message>
+        <source>Reads fail</source>
+        <translation>Lesen scheitert</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Stockt</translation>
+    </message>
+    <message>
+        <source>Members differ</source>
+        <translation>Member weichen ab</translation>
+    </message>
+    <message>
+        <source>Dead endpoint</source>
+        <translation>Toter Endpunkt</translation>
+    </message>
+    <message>
+        <source>Almost full</source>
+        <translation>Fast voll</translation>
+    </message>
+    <message>
+        <source>Quotas differ</source>
+        <translation>Quotas ungleich</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>expires soon</source>
+        <translation>läuft bald ab</translation>
+    </message>
+    <message>
+        <source>has expired</source>
+        <translation>ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Known issue</source>
+        <translation>Bekannter Fehler</translation>
+    </message>
+    <message>
+        <source>it can lose data</source>
+        <translation>Daten können verloren gehen</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>Langsame Platte</translation>
+    </message>
+    <message>
+        <source>High peer RTT</source>
+        <translation>Hohe Peer-RTT</translation>
+    </message>
+    <message>
+        <source>Round trips to %1 are slow.</source>
+        <translation>Die Umlaufzeiten zu %1 sind lang.</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.</source>
+        <translation>Peer-RTT p99 beträgt %1, die Grenze ist %2. Prüfen Sie seine CPU und sein Netzwerk.</translation>
+    </message>
+    <message>
+        <source>RPC errors</source>
+        <translation>RPC-Fehler</translation>
+    </message>
+    <message>
+        <source>Unstable</source>
+        <translation>Instabil</translation>
+    </message>
+    <message>
+        <source>the leader keeps changing</source>
+        <translation>der Leader wechselt ständig</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>Im Rückstand</translation>
+    </message>
+    <message>
+        <source>Member error</source>
+        <translation>Member-Fehler</translation>
+    </message>
+    <message>
+        <source>Duplicate URL</source>
+        <translation>Doppelte URL</translation>
+    </message>
+    <message>
+        <source>Older version</source>
+        <translation>Ältere Version</translation>
+    </message>
+    <message>
+        <source>Downgrading</source>
+        <translation>Downgrade läuft</translation>
+    </message>
+    <message>
+        <source>Mixed versions</source>
+        <translation>Gemischte Versionen</translation>
+    </message>
+    <message>
+        <source>Fragmented</source>
+        <translation>Fragmentiert</translation>
+    </message>
+    <message>
+        <source>Watchers grow</source>
+        <translation>Watcher nehmen zu</translation>
+    </message>
+    <message>
+        <source>The watchers of %1 only grow.</source>
+        <translation>Die Watcher von %1 nehmen nur zu.</translation>
+    </message>
+    <message>
+        <source>There are %1 more, and each takes memory. A client may open watches and never cancel them.</source>
+        <translation>Es sind %1 mehr, und jeder belegt Speicher. Vielleicht öffnet ein Client Watches und beendet sie nie.</translation>
+    </message>
+    <message>
+        <source>The cluster now requires a login.</source>
+        <translation>Der Cluster verlangt jetzt eine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Authentication was turned on, so reads and writes are refused.</source>
+        <translation>Die Authentifizierung wurde eingeschaltet, daher werden Lese- und Schreibvorgänge abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%1 is being defragmented.</source>
+        <translation>%1 wird defragmentiert.</translation>
+    </message>
+    <message>
+        <source>It serves no requests until that ends.</source>
+        <translation>Bis dahin beantwortet er keine Anfragen.</translation>
+    </message>
+    <message>
+        <source>All members that answer have the new cluster ID %1. Nothing is read or written there unless you switch.</source>
+        <translation>Alle antwortenden Member haben die neue Cluster-ID %1. Dort wird erst gelesen und geschrieben, wenn Sie wechseln.</translation>
     </message>
 </context>
 <context>
@@ -5297,10 +5450,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Alle Member müssen demselben Leader folgen.</translation>
     </message>
     <message>
-        <source>Every member must apply what the cluster has committed.</source>
-        <translation>Jeder Member muss anwenden, was der Cluster committet hat.</translation>
-    </message>
-    <message>
         <source>Members must have the same revision at the same applied index.</source>
         <translation>Member müssen beim selben Applied Index dieselbe Revision haben.</translation>
     </message>
@@ -5417,20 +5566,76 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen. Über 500 ms oder bei Backend-Commit p99 über 250 ms schlägt die Prüfung sofort fehl.</translation>
     </message>
     <message>
-        <source>Every member and every endpoint of this connection must be reachable.</source>
-        <translation>Jeder Member und jeder Endpunkt dieser Verbindung muss erreichbar sein.</translation>
-    </message>
-    <message>
-        <source>Every member&apos;s DB size must stay below its quota.</source>
-        <translation>Die DB-Größe jedes Members muss unter seiner Quota bleiben.</translation>
-    </message>
-    <message>
         <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
         <translation>Jeder stimmberechtigte Member muss einen linearisierbaren Read abschließen. Mit der v2-API muss er den Index der anderen erreichen.</translation>
     </message>
     <message>
         <source>Before etcd 3.4, listing alarms adds a raft entry. Reload the Cluster page to list them.</source>
         <translation>Vor etcd 3.4 erzeugt das Auflisten der Alarme einen Raft-Eintrag. Laden Sie die Seite Cluster neu, um sie aufzulisten.</translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <comment>what is not checked</comment>
+        <translation>Datenträger</translation>
+    </message>
+    <message>
+        <source>space</source>
+        <comment>what is not checked</comment>
+        <translation>Platz</translation>
+    </message>
+    <message>
+        <source>alarms</source>
+        <comment>what is not checked</comment>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>reads</source>
+        <comment>what is not checked</comment>
+        <translation>Lesevorgänge</translation>
+    </message>
+    <message>
+        <source>Healthy, %1 not checked</source>
+        <translation>Gesund, %1 nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>Ersetzt</translation>
+    </message>
+    <message>
+        <source>Tunnel down</source>
+        <translation>Tunnel unterbrochen</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>%1, %2 more connected</source>
+        <translation>%1, %2 weitere verbunden</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting.</source>
+        <translation>Jeder Member und jeder Endpunkt dieser Verbindung muss erreichbar sein, auch über eine neue TLS-Verbindung. Kein Member darf immer wieder neu starten.</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed, and answer its peers within 150 ms.</source>
+        <translation>Jeder Member muss anwenden, was der Cluster committet hat, und seinen Peers in 150 ms antworten.</translation>
+    </message>
+    <message>
+        <source>Every member&apos;s DB size must stay below its quota, and the quotas must be equal.</source>
+        <translation>Die DB-Größe jedes Members muss unter seiner Quota bleiben, und die Quotas müssen gleich sein.</translation>
+    </message>
+    <message>
+        <source>It is being defragmented</source>
+        <translation>Er wird defragmentiert</translation>
+    </message>
+    <message>
+        <source>Not reachable from here, but connected to its peers</source>
+        <translation>Von hier nicht erreichbar, aber mit seinen Peers verbunden</translation>
+    </message>
+    <message>
+        <source>No metrics, so restarts and peer RTT are not checked either</source>
+        <translation>Keine Metriken, daher werden auch Neustarts und Peer-RTT nicht geprüft</translation>
     </message>
 </context>
 <context>
@@ -7552,6 +7757,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Reported leader</source>
         <translation>Gemeldeter Leader</translation>
+    </message>
+    <message>
+        <source>defragmenting</source>
+        <translation>wird defragmentiert</translation>
+    </message>
+    <message>
+        <source>seen only by its peers</source>
+        <translation>nur von Peers gesehen</translation>
     </message>
 </context>
 <context>
@@ -9800,6 +10013,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Quota</source>
         <translation>Quota</translation>
     </message>
+    <message>
+        <source>being defragmented</source>
+        <translation>wird defragmentiert</translation>
+    </message>
 </context>
 <context>
     <name>ReportText</name>
@@ -9941,6 +10158,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>The report has no values, but full key names.</source>
         <translation>Der Bericht enthält keine Werte, aber ganze Schlüsselnamen.</translation>
+    </message>
+    <message>
+        <source>Metrics are missing. If etcd serves them on another port, pass --metrics-url.</source>
+        <translation>Metriken fehlen. Falls etcd sie auf einem anderen Port anbietet, geben Sie --metrics-url an.</translation>
+    </message>
+    <message>
+        <source>Metrics are missing.</source>
+        <translation>Metriken fehlen.</translation>
     </message>
 </context>
 <context>
@@ -10286,6 +10511,18 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Adds this etcd log, which may be compressed or a pipe; - is standard input. Can be repeated.</source>
         <translation>Fügt dieses etcd-Log hinzu, auch komprimiert oder als Pipe; - ist die Standardeingabe. Kann wiederholt werden.</translation>
+    </message>
+    <message>
+        <source>Watching an unsteady member for up to 40 s…</source>
+        <translation>Ein instabiler Member wird bis zu 40 s beobachtet…</translation>
+    </message>
+    <message>
+        <source>--metrics-url needs a URL such as http://10.0.0.3:2381, without a user or query.</source>
+        <translation>--metrics-url braucht eine URL wie http://10.0.0.3:2381, ohne Benutzer und Query.</translation>
+    </message>
+    <message>
+        <source>Also reads metrics here, as from --listen-metrics-urls. Repeat it or use commas.</source>
+        <translation>Liest Metriken auch hier, etwa von --listen-metrics-urls. Wiederholbar, oder mit Kommas.</translation>
     </message>
 </context>
 <context>
@@ -16617,16 +16854,16 @@ Nicht verfügbar: %2</translation>
         <translation>Zeitraum</translation>
     </message>
     <message>
-        <source>The cluster is unreachable through the tunnel. Metrics below are stale.</source>
-        <translation>Der Cluster ist durch den Tunnel nicht erreichbar. Die Metriken unten sind veraltet.</translation>
-    </message>
-    <message>
         <source>Set Metrics URLs…</source>
         <translation>Metrik-URLs festlegen…</translation>
     </message>
     <message>
         <source>changing members requires the root role</source>
         <translation>Member ändern erfordert die Rolle root</translation>
+    </message>
+    <message>
+        <source>There are no metrics at %1. etcd may serve them on another port.</source>
+        <translation>Unter %1 gibt es keine Metriken. etcd bietet sie vielleicht auf einem anderen Port an.</translation>
     </message>
 </context>
 <context>
@@ -27169,16 +27406,28 @@ Nicht verfügbar: %2</translation>
         <translation>%1 wird übersprungen, da sich ein Learner nicht defragmentieren lässt.</translation>
     </message>
     <message>
-        <source>%1 is skipped: it is unreachable from here, though its peers report it as up.</source>
-        <translation>%1 wird übersprungen: Er ist von hier nicht erreichbar, läuft aber laut seinen Peers.</translation>
-    </message>
-    <message>
-        <source>%1 is unreachable. All voting members must be healthy first.</source>
-        <translation>%1 ist nicht erreichbar. Zuerst müssen alle Voter gesund sein.</translation>
-    </message>
-    <message>
         <source>Quorum needs every voting member that is up, so the whole cluster can stall during each defragmentation.</source>
         <translation>Das Quorum braucht jeden laufenden Voter, daher kann der ganze Cluster bei jeder Defragmentierung stillstehen.</translation>
+    </message>
+    <message>
+        <source>Not waited for, because unreachable from here: %1.</source>
+        <translation>Nicht abgewartet, da von hier nicht erreichbar: %1.</translation>
+    </message>
+    <message>
+        <source>Copy as Commands includes all members. Run those on a node.</source>
+        <translation>„Als Befehle kopieren“ umfasst alle Member. Führen Sie diese auf einem Knoten aus.</translation>
+    </message>
+    <message>
+        <source>Skipped, because unreachable from here: %1.</source>
+        <translation>Übersprungen, da von hier nicht erreichbar: %1.</translation>
+    </message>
+    <message>
+        <source>Unreachable from here: %1.</source>
+        <translation>Von hier nicht erreichbar: %1.</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1. All voting members must be healthy first.</source>
+        <translation>Nicht erreichbar: %1. Zuerst müssen alle stimmberechtigten Member gesund sein.</translation>
     </message>
 </context>
 <context>
@@ -30606,6 +30855,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show Log &amp;Below</source>
         <translation>Log &amp;unten zeigen</translation>
+    </message>
+    <message>
+        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
+        <translation>Unter %1 antwortet der Cluster Ihres Wiederherstellungsplans. Wechseln Sie, um ihn zu verwenden.</translation>
     </message>
 </context>
 <context>

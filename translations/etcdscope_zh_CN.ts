@@ -104,105 +104,8 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Endpoint lost</source>
-        <translation>端点失联</translation>
-    </message>
-    <message>
-        <source>No leader</source>
-        <translation>无 Leader</translation>
-    </message>
-    <message>
-        <source>nobody can sign in</source>
-        <translation>无法登录</translation>
-    </message>
-    <message>
-        <source>No quorum</source>
-        <translation>无法定人数</translation>
-    </message>
-    <message>
-        <source>writes are refused</source>
-        <translation>写入被拒绝</translation>
-    </message>
-    <message>
-        <source>Corrupt</source>
-        <translation>已损坏</translation>
-    </message>
-    <message>
-        <source>Full</source>
-        <translation>已满</translation>
-    </message>
-    <message>
-        <source>Data differs</source>
-        <translation>数据不一致</translation>
-    </message>
-    <message>
-        <source>%1 down</source>
-        <comment>a number of members</comment>
-        <translation>%1 个宕机</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>未启动</translation>
-    </message>
-    <message>
-        <source>the quorum is at risk</source>
-        <translation>法定人数有风险</translation>
-    </message>
-    <message>
         <source>Almost full</source>
         <translation>将满</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>证书</translation>
-    </message>
-    <message>
-        <source>expires soon</source>
-        <translation>即将过期</translation>
-    </message>
-    <message>
-        <source>has expired</source>
-        <translation>已过期</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>磁盘缓慢</translation>
-    </message>
-    <message>
-        <source>Slow peers</source>
-        <translation>成员间通信缓慢</translation>
-    </message>
-    <message>
-        <source>Unstable</source>
-        <translation>不稳定</translation>
-    </message>
-    <message>
-        <source>the leader keeps changing</source>
-        <translation>Leader 频繁更换</translation>
-    </message>
-    <message>
-        <source>Lagging</source>
-        <translation>落后</translation>
-    </message>
-    <message>
-        <source>Older version</source>
-        <translation>较旧版本</translation>
-    </message>
-    <message>
-        <source>Downgrading</source>
-        <translation>降级中</translation>
-    </message>
-    <message>
-        <source>Mixed versions</source>
-        <translation>版本不一</translation>
-    </message>
-    <message>
-        <source>Fragmented</source>
-        <translation>碎片化</translation>
-    </message>
-    <message>
-        <source>Member error</source>
-        <translation>成员错误</translation>
     </message>
     <message>
         <source>Full in %1</source>
@@ -211,70 +114,6 @@
     <message>
         <source>Full in about %1</source>
         <translation>约 %1 后写满</translation>
-    </message>
-    <message>
-        <source>it can lose data</source>
-        <translation>可能丢失数据</translation>
-    </message>
-    <message>
-        <source>Invalid certificate</source>
-        <translation>证书无效</translation>
-    </message>
-    <message>
-        <source>Reads fail</source>
-        <translation>读取失败</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>已停滞</translation>
-    </message>
-    <message>
-        <source>Members differ</source>
-        <translation>成员列表不同</translation>
-    </message>
-    <message>
-        <source>Dead endpoint</source>
-        <translation>端点失效</translation>
-    </message>
-    <message>
-        <source>a different cluster answers</source>
-        <translation>响应的是另一个集群</translation>
-    </message>
-    <message>
-        <source>Split brain</source>
-        <translation>脑裂</translation>
-    </message>
-    <message>
-        <source>Partitioned</source>
-        <translation>已隔离</translation>
-    </message>
-    <message>
-        <source>Unreachable</source>
-        <translation>无法访问</translation>
-    </message>
-    <message>
-        <source>no member is reachable</source>
-        <translation>无法连接任何成员</translation>
-    </message>
-    <message>
-        <source>another member is reachable</source>
-        <translation>另一个成员可达</translation>
-    </message>
-    <message>
-        <source>Two voting members</source>
-        <translation>两个投票成员</translation>
-    </message>
-    <message>
-        <source>Known issue</source>
-        <translation>已知问题</translation>
-    </message>
-    <message>
-        <source>RPC errors</source>
-        <translation>RPC 错误</translation>
-    </message>
-    <message>
-        <source>Duplicate URL</source>
-        <translation>URL 重复</translation>
     </message>
 </context>
 <context>
@@ -3960,6 +3799,22 @@ Try &apos;%1 --help&apos;.
         <source>etcd 3.5 still starts on these files. 3.6 replays the WAL since the last snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is %1.</source>
         <translation>etcd 3.5 仍可用这些文件启动。3.6 会重放上次快照之后的 WAL，并因“detected disallowed v2 WAL”而崩溃。最后一个 v2 条目是 %1。</translation>
     </message>
+    <message>
+        <source>Disk full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>The disk with the files of %1 is full.</source>
+        <translation>存放 %1 文件的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>It has %1 free, and etcd needs 64 MB for its next WAL segment. Without that, it stops with “no space left on device”.</source>
+        <translation>可用空间为 %1，而 etcd 的下一个 WAL 段需要 64 MB。否则它会因“no space left on device”而停止。</translation>
+    </message>
+    <message>
+        <source>If the member runs on this disk, free space or enlarge the volume. Do not delete files in “wal” or “snap”.</source>
+        <translation>如果该成员在此磁盘上运行，请释放空间或扩大卷。不要删除“wal”或“snap”中的文件。</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -4804,28 +4659,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>无法访问 %1。</translation>
     </message>
     <message>
-        <source>Check its process and its log, and restart it.</source>
-        <translation>请检查其进程和日志，然后重新启动。</translation>
-    </message>
-    <message>
-        <source>Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>请检查其进程和日志。如果已无法恢复，请先移除它，再添加新成员。</translation>
-    </message>
-    <message>
         <source>WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
         <translation>WAL fsync p99 为 %1，上限为 %2。请为 etcd 配备更快的或专用的磁盘。</translation>
     </message>
     <message>
         <source>Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.</source>
         <translation>后端提交 p99 为 %1，上限为 %2。请检查该磁盘上是否有其他负载。</translation>
-    </message>
-    <message>
-        <source>%1 has a high peer RTT.</source>
-        <translation>%1 的 Peer RTT 过高。</translation>
-    </message>
-    <message>
-        <source>Peer RTT p99 is %1, and the limit is %2. Check the network and the load of the members.</source>
-        <translation>Peer RTT p99 为 %1，上限为 %2。请检查网络和各成员的负载。</translation>
     </message>
     <message>
         <source>RPCs to %1 no longer fail.</source>
@@ -4934,6 +4773,320 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>%1 has no v2 API, and panics on v2 entries in the WAL. Each v2 write and quorum read is one, and so is /health with --enable-v2 or on etcd 3.4. “etcdutl check v2store” can miss them. To be safe, do this first:</source>
         <translation>%1 没有 v2 API，遇到 WAL 中的 v2 条目会崩溃。每次 v2 写入和法定人数读取都是这样的条目，启用 --enable-v2 时或 etcd 3.4 上的 /health 也是。“etcdutl check v2store”可能发现不了它们。为稳妥起见，请先执行以下步骤：</translation>
+    </message>
+    <message>
+        <source>%1 is on this computer, and the members are not. If it is a port-forward or a tunnel, start that again.</source>
+        <translation>%1 位于本机，而成员不在本机。如果它是端口转发或隧道，请重新启动。</translation>
+    </message>
+    <message>
+        <source>%1 has no leader.</source>
+        <translation>%1 没有 Leader。</translation>
+    </message>
+    <message>
+        <source>Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. Check them from a node before you recover anything.</source>
+        <translation>它可能被隔离，也可能是集群失去了法定人数。从这里无法访问 %1。恢复之前，请先在节点上检查它们。</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it. It may be frozen or overloaded, or the network between you may be down.</source>
+        <translation>其他成员仍与它保持连接。它可能已卡死或过载，也可能是到它的网络中断。</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it, so it runs. Check the network between you, and its client port.</source>
+        <translation>其他成员仍与它保持连接，因此它在运行。请检查到它的网络及其客户端端口。</translation>
+    </message>
+    <message>
+        <source>Its peers have lost it too. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
+        <translation>其他成员也与它失去了连接。请检查其进程和日志。如果它已永久丢失，请先将其移除再添加新成员。</translation>
+    </message>
+    <message>
+        <source>Check its process, its log, and the network between you.</source>
+        <translation>请检查其进程、日志以及到它的网络。</translation>
+    </message>
+    <message>
+        <source>New TLS connections to %1 fail.</source>
+        <translation>到 %1 的新 TLS 连接失败。</translation>
+    </message>
+    <message>
+        <source>Open connections keep working. Check the certificate and key files.</source>
+        <translation>已建立的连接仍可使用。请检查证书和私钥文件。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a member, its quota</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The members have different quotas.</source>
+        <translation>各成员的配额不同。</translation>
+    </message>
+    <message>
+        <source>The whole cluster refuses writes when the smallest is reached (%1). Give all members the same --quota-backend-bytes.</source>
+        <translation>达到最小的配额时，整个集群都会拒绝写入（%1）。请为所有成员设置相同的 --quota-backend-bytes。</translation>
+    </message>
+    <message>
+        <source>Switch as Read-Only</source>
+        <translation>以只读方式切换</translation>
+    </message>
+    <message>
+        <source>Sign In…</source>
+        <translation>登录…</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>已替换</translation>
+    </message>
+    <message>
+        <source>another cluster answers</source>
+        <translation>另一个集群在应答</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced.</source>
+        <translation>集群已被恢复或替换。</translation>
+    </message>
+    <message>
+        <source>The restore has finished.</source>
+        <translation>恢复已完成。</translation>
+    </message>
+    <message>
+        <source>The cluster of your plan answers, with the ID %1. Switch to it to check its health.</source>
+        <translation>计划中的集群已应答，ID 为 %1。切换过去以检查其健康状况。</translation>
+    </message>
+    <message>
+        <source>Split brain</source>
+        <translation>脑裂</translation>
+    </message>
+    <message>
+        <source>a different cluster answers</source>
+        <translation>响应的是另一个集群</translation>
+    </message>
+    <message>
+        <source>Invalid certificate</source>
+        <translation>证书无效</translation>
+    </message>
+    <message>
+        <source>Tunnel down</source>
+        <translation>隧道已断开</translation>
+    </message>
+    <message>
+        <source>The tunnel is down.</source>
+        <translation>隧道已断开。</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s health is unknown until it is up again.</source>
+        <translation>隧道恢复之前，集群的健康状况未知。</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法访问</translation>
+    </message>
+    <message>
+        <source>no member is reachable</source>
+        <translation>无法连接任何成员</translation>
+    </message>
+    <message>
+        <source>Endpoint lost</source>
+        <translation>端点失联</translation>
+    </message>
+    <message>
+        <source>another member is reachable</source>
+        <translation>另一个成员可达</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>nobody can sign in</source>
+        <translation>无法登录</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <translation>无法定人数</translation>
+    </message>
+    <message>
+        <source>writes are refused</source>
+        <translation>写入被拒绝</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>已满</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>数据不一致</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <comment>a number of members</comment>
+        <translation>%1 个宕机</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未启动</translation>
+    </message>
+    <message>
+        <source>the quorum is at risk</source>
+        <translation>法定人数有风险</translation>
+    </message>
+    <message>
+        <source>Two voting members</source>
+        <translation>两个投票成员</translation>
+    </message>
+    <message>
+        <source>Crash loop</source>
+        <translation>反复崩溃</translation>
+    </message>
+    <message>
+        <source>%1 keeps restarting.</source>
+        <translation>%1 不断重启。</translation>
+    </message>
+    <message>
+        <source>%1 keeps dropping out.</source>
+        <translation>%1 不断掉线。</translation>
+    </message>
+    <message>
+        <source>It did so %1 times in five minutes. Check its log, its memory limit and its liveness probe, and whether its disk is full.</source>
+        <translation>五分钟内发生了 %1 次。请检查其日志、内存限制和存活探针，以及磁盘是否已满。</translation>
+    </message>
+    <message>
+        <source>Partitioned</source>
+        <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>Reads fail</source>
+        <translation>读取失败</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>Members differ</source>
+        <translation>成员列表不同</translation>
+    </message>
+    <message>
+        <source>Dead endpoint</source>
+        <translation>端点失效</translation>
+    </message>
+    <message>
+        <source>Almost full</source>
+        <translation>将满</translation>
+    </message>
+    <message>
+        <source>Quotas differ</source>
+        <translation>配额不同</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>expires soon</source>
+        <translation>即将过期</translation>
+    </message>
+    <message>
+        <source>has expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>Known issue</source>
+        <translation>已知问题</translation>
+    </message>
+    <message>
+        <source>it can lose data</source>
+        <translation>可能丢失数据</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>High peer RTT</source>
+        <translation>Peer RTT 过高</translation>
+    </message>
+    <message>
+        <source>Round trips to %1 are slow.</source>
+        <translation>到 %1 的往返很慢。</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.</source>
+        <translation>Peer RTT p99 为 %1，上限为 %2。请检查其 CPU 和网络。</translation>
+    </message>
+    <message>
+        <source>RPC errors</source>
+        <translation>RPC 错误</translation>
+    </message>
+    <message>
+        <source>Unstable</source>
+        <translation>不稳定</translation>
+    </message>
+    <message>
+        <source>the leader keeps changing</source>
+        <translation>Leader 频繁更换</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>落后</translation>
+    </message>
+    <message>
+        <source>Member error</source>
+        <translation>成员错误</translation>
+    </message>
+    <message>
+        <source>Duplicate URL</source>
+        <translation>URL 重复</translation>
+    </message>
+    <message>
+        <source>Older version</source>
+        <translation>较旧版本</translation>
+    </message>
+    <message>
+        <source>Downgrading</source>
+        <translation>降级中</translation>
+    </message>
+    <message>
+        <source>Mixed versions</source>
+        <translation>版本不一</translation>
+    </message>
+    <message>
+        <source>Fragmented</source>
+        <translation>碎片化</translation>
+    </message>
+    <message>
+        <source>Watchers grow</source>
+        <translation>监听者持续增长</translation>
+    </message>
+    <message>
+        <source>The watchers of %1 only grow.</source>
+        <translation>%1 的监听者只增不减。</translation>
+    </message>
+    <message>
+        <source>There are %1 more, and each takes memory. A client may open watches and never cancel them.</source>
+        <translation>已增加 %1 个，每个都占用内存。可能有客户端创建了监听却从不取消。</translation>
+    </message>
+    <message>
+        <source>The cluster now requires a login.</source>
+        <translation>集群现在需要登录。</translation>
+    </message>
+    <message>
+        <source>Authentication was turned on, so reads and writes are refused.</source>
+        <translation>认证已开启，因此读写都会被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is being defragmented.</source>
+        <translation>%1 正在进行碎片整理。</translation>
+    </message>
+    <message>
+        <source>It serves no requests until that ends.</source>
+        <translation>结束之前它不处理任何请求。</translation>
+    </message>
+    <message>
+        <source>All members that answer have the new cluster ID %1. Nothing is read or written there unless you switch.</source>
+        <translation>所有应答的成员都使用新的集群 ID %1。除非切换，否则不会在那里读写。</translation>
     </message>
 </context>
 <context>
@@ -5271,10 +5424,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>所有成员必须跟随同一个 Leader。</translation>
     </message>
     <message>
-        <source>Every member must apply what the cluster has committed.</source>
-        <translation>每个成员都必须应用集群已提交的内容。</translation>
-    </message>
-    <message>
         <source>Members must have the same revision at the same applied index.</source>
         <translation>已应用索引相同时，各成员的修订版本必须相同。</translation>
     </message>
@@ -5391,20 +5540,76 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>WAL fsync p99 不得持续一分钟高于 100 ms。高于 500 ms，或后端提交 p99 高于 250 ms 时，检查立即失败。</translation>
     </message>
     <message>
-        <source>Every member and every endpoint of this connection must be reachable.</source>
-        <translation>每个成员以及此连接的每个端点都必须响应。</translation>
-    </message>
-    <message>
-        <source>Every member&apos;s DB size must stay below its quota.</source>
-        <translation>每个成员的数据库大小必须低于其配额。</translation>
-    </message>
-    <message>
         <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
         <translation>每个投票成员都必须完成一次线性一致读。使用 v2 API 时，它必须达到其他成员的索引。</translation>
     </message>
     <message>
         <source>Before etcd 3.4, listing alarms adds a raft entry. Reload the Cluster page to list them.</source>
         <translation>在 etcd 3.4 之前，列出告警会增加一个 Raft 条目。重新加载“集群”页即可列出。</translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <comment>what is not checked</comment>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>space</source>
+        <comment>what is not checked</comment>
+        <translation>空间</translation>
+    </message>
+    <message>
+        <source>alarms</source>
+        <comment>what is not checked</comment>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>reads</source>
+        <comment>what is not checked</comment>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Healthy, %1 not checked</source>
+        <translation>健康，未检查%1</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>已替换</translation>
+    </message>
+    <message>
+        <source>Tunnel down</source>
+        <translation>隧道已断开</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>%1, %2 more connected</source>
+        <translation>%1，另有 %2 个已连接</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting.</source>
+        <translation>每个成员和此连接的每个端点都必须可达，新建 TLS 连接时也是如此。任何成员都不得反复重启。</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed, and answer its peers within 150 ms.</source>
+        <translation>每个成员都必须应用集群已提交的内容，并在 150 ms 内应答其他成员。</translation>
+    </message>
+    <message>
+        <source>Every member&apos;s DB size must stay below its quota, and the quotas must be equal.</source>
+        <translation>每个成员的数据库大小都必须低于其配额，且各配额必须相同。</translation>
+    </message>
+    <message>
+        <source>It is being defragmented</source>
+        <translation>正在进行碎片整理</translation>
+    </message>
+    <message>
+        <source>Not reachable from here, but connected to its peers</source>
+        <translation>从这里无法访问，但与其他成员保持连接</translation>
+    </message>
+    <message>
+        <source>No metrics, so restarts and peer RTT are not checked either</source>
+        <translation>没有指标，因此也未检查重启和 Peer RTT</translation>
     </message>
 </context>
 <context>
@@ -7498,6 +7703,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Reported leader</source>
         <translation>报告的 Leader</translation>
+    </message>
+    <message>
+        <source>defragmenting</source>
+        <translation>碎片整理中</translation>
+    </message>
+    <message>
+        <source>seen only by its peers</source>
+        <translation>仅其他成员可见</translation>
     </message>
 </context>
 <context>
@@ -9729,6 +9942,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Quota</source>
         <translation>配额</translation>
     </message>
+    <message>
+        <source>being defragmented</source>
+        <translation>正在碎片整理</translation>
+    </message>
 </context>
 <context>
     <name>ReportText</name>
@@ -9869,6 +10086,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>The report has no values, but full key names.</source>
         <translation>报告不含值，但包含完整的键名。</translation>
+    </message>
+    <message>
+        <source>Metrics are missing. If etcd serves them on another port, pass --metrics-url.</source>
+        <translation>缺少指标。如果 etcd 在其他端口提供指标，请使用 --metrics-url。</translation>
+    </message>
+    <message>
+        <source>Metrics are missing.</source>
+        <translation>缺少指标。</translation>
     </message>
 </context>
 <context>
@@ -10214,6 +10439,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Adds this etcd log, which may be compressed or a pipe; - is standard input. Can be repeated.</source>
         <translation>添加此 etcd 日志，可以是压缩文件或管道；- 表示标准输入。可重复使用。</translation>
+    </message>
+    <message>
+        <source>Watching an unsteady member for up to 40 s…</source>
+        <translation>正在观察不稳定的成员，最多 40 秒…</translation>
+    </message>
+    <message>
+        <source>--metrics-url needs a URL such as http://10.0.0.3:2381, without a user or query.</source>
+        <translation>--metrics-url 需要形如 http://10.0.0.3:2381 的 URL，不能包含用户或查询。</translation>
+    </message>
+    <message>
+        <source>Also reads metrics here, as from --listen-metrics-urls. Repeat it or use commas.</source>
+        <translation>也从此处读取指标，例如 --listen-metrics-urls 的地址。可重复使用或用逗号分隔。</translation>
     </message>
 </context>
 <context>
@@ -16465,16 +16702,16 @@ Not available: %2</source>
         <translation>时间范围</translation>
     </message>
     <message>
-        <source>The cluster is unreachable through the tunnel. Metrics below are stale.</source>
-        <translation>隧道无法到达集群。下方的数据均已过时。</translation>
-    </message>
-    <message>
         <source>Set Metrics URLs…</source>
         <translation>设置指标 URL…</translation>
     </message>
     <message>
         <source>changing members requires the root role</source>
         <translation>变更成员需要 root 角色</translation>
+    </message>
+    <message>
+        <source>There are no metrics at %1. etcd may serve them on another port.</source>
+        <translation>%1 上没有指标。etcd 可能在其他端口提供指标。</translation>
     </message>
 </context>
 <context>
@@ -26943,16 +27180,28 @@ Not available: %2</source>
         <translation>Learner 无法做碎片整理，已跳过 %1。</translation>
     </message>
     <message>
-        <source>%1 is skipped: it is unreachable from here, though its peers report it as up.</source>
-        <translation>本机无法访问 %1，已跳过。仅从其对等成员得知它在运行。</translation>
-    </message>
-    <message>
-        <source>%1 is unreachable. All voting members must be healthy first.</source>
-        <translation>无法访问 %1。必须先让所有投票成员恢复健康。</translation>
-    </message>
-    <message>
         <source>Quorum needs every voting member that is up, so the whole cluster can stall during each defragmentation.</source>
         <translation>法定人数需要每个运行中的投票成员，因此每次碎片整理期间整个集群都可能暂停。</translation>
+    </message>
+    <message>
+        <source>Not waited for, because unreachable from here: %1.</source>
+        <translation>以下成员从这里无法访问，因此不等待：%1。</translation>
+    </message>
+    <message>
+        <source>Copy as Commands includes all members. Run those on a node.</source>
+        <translation>“复制为命令”包含所有成员。请在节点上运行这些命令。</translation>
+    </message>
+    <message>
+        <source>Skipped, because unreachable from here: %1.</source>
+        <translation>以下成员从这里无法访问，因此跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Unreachable from here: %1.</source>
+        <translation>从这里无法访问：%1。</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1. All voting members must be healthy first.</source>
+        <translation>无法访问：%1。所有投票成员必须先处于健康状态。</translation>
     </message>
 </context>
 <context>
@@ -30352,6 +30601,10 @@ Not available: %2</source>
     <message>
         <source>Show Log &amp;Below</source>
         <translation>在下方显示日志(&amp;B)</translation>
+    </message>
+    <message>
+        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
+        <translation>恢复计划中的集群已在 %1 应答。切换后即可使用。</translation>
     </message>
 </context>
 <context>

@@ -34,11 +34,18 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
     m_asking.then(this, [this](const Result<void> &) { finish(); });
 }
 
-Call<void> EndpointAgreement::ask(const QUrl &endpoint)
+Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
 {
     return chained<void>(
-        m_link.maintenance()->probe(endpoint), this, [this, endpoint](const Result<MemberStatus> &status) {
-            if (!status && status.error().kind == ErrorKind::Unauthenticated)
+        m_link.maintenance()->probe(endpoint), this,
+        [this, endpoint, isRepeated](const Result<MemberStatus> &status) {
+            const bool isRefused = !status && status.error().kind == ErrorKind::Unauthenticated;
+            // The token may just have been replaced. A status call waits for the new one.
+            if (isRefused && !isRepeated)
+                return chained<void>(
+                    m_link.maintenance()->status(), this,
+                    [this, endpoint](const Result<MemberStatus> &) { return ask(endpoint, true); });
+            if (isRefused && endpoint != m_link.endpoint())
                 m_console.say(
                     tr("Warning: %1 does not accept the login of %2. It may be a different cluster.")
                         .arg(endpointText(endpoint), endpointText(m_link.endpoint())));

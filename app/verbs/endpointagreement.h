@@ -33,7 +33,7 @@ signals:
     void done();
 
 private:
-    [[nodiscard]] Call<void> ask(const QUrl &endpoint);
+    [[nodiscard]] Call<void> ask(const QUrl &endpoint, bool isRepeated = false);
     [[nodiscard]] Call<void> askForTwin(const QUrl &endpoint, qint64 raftIndex);
     void compare();
     void warn(const QUrl &endpoint);

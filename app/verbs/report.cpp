@@ -16,6 +16,8 @@
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/clusterstate.h"
+#include "core/cluster/health.h"
+#include "core/cluster/peerview.h"
 #include "core/logs/logdigest.h"
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
@@ -62,6 +64,7 @@ public:
         QStringList logs = {};
         std::optional<SourceRequest> source = {}; ///< empty = only the logs
         QStringList snapshots = {};               ///< still to be read; each gets its own report
+        QList<QUrl> metricsUrls = {};
         int keyLevels = KeyLevel().levels;
         bool withUsage = false;
         bool isJson = false;
@@ -149,7 +152,9 @@ private:
         if (!m_monitor)
             return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
         m_console.showProgress([this] {
-            return isTimingDisk() ? tr("Timing a slow disk for up to a minute…") : tr("Asking the members…");
+            return isTimingDisk()       ? tr("Timing a slow disk for up to a minute…")
+                   : isWatchingMember() ? tr("Watching an unsteady member for up to 40 s…")
+                                        : tr("Asking the members…");
         });
         // An active, watched monitor emits this at least once a second.
         connect(m_monitor, &ClusterMonitor::changed, this, [this] {
@@ -157,6 +162,7 @@ private:
                 m_choice.comparesHashes ? compareHashes() : takeCluster();
         });
         m_asking.start();
+        m_monitor->setMetricsAddresses(m_choice.metricsUrls);
         m_monitor->setActive(true);
         m_monitor->setWatched(true);
     }
@@ -189,6 +195,13 @@ private:
                std::ranges::any_of(state.members, isBeingTimed);
     }
 
+    [[nodiscard]] bool isWatchingMember() const
+    {
+        constexpr qint64 longest = 40'000; // milliseconds; the members measure each other every 30 s
+        const ClusterState &state = m_monitor->state();
+        return m_asking.elapsed() < longest && needsLongerLook(state) && !Health::of(state).isAlarming();
+    }
+
     void compareHashes()
     {
         m_monitor->disconnect(this);
@@ -203,7 +216,7 @@ private:
     [[nodiscard]] bool hasHeardEnough() const
     {
         const ClusterState &state = m_monitor->state();
-        if (isTimingDisk())
+        if (isTimingDisk() || isWatchingMember())
             return false;
         const bool isWaiting = !m_monitor->isSettled();
         if (m_asking.elapsed() < patience)
@@ -221,6 +234,7 @@ private:
     [[nodiscard]] static bool hasAnswer(const ClusterState &state)
     {
         return state.isProxy || state.isEndpointRefusing ||
+               std::ranges::count(state.members, MemberState::Reach::Busy, &MemberState::reach) > 0 ||
                std::ranges::any_of(state.members, &MemberState::isKnownToRun);
     }
 
@@ -322,6 +336,12 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
         return Error::local(ReportRun::tr("--log and --snapshot cannot both read standard input."));
     if (choice.logs.contains(QString()))
         return Error::local(ReportRun::tr("--log needs the name of a file."));
+    const std::optional<QList<QUrl>> metricsUrls =
+        parseMetricsUrls(parser.values(u"metrics-url"_s).join(u','));
+    if (!metricsUrls)
+        return Error::local(ReportRun::tr(
+            "--metrics-url needs a URL such as http://10.0.0.3:2381, without a user or query."));
+    choice.metricsUrls = *metricsUrls;
     if (parser.isSet(u"key-levels"_s)) {
         bool isNumber = false;
         choice.keyLevels = parser.value(u"key-levels"_s).toInt(&isNumber);
@@ -373,6 +393,9 @@ Verb reportVerb()
         {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},
         {u"compare-hashes"_s,
          ReportRun::tr("Compares the members' data. Each member reads its whole database.")},
+        {u"metrics-url"_s,
+         ReportRun::tr("Also reads metrics here, as from --listen-metrics-urls. Repeat it or use commas."),
+         u"URL"_s},
         {u"json"_s, ReportRun::tr("Prints one JSON object with the health checks and the findings.")}};
     options += saveSnapshotOption();
     const QStringList refused{u"prefix"_s, u"rev"_s}; // known, to be refused clearly

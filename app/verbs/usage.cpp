@@ -95,8 +95,8 @@ private:
     void askMetrics()
     {
         m_metrics = clusterSourcesOf(m_source.session()).fetchMetrics(m_source.link().endpoint());
-        m_metrics.then(this, [this](const Result<MetricsPage> &page) {
-            const Metrics metrics = page && page->metrics ? *page->metrics : Metrics();
+        m_metrics.then(this, [this](const Result<Metrics> &page) {
+            const Metrics metrics = page ? *page : Metrics();
             if (m_member.memberId == 0) {
                 m_member.memberId = metrics.memberId;
                 m_member.databaseSize = qint64(metrics.databaseSize);
@@ -226,7 +226,7 @@ private:
     MemberStatus m_member;
     std::unique_ptr<UsageSurvey> m_survey;
     Call<MemberStatus> m_status;
-    Call<MetricsPage> m_metrics;
+    Call<Metrics> m_metrics;
     Call<std::vector<Member>> m_members;
     Call<void> m_looking;
     Call<Console::Reader> m_writing;

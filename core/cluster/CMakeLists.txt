@@ -18,16 +18,21 @@ etcdscope_room(
   endpointview.h
   evidence.cpp
   evidence.h
+  findingkinds.cpp
   findings.cpp
   findings.h
   forecast.cpp
   forecast.h
+  handshakechecks.cpp
+  handshakechecks.h
   health.cpp
   health.h
   memberdiff.cpp
   memberdiff.h
   metrics.cpp
   metrics.h
+  peerview.cpp
+  peerview.h
   releasedata.cpp
   releases.cpp
   releases.h

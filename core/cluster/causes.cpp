@@ -18,19 +18,20 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
         return std::ranges::count(kinds, cause.kind) > 0;
     };
     const bool isLeaderless = is({NoSignIn, NoQuorum, NoLeader});
-    const bool isOutage = isLeaderless || is({Split, MemberDown, CutOff, ReadsFail, Stalled});
+    const bool isOutage = isLeaderless || is({Split, CrashLoop, MemberDown, CutOff, ReadsFail, Stalled});
     const bool isOfSameMember = cause.memberId == effect.memberId;
     switch (effect.kind) {
     case NothingAnswers:
         return is({CertificateInvalid, Split});
+    case MemberDown:
+        return isLeaderless || is({MemberDown}) || (isOfSameMember && is({CrashLoop}));
     case NoQuorum:
     case NoLeader:
-    case MemberDown:
     case NeverStarted:
     case EndpointStrays:
         return isLeaderless || is({effect.kind});
     case QuorumAtRisk:
-        return is({Split, MemberDown, NeverStarted}) && cause.memberId != 0;
+        return is({Split, CrashLoop, MemberDown, NeverStarted}) && cause.memberId != 0;
     case HashesDiffer:
     case Diverged:
         return is({Corrupt, HashesDiffer, Diverged});

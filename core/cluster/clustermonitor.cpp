@@ -2,6 +2,7 @@
 #include "core/cluster/clustermonitor.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/peerview.h"
 
 #include <QElapsedTimer>
 
@@ -12,7 +13,9 @@ namespace etcdscope {
 
 ClusterMonitor::ClusterMonitor(ClusterSources sources)
     : m_sources(std::move(sources))
+    , m_handshakes(m_sources.handshake)
 {
+    connect(&m_handshakes, &HandshakeChecks::checked, this, &ClusterMonitor::concludeSoon);
     m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
     m_tick.setInterval(tickInterval);
     connect(&m_tick, &QTimer::timeout, this, &ClusterMonitor::tick);
@@ -38,6 +41,7 @@ void ClusterMonitor::setWatched(bool isWatched)
 void ClusterMonitor::refresh()
 {
     m_authenticationAskedAt.reset();
+    m_handshakes.expire();
     list();
     askAll();
 }
@@ -123,12 +127,18 @@ bool ClusterMonitor::isSettled() const
     const auto withoutMetrics = metricsErrors();
     // Two readings of the metrics show how the disk is now.
     const auto isAwaited = [this, &withoutMetrics](const MemberState &one) {
-        if (one.answers() && isBehindBalancer(one) && m_ticks > 1)
+        if (one.isKnownToRun() && one.isBalanced && m_ticks > 1)
             return false;
         return one.reach == MemberState::Reach::Asking ||
                (one.isKnownToRun() && one.metrics.size() < 2 && !withoutMetrics.contains(one.endpoint));
     };
-    return !m_state.isCheckingEndpoints && !isInDoubt() && std::ranges::none_of(m_state.members, isAwaited);
+    const auto isScrapeAwaited = [this](const auto &one) {
+        const auto probe = m_probes.find(one.first);
+        return one.second.call.isActive() && (probe == m_probes.end() || !probe->second.isLate);
+    };
+    return !m_state.isCheckingEndpoints && !isInDoubt() && !m_handshakes.isWaiting() &&
+           std::ranges::none_of(m_scrapes, isScrapeAwaited) &&
+           std::ranges::none_of(m_state.members, isAwaited);
 }
 
 /// A number that changes when the members may have changed. Each such change is an entry in the raft log that
@@ -206,21 +216,22 @@ void ClusterMonitor::takeList(std::vector<Member> members)
 }
 
 /// While nobody looks, a member that runs is asked at one address only, unless the user has given several.
+/// Behind a load balancer, and without a leader, it matters whether its own address works.
 bool ClusterMonitor::isNeeded(const QUrl &address) const
 {
-    if (m_sources.configured.contains(address))
+    if (m_sources.configured.contains(address) || m_state.isLeaderless())
         return true;
+    const auto isLocated = [](const MemberState &one) { return one.isKnownToRun() && !one.isBalanced; };
     const auto probe = m_probes.find(address);
     const bool works = probe != m_probes.end() && (!probe->second.error || probe->second.isRefused());
     if (const MemberState *owner = works ? m_state.find(probe->second.memberId) : nullptr;
-        owner && owner->isKnownToRun())
+        owner && isLocated(*owner))
         return owner->endpoint == address;
     const auto leadsThere = [&](const QString &url) { return m_sources.addressOf(url) == address; };
     return m_sources.endpoints().contains(address) ||
            std::ranges::any_of(m_state.members, [&](const MemberState &one) {
-               return one.isKnownToRun()
-                          ? one.endpoint == address
-                          : std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls), leadsThere);
+               return isLocated(one) ? one.endpoint == address
+                                     : std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls), leadsThere);
            });
 }
 
@@ -288,6 +299,7 @@ void ClusterMonitor::ask(const QUrl &address)
                     m_lastLeader = 0; // it was restored
                 if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
                     probe.isListDue = true;
+                noteMemberAt(address, probe.memberId, status->memberId);
                 probe.memberId = status->memberId;
                 probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
                 probe.status = std::move(*status);
@@ -310,25 +322,31 @@ void ClusterMonitor::setMetricsAddresses(const QList<QUrl> &addresses)
         scrapeAll();
 }
 
-/// Status and metrics use different connections, which can lead to different members.
-bool ClusterMonitor::isBehindBalancer(const MemberState &one) const
+void ClusterMonitor::noteMemberAt(const QUrl &address, quint64 former, quint64 now)
 {
-    const auto scrape = m_scrapes.find(one.endpoint);
-    return scrape != m_scrapes.end() && scrape->second.memberId != one.member.id &&
-           m_state.find(scrape->second.memberId);
+    if (former != now && m_state.find(former) && m_state.find(now))
+        m_balanced += address;
 }
 
-/// The metrics of an endpoint that refuses its status say which member it is.
+/// Whether the address leads to several members. Its silence then says nothing about any of them.
+bool ClusterMonitor::isShared(const QUrl &address) const
+{
+    const auto advertisers = std::ranges::count_if(m_state.members, [&](const MemberState &one) {
+        return std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls),
+                                   [&](const QString &url) { return m_sources.addressOf(url) == address; });
+    });
+    return advertisers > 1 || (advertisers == 0 && m_balanced.contains(address));
+}
+
+/// The metrics of an endpoint that refuses its status say which member it is. Those of one that keeps its
+/// status waiting say whether it is being defragmented.
 QList<QUrl> ClusterMonitor::scrapedAddresses() const
 {
     QList<QUrl> addresses = m_metricsAddresses;
     for (const MemberState &one : m_state.members) {
-        if (!one.isKnownToRun())
-            continue;
-        const QString advertised = one.member.clientUrls.value(0);
-        if (isBehindBalancer(one) && !advertised.isEmpty() && !one.unreachableUrls.contains(advertised))
-            addresses += m_sources.addressOf(advertised);
-        addresses += one.endpoint;
+        const auto probe = m_probes.find(one.endpoint);
+        if (one.isKnownToRun() || (probe != m_probes.end() && probe->second.isLate))
+            addresses += one.directEndpoint();
     }
     for (const QUrl &address : m_sources.endpoints()) {
         const auto probe = m_probes.find(address);
@@ -336,7 +354,13 @@ QList<QUrl> ClusterMonitor::scrapedAddresses() const
             continue;
         // A server that is handed the token of a cluster with a longer log waits instead of refusing it.
         const bool mayWaitForToken = m_state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
-        if (mayWaitForToken || (probe->second.isRefused() && !m_state.find(probe->second.memberId)))
+        // With --listen-client-http-urls, an endpoint may have the metrics and nothing else.
+        const ErrorKind kind = probe->second.error->kind;
+        const bool mayBeHttpPort =
+            !probe->second.status &&
+            (kind == ErrorKind::Protocol || kind == ErrorKind::Network || kind == ErrorKind::Unsupported);
+        if (mayWaitForToken || mayBeHttpPort ||
+            (probe->second.isRefused() && !m_state.find(probe->second.memberId)))
             addresses += address;
     }
     return addresses;
@@ -355,7 +379,8 @@ qint64 ClusterMonitor::metricsInterval(const MemberState *one) const
     if (one->metrics.size() < 2 || m_ticks * tickInterval < 2 * readingInterval)
         return 0;
     const Metrics &last = one->metrics.back().second;
-    if (one->disk.isLatestSlow || one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
+    if (one->disk.isLatestSlow || (one->restartedAt != 0 && steadyNow() - one->restartedAt < busy) ||
+        one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
         last.failedCalls > one->metrics.front().second.failedCalls)
         return readingInterval;
     // The metrics of one member tell whether it is connected to those that cannot be reached from here.
@@ -367,7 +392,10 @@ qint64 ClusterMonitor::metricsInterval(const MemberState *one) const
     const bool hasNewEntries = any([&last](const MemberState &other) {
         return other.answers() && double(other.status->raftIndex) != last.committed;
     });
-    return hasNewEntries || needsHealth() ? busy : DiskTrend::window();
+    const bool isAnyLate = any([](const MemberState &other) {
+        return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::window();
+    });
+    return hasNewEntries || isAnyLate || needsHealth() ? busy : DiskTrend::window();
 }
 
 void ClusterMonitor::scrapeAll()
@@ -381,10 +409,16 @@ void ClusterMonitor::scrapeAll()
             atEndpoint == m_state.members.end() ? m_scrapes[address].memberId : atEndpoint->member.id;
         const MemberState *const one = m_state.find(id);
         const qint64 age = steadyNow() - m_scrapes[address].sentAt + tickInterval / 2;
-        const bool isDue = age >= metricsInterval(one && one->isKnownToRun() ? one : nullptr);
+        constexpr int hopeless = 3;
+        const bool hasNone = m_scrapes[address].failures >= hopeless;
+        const bool isDue =
+            age >= (hasNone             ? DiskTrend::window()
+                    : isShared(address) ? 2 * readingInterval
+                                        : metricsInterval(one && one->isKnownToRun() ? one : nullptr));
         if (m_isWatched || (isDue && (id == 0 || !asked.contains(id))))
             scrape(address);
-        asked.insert(id);
+        if (!hasNone)
+            asked.insert(id);
     }
 }
 
@@ -394,35 +428,38 @@ void ClusterMonitor::scrape(const QUrl &address)
     if (scrape.call.isActive())
         return;
     scrape.sentAt = steadyNow();
-    scrape.call = m_sources.fetchMetrics(address).then(this, [this, &scrape,
-                                                              address](Result<MetricsPage> page) {
-        const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
-        MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
-        if (owner && !page->certificates.empty()) {
-            owner->certificates = std::move(page->certificates);
-            m_state.clientCertificates = std::move(page->clientCertificates);
-        }
-        scrape.memberId = page->metrics ? page->metrics->memberId : 0;
-        if (scrape.memberId != 0) {
-            if (const auto probe = m_probes.find(address); probe != m_probes.end() && probe->second.error) {
-                probe->second.peerCount = page->metrics->activePeers.size();
-                probe->second.memberId = scrape.memberId;
-                if (m_state.listError || page->metrics->hasLeader == 0)
-                    addUnlisted(scrape.memberId, page->metrics->isLearner > 0);
+    scrape.call =
+        m_sources.fetchMetrics(address).then(this, [this, &scrape, address](Result<Metrics> metrics) {
+            const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+            MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
+            scrape.memberId = metrics ? metrics->memberId : 0;
+            scrape.failures = metrics ? 0 : scrape.failures + 1;
+            if (scrape.memberId != 0) {
+                const auto probe = m_probes.find(address);
+                if (probe != m_probes.end()) // status and metrics use different connections
+                    noteMemberAt(address, probe->second.memberId, scrape.memberId);
+                if (probe != m_probes.end() && probe->second.error) {
+                    probe->second.peerCount = metrics->activePeers.size();
+                    probe->second.memberId = scrape.memberId;
+                    if (m_state.listError || metrics->hasLeader == 0)
+                        addUnlisted(scrape.memberId, metrics->isLearner > 0);
+                }
+                owner = m_state.find(scrape.memberId);
             }
-            owner = m_state.find(scrape.memberId);
-        }
-        scrape.error.reset();
-        if (!page->metrics)
-            scrape.error = page->metrics.error();
-        else if (!owner)
-            scrape.error = Error{.kind = ErrorKind::Protocol,
-                                 .detail = QStringLiteral("the metrics are of no member of this cluster")};
-        else
-            owner->takeMetrics(std::move(*page->metrics), steadyNow());
-        if (m_ticks <= 1 || !m_isWatched)
-            concludeSoon();
-    });
+            scrape.error.reset();
+            if (!metrics) {
+                scrape.error = metrics.error();
+            } else if (!owner) {
+                scrape.error =
+                    Error{.kind = ErrorKind::Protocol,
+                          .detail = QStringLiteral("the metrics are of no member of this cluster")};
+            } else {
+                owner->takeMetrics(std::move(*metrics), steadyNow());
+                notePeerLosses(m_state, *owner);
+            }
+            if (m_ticks <= 1 || !m_isWatched)
+                concludeSoon();
+        });
 }
 
 std::map<QUrl, Error> ClusterMonitor::metricsErrors() const

@@ -3,6 +3,7 @@
 
 #include "core/cluster/clusterstate.h"
 #include "core/cluster/endpointview.h"
+#include "core/cluster/handshakechecks.h"
 
 #include <QList>
 #include <QObject>
@@ -17,14 +18,6 @@
 
 namespace etcdscope {
 
-/// An answer of /metrics. The certificates are known after any answer over TLS.
-struct MetricsPage
-{
-    Result<Metrics> metrics;
-    std::vector<CertificateDate> certificates = {};
-    std::vector<CertificateDate> clientCertificates = {};
-};
-
 /// How a monitor reaches its cluster. The services are borrowed.
 struct ClusterSources
 {
@@ -34,9 +27,8 @@ struct ClusterSources
     std::function<QList<QUrl>()> endpoints;
     /// Returns where to ask a member that advertises this URL; empty = nowhere.
     std::function<QUrl(const QString &advertised)> addressOf;
-    /// `address` is an endpoint, or a whole URL with a path. The call does not fail; MetricsPage::metrics
-    /// may.
-    std::function<Call<MetricsPage>(const QUrl &address)> fetchMetrics;
+    /// `address` is an endpoint, or a whole URL with a path.
+    std::function<Call<Metrics>(const QUrl &address)> fetchMetrics;
     /// Reads the alarm that /health names. That needs no login. Fails where it would add to the raft log.
     std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
     /// The endpoints that the user has given.
@@ -57,6 +49,14 @@ struct ClusterSources
     std::function<bool()> showsCertificate;
     /// See Access::isRequired(). It fails if a client certificate may stand for a user.
     std::function<Call<bool>()> isAuthenticationRequired;
+    HandshakeChecks::Connect handshake;
+    /// The session accepts only one server name or certain certificates, which other members need not have.
+    bool pinsServer = false;
+    /// The ID of the other cluster that the session has met at this endpoint; 0 = none.
+    std::function<quint64(const QUrl &endpoint)> foreignId;
+    /// See ClusterIdentity::isExpected().
+    std::function<bool(quint64 clusterId)> isExpected;
+    std::function<bool()> isTunnelDown;
     bool isV2 = false;
 };
 
@@ -84,7 +84,7 @@ public:
     /// An inactive monitor asks nothing by itself. An active one begins after a second.
     void setActive(bool isActive);
     void setWatched(bool isWatched);
-    /// Asks everybody now.
+    /// Asks everybody now, also on a new TLS connection.
     void refresh();
     /// Like refresh(), and changed() follows even if no answer has news.
     void confirm();
@@ -151,10 +151,15 @@ private:
         qint64 excusedSince = 0; ///< other members have to answer questions that were sent after this
         bool isBlamed = false;   ///< the link was ruled out, since its last answer
 
+        bool isLate = false;    ///< the question has been open for longer than usual, or has timed out
+        qint64 silentSince = 0; ///< 0 = it is not silent
+
         Call<void> read;
         qint64 readAt = 0;
         Symptom failingReads;
         bool areReadsRefused = false;
+        bool hasServedReads = false;
+        bool wantsLogin = false; ///< after it has served them
 
         Call<std::vector<Member>> listing;
         std::optional<std::vector<Member>> members; ///< as listed at this address; none if that is refused
@@ -181,10 +186,11 @@ private:
     };
     struct Scrape
     {
-        Call<MetricsPage> call;
+        Call<Metrics> call;
         quint64 memberId = 0; ///< whose metrics came last
         qint64 sentAt = 0;    ///< 0 = it is due
         std::optional<Error> error;
+        int failures = 0; ///< in a row
     };
 
     // In milliseconds. With a question each second, a member that falls silent is noticed within 2.6 s.
@@ -209,7 +215,8 @@ private:
     void askAll(const std::function<bool(const QUrl &)> &isDue = {});
     void askNew();
     void ask(const QUrl &address);
-    [[nodiscard]] bool isBehindBalancer(const MemberState &one) const;
+    void noteMemberAt(const QUrl &address, quint64 former, quint64 now);
+    [[nodiscard]] bool isShared(const QUrl &address) const;
     [[nodiscard]] QList<QUrl> scrapedAddresses() const;
     [[nodiscard]] qint64 metricsInterval(const MemberState *one) const;
     void scrapeAll();
@@ -218,9 +225,13 @@ private:
     void concludeSoon();
     void conclude();
     void locate(MemberState &one) const;
+    void takeProbe(MemberState &one, const Probe *probe) const;
+    void followMembers();
+    void checkHandshakes();
     void askAuthentication();
     void findLeader();
     void findSubstitute();
+    void askPeers();
     void judgeUnreached(MemberState &one) const;
     void recordWhenAnswered(int waitsLeft);
     void record();
@@ -235,8 +246,10 @@ private:
     void retrySilent();
     void excuseSilent();
     void testExcuse(const QUrl &address, Probe &probe);
+    void findLate();
     void findTwins();
     void findForeign();
+    void findReplacement();
     void findStrays();
     void blameSmallerSide();
 
@@ -245,7 +258,9 @@ private:
     std::map<QUrl, Probe> m_probes;
     std::map<QUrl, Scrape> m_scrapes;
     QList<QUrl> m_metricsAddresses;
+    HandshakeChecks m_handshakes;
     QSet<QUrl> m_trusted;
+    QSet<QUrl> m_balanced; // they have led to several members
     Call<std::vector<Member>> m_listing;
     Call<std::vector<Alarm>> m_alarming;
     Call<bool> m_askingAuthentication;

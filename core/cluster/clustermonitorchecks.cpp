@@ -32,9 +32,15 @@ void ClusterMonitor::checkReads(const QUrl &address, Probe &probe)
     probe.readAt = probe.sentAt;
     probe.read =
         m_sources.maintenance.probeRead(address).then(this, [this, &probe](const Result<void> &read) {
-            probe.areReadsRefused = !read && (!read.error().mayPass() || read.error().isOfLearner());
-            if (read || probe.areReadsRefused)
-                probe.failingReads.note(false, read ? steadyNow() : 0);
+            // The v3 API waits for the read index before it checks the login, so its refusal is proof too.
+            const bool wantsLogin = !read && read.error().kind == ErrorKind::Unauthenticated;
+            const bool isDenied = wantsLogin || (!read && read.error().kind == ErrorKind::PermissionDenied);
+            const bool isProof = read || (isDenied && read.error().grpcCode >= 0);
+            probe.areReadsRefused = !isProof && (!read.error().mayPass() || read.error().isOfLearner());
+            if (isProof || probe.areReadsRefused)
+                probe.failingReads.note(false, isProof ? steadyNow() : 0);
+            probe.hasServedReads |= bool(read);
+            probe.wantsLogin = wantsLogin && probe.hasServedReads && !m_state.isV2;
             concludeSoon();
         });
 }
@@ -200,6 +206,29 @@ void ClusterMonitor::retrySilent()
     }
 }
 
+/// When a member is late, its own metrics may say why. When it is silent, those of its peers may.
+void ClusterMonitor::findLate()
+{
+    const qint64 now = steadyNow();
+    for (auto &[address, probe] : m_probes) {
+        const bool isLate = probe.error ? probe.error->kind == ErrorKind::Timeout
+                                        : probe.call.isActive() &&
+                                              now - probe.sentAt > timeToAnswer * 3 / 4 + linkAllowance() &&
+                                              !m_state.link.isBusy;
+        if (std::exchange(probe.isLate, isLate) != isLate && isLate && m_scrapes.contains(address))
+            m_scrapes[address].sentAt = 0;
+        if (!probe.isSilent()) {
+            probe.silentSince = 0;
+        } else if (probe.silentSince == 0) {
+            probe.silentSince = now;
+            if (probe.memberId != 0 || m_sources.configured.contains(address)) {
+                for (auto &[other, scrape] : m_scrapes)
+                    scrape.sentAt = 0;
+            }
+        }
+    }
+}
+
 /// Separate servers with the same flags have the same IDs. Only their logs tell them apart.
 void ClusterMonitor::findTwins()
 {
@@ -272,8 +301,10 @@ void ClusterMonitor::findForeign()
         probe.unlisted.note(isThere && m_state.isListed && probe.memberId != 0 &&
                                 !m_state.find(probe.memberId),
                             hasMetrics ? steadyNow() : probe.answeredAt);
-        probe.isForeign =
-            probe.answers() ? best.isEmpty() || differ(m_probes[best], probe) : probe.unlisted.isConfirmed;
+        // A member that starts anew with the same peer URL gets the same ID. Then only the login shows it.
+        const bool isOtherAtLogin = probe.isRefused() && m_sources.foreignId(address) != 0;
+        probe.isForeign = probe.answers() ? best.isEmpty() || differ(m_probes[best], probe)
+                                          : probe.unlisted.isConfirmed || isOtherAtLogin;
         if (!probe.answers() || !probe.members || !isUsable)
             continue;
         if (probe.view().status.clusterId == ownId && differ(used->second, probe))
@@ -289,11 +320,35 @@ void ClusterMonitor::findForeign()
     }
 }
 
+/// The cluster is replaced, not split, if nothing of it answers and the endpoints agree on its successor.
+void ClusterMonitor::findReplacement()
+{
+    const QList<QUrl> endpoints = m_sources.endpoints();
+    QSet<quint64> ids;
+    bool isOwnThere = false;
+    bool isAtEndpoint = false;
+    bool isLeaderless = false;
+    for (const auto &[address, probe] : m_probes) {
+        if (!probe.isHeard())
+            continue;
+        isOwnThere |= !probe.isForeign;
+        isAtEndpoint |= endpoints.contains(address);
+        isLeaderless |= probe.answers() && probe.status->leaderId == 0;
+        ids += probe.answers() ? probe.status->clusterId : m_sources.foreignId(address);
+    }
+    ids -= 0;
+    const bool isReplaced =
+        !isOwnThere && isAtEndpoint && ids.size() == 1 && !ids.contains(m_sources.clusterId());
+    m_state.replacementId = isReplaced ? *ids.cbegin() : 0;
+    m_state.isRestoreFinished = isReplaced && !isLeaderless && m_sources.isExpected(m_state.replacementId);
+}
+
 void ClusterMonitor::findStrays()
 {
     using enum MemberState::Reach;
     m_state.strays.clear();
     m_state.isCheckingEndpoints = false;
+    const QList<QUrl> scraped = scrapedAddresses();
     // A silent endpoint may be another name for a member that is known to be down.
     const bool isAnyMissing = std::ranges::any_of(m_state.members, [this](const MemberState &one) {
         return one.reach == Down && !m_sources.configured.contains(one.endpoint);
@@ -305,13 +360,28 @@ void ClusterMonitor::findStrays()
                             .status = probe.answers() ? probe.status : std::nullopt,
                             .error = probe.error,
                             .time = std::max(probe.answeredAt, probe.unansweredAt)};
-        m_state.isCheckingEndpoints |=
-            isConfigured && (stray.time == 0 || (probe.unlisted.isSuspected() && !probe.isForeign));
+        // Without a status, the metrics have to say whose address it is.
+        const auto scrape = m_scrapes.find(address);
+        const bool awaitsMetrics = probe.error && probe.memberId == 0 && !probe.isLate &&
+                                   scraped.contains(address) &&
+                                   (scrape == m_scrapes.end() || scrape->second.sentAt == 0 ||
+                                    (scrape->second.call.isActive() && scrape->second.failures == 0));
+        const bool isAskedAgain = probe.isIdle && !m_state.find(probe.memberId);
+        m_state.isCheckingEndpoints |= isConfigured && (stray.time == 0 || awaitsMetrics || isAskedAgain ||
+                                                        (probe.unlisted.isSuspected() && !probe.isForeign));
         const auto owner = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        // Where it is not certain whose certificate it is, the address is blamed.
+        const bool isOfMember = std::ranges::count(m_state.members, address, &MemberState::ownEndpoint) > 0;
+        if (const Handshake *const seen = m_handshakes.resultAt(address);
+            seen && seen->error && !isOfMember) {
+            m_state.strays.push_back({.endpoint = address, .error = seen->error, .time = stray.time});
+            continue;
+        }
         if (owner == m_state.members.end()) {
             const bool isDead = probe.isSilent() && !m_state.members.empty() &&
-                                !m_state.find(probe.memberId) && !isAnyMissing;
-            if (isConfigured && (probe.isForeign || probe.unlisted.isConfirmed || isDead))
+                                !m_state.find(probe.memberId) && !isAnyMissing && !awaitsMetrics;
+            if (isConfigured &&
+                (probe.isForeign || probe.unlisted.isConfirmed || isDead || isCertificateFault(probe.error)))
                 m_state.strays.push_back(stray);
             continue;
         }

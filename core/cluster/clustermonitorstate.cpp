@@ -6,6 +6,7 @@
 #include "core/cluster/checkup.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/forecast.h"
+#include "core/cluster/peerview.h"
 
 #include <algorithm>
 #include <utility>
@@ -33,17 +34,19 @@ void ClusterMonitor::addUnlisted(quint64 id, bool isLearner)
 
 void ClusterMonitor::conclude()
 {
-    const qint64 now = steadyNow();
     const auto overview = [this] {
         return std::tuple(m_state.members.size(), m_state.quorum().running, m_state.leaderId,
                           m_state.alarms.size());
     };
     const auto before = overview();
     m_state.hasLogin = m_sources.hasLogin();
-    m_state.isEndpointRefusing = false;
+    m_state.isTunnelDown = m_sources.isTunnelDown();
+    m_state.isEndpointRefusing = m_state.needsLogin = false;
     findSilent();
+    findLate();
     findTwins();
     findForeign();
+    findReplacement();
     // The list may never come. One member that is cut off must not stand for all then.
     const bool takesAll =
         m_state.listError || !m_state.members.empty() || std::ranges::any_of(m_probes, [](const auto &one) {
@@ -55,6 +58,7 @@ void ClusterMonitor::conclude()
         if (takesAll && (probe.status || probe.memberId != 0))
             addUnlisted(probe.memberId, probe.status && probe.status->isLearner);
         m_state.isEndpointRefusing |= probe.isRefused() && m_sources.endpoints().contains(address);
+        m_state.needsLogin |= probe.wantsLogin && probe.isHeard() && !m_state.hasLogin;
     }
     for (MemberState &one : m_state.members) {
         locate(one);
@@ -63,22 +67,52 @@ void ClusterMonitor::conclude()
     }
     findLeader();
     findSubstitute();
+    askPeers();
+    followMembers();
+    checkHandshakes();
+    findStrays();
+    blameSmallerSide();
+    compareMembers(m_state);
+    for (const QUrl &address : scrapedAddresses()) {
+        if (m_scrapes[address].sentAt == 0)
+            scrape(address);
+    }
+    askAuthentication();
+    const MemberState *const leader = m_state.find(m_state.leaderId);
+    if (overview() != before)
+        logState(LogCategory::Monitor, this,
+                 {m_state.quorum().running, "voters of", m_state.members.size(), "members up, term",
+                  leader && leader->status ? leader->status->term : 0, "alarms", m_state.alarms.size()});
+    emit changed();
+}
 
+/// Brings the figures and the alarms up to date.
+void ClusterMonitor::followMembers()
+{
+    const qint64 now = steadyNow();
     const MemberState *const leader = m_state.find(m_state.leaderId);
     m_state.alarms = m_askedAlarms;
     const qint64 metricsLife = 2 * readingInterval + (m_hasSparseMetrics ? DiskTrend::window() : 0);
+    constexpr double muchSlower = 0.1; // seconds
+    double fastest = qInf();
+    for (const MemberState &one : m_state.members)
+        fastest = one.answers() ? std::min(fastest, one.now[Figure::RoundTrip]) : fastest;
     for (MemberState &one : m_state.members) {
         if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
             one.metrics.back().first < now - metricsLife)
             one.forgetMetrics();
-        if (one.reach == MemberState::Reach::Unknown)
-            judgeUnreached(one);
+        const auto scrape = m_scrapes.find(one.directEndpoint());
+        one.lacksMetrics = one.isKnownToRun() && one.metrics.empty() && scrape != m_scrapes.end() &&
+                           scrape->second.failures > 0;
+        std::erase_if(one.outages, [now](qint64 moment) { return moment < now - MemberState::outageSpan; });
         if (one.reach == MemberState::Reach::Down)
             one.forgetActivity();
         if (!one.answers()) {
             one.now[Figure::Behind] = qQNaN();
             continue;
         }
+        if (one.now[Figure::RoundTrip] > fastest + muchSlower)
+            one.lateAt = one.answeredAt;
         // An answer that was long on its way has an old index.
         if (!leader || !leader->answers() || one.appliedIndex() <= 0 ||
             (one.now[Figure::RoundTrip] - leader->now[Figure::RoundTrip]) * 1'000 > timeToAnswer)
@@ -91,19 +125,29 @@ void ClusterMonitor::conclude()
                 m_state.alarms.push_back(alarm);
         }
     }
-    findStrays();
-    blameSmallerSide();
-    compareMembers(m_state);
-    for (const QUrl &address : scrapedAddresses()) {
-        if (m_scrapes[address].sentAt == 0)
-            scrape(address);
+}
+
+void ClusterMonitor::checkHandshakes()
+{
+    QSet<QUrl> addresses;
+    for (const auto &[address, probe] : m_probes) {
+        if (probe.isHeard() && !probe.isForeign && m_sources.configured.contains(address))
+            addresses += address;
     }
-    askAuthentication();
-    if (overview() != before)
-        logState(LogCategory::Monitor, this,
-                 {m_state.quorum().running, "voters of", m_state.members.size(), "members up, term",
-                  leader && leader->status ? leader->status->term : 0, "alarms", m_state.alarms.size()});
-    emit changed();
+    for (MemberState &one : m_state.members) {
+        if (!one.isKnownToRun())
+            continue;
+        addresses += one.directEndpoint();
+        const Handshake *const seen = m_handshakes.resultAt(one.directEndpoint());
+        if (seen && !seen->error) {
+            one.certificates = seen->certificates;
+            m_state.clientCertificates = seen->clientCertificates;
+        } else if (seen && one.directEndpoint() == one.ownEndpoint) {
+            one.tlsError = seen->error;
+            one.certificates.clear();
+        }
+    }
+    m_handshakes.check(addresses);
 }
 
 /// Asks once, and again each minute while somebody looks.
@@ -128,59 +172,104 @@ void ClusterMonitor::askAuthentication()
         });
 }
 
-/// Chooses the best address of a member. The session's own endpoints come first.
+/// Chooses the best address of a member: one that leads to it alone, and of those the session's own.
 void ClusterMonitor::locate(MemberState &one) const
 {
     using enum MemberState::Reach;
-    const auto reachAt = [&](const QUrl &address, bool isAdvertised) {
+    const auto probeAt = [this](const QUrl &address) {
         const auto found = m_probes.find(address);
-        const Probe *const probe = found == m_probes.end() ? nullptr : &found->second;
+        return found == m_probes.end() ? nullptr : &found->second;
+    };
+    const auto reachAt = [&](const QUrl &address, bool isOwn, bool isOfSeveral) {
+        const Probe *const probe = probeAt(address);
         if (!probe || probe->isForeign ||
-            (probe->status || probe->memberId != 0 ? probe->memberId != one.member.id : !isAdvertised))
+            (probe->status || probe->memberId != 0 ? probe->memberId != one.member.id : !isOwn))
             return Unknown;
-        if (probe->error && !probe->isRefused())
-            return probe->memberId != 0 ? Down : Unknown;
+        if (probe->isSilent())
+            return probe->memberId != 0 && !isOfSeveral ? Down : Unknown;
         if (probe->isIdle)
             return Asking;
         return probe->error ? Refuses : probe->status ? Answers : Asking;
     };
-    constexpr std::array order{Answers, Refuses, Down, Asking, Unknown};
+    const auto rankOf = [](MemberState::Reach reach, bool isOfSeveral) {
+        constexpr std::array order{Answers, Refuses, Down, Asking, Unknown};
+        return std::pair(std::ranges::find(order, reach) - order.begin(), isOfSeveral);
+    };
+    const QStringList urls = one.member.clientUrls.mid(0, maxUrls);
+    const auto isOwnUrl = [this](const QString &url) { return m_state.advertisersOf(url) == 1; };
+    const auto firstOwn = std::ranges::find_if(urls, isOwnUrl);
+    const bool wasGone = one.reach == Down && one.error && one.error->kind == ErrorKind::Network;
+    const qint64 lastAnswer = one.answeredAt;
     one.reach = Unknown;
-    one.endpoint = m_sources.addressOf(one.member.clientUrls.value(0));
+    one.endpoint = m_sources.addressOf(firstOwn == urls.end() ? urls.value(0) : *firstOwn);
+    one.isBalanced = false;
+    one.ownEndpoint.clear();
     one.unreachableUrls.clear();
-    const auto consider = [&](const QUrl &address, bool isAdvertised) {
-        const MemberState::Reach reach = reachAt(address, isAdvertised);
-        if (std::ranges::find(order, reach) < std::ranges::find(order, one.reach)) {
+    const auto consider = [&](const QUrl &address, bool isOwn) {
+        const bool isOfSeveral = isShared(address);
+        const MemberState::Reach reach = reachAt(address, isOwn, isOfSeveral);
+        if (rankOf(reach, isOfSeveral) < rankOf(one.reach, one.isBalanced)) {
             one.reach = reach;
             one.endpoint = address;
+            one.isBalanced = isOfSeveral;
         }
         return reach;
     };
     for (const QUrl &address : m_sources.endpoints())
         consider(address, false);
-    for (const QString &url : one.member.clientUrls.mid(0, maxUrls)) {
+    for (const QString &url : urls) {
         const QUrl address = m_sources.addressOf(url);
-        const MemberState::Reach reach = consider(address, true);
+        const MemberState::Reach reach = consider(address, isOwnUrl(url));
         const bool isUntried = !address.isEmpty() && !m_probes.contains(address);
-        if ((reach == Unknown || reach == Down) && !isUntried)
+        if ((reach == Unknown || reach == Down) && !isUntried && (isOwnUrl(url) || firstOwn == urls.end()))
             one.unreachableUrls += url;
+        if ((reach == Answers || reach == Refuses) && isOwnUrl(url) &&
+            (one.ownEndpoint.isEmpty() || address == one.endpoint))
+            one.ownEndpoint = address;
     }
+    takeProbe(one, probeAt(one.endpoint));
+    // Without metrics, only this shows a restart. While nobody answers, it may be this computer's network.
+    if (wasGone && one.isKnownToRun() && one.processStart == 0 &&
+        std::ranges::any_of(m_probes, [&](const auto &other) {
+            return other.second.isHeard() && other.second.unansweredAt < lastAnswer;
+        }))
+        one.noteOutage(lastAnswer, one.answeredAt);
+}
 
-    const auto probe = m_probes.find(one.endpoint);
-    one.error = probe == m_probes.end() ? std::nullopt : probe->second.error;
-    one.unansweredAt = probe == m_probes.end() ? 0 : probe->second.unansweredAt;
-    if (one.hasInvalidCertificate())
-        one.reach = Unknown; // its process runs
+/// `probe` is that of the member's endpoint, or null.
+void ClusterMonitor::takeProbe(MemberState &one, const Probe *probe) const
+{
+    using enum MemberState::Reach;
+    one.error = probe ? probe->error : std::nullopt;
+    one.unansweredAt = probe ? probe->unansweredAt : 0;
+    one.tlsError.reset();
+    if (!probe)
+        return;
+    if (isCertificateFault(one.error) && !isShared(one.endpoint)) {
+        // An advertised address that has never worked from here may lead to an unrelated server. But these
+        // causes come only after the CA was accepted.
+        const TlsCause cause = one.error->tlsCause;
+        if (cause == TlsCause::Expired || cause == TlsCause::NotYetValid ||
+            (cause == TlsCause::WrongName && !m_sources.pinsServer) || probe->memberId == one.member.id ||
+            m_sources.configured.contains(one.endpoint)) {
+            one.tlsError = one.error;
+            one.reach = Unknown; // its process runs
+        }
+    }
+    if (!one.isKnownToRun() && probe->isLate && !one.metrics.empty() &&
+        one.metrics.back().second.isDefragmenting > 0 &&
+        one.metrics.back().first > steadyNow() - 3 * readingInterval)
+        one.reach = Busy;
     if (one.isKnownToRun()) {
-        one.answeredAt = probe->second.answeredAt;
-        one.evidence.failingReads = probe->second.failingReads;
-        one.evidence.areReadsRefused = probe->second.areReadsRefused;
-        one.evidence.otherList = probe->second.otherList;
+        one.answeredAt = probe->answeredAt;
+        one.evidence.failingReads = probe->failingReads;
+        one.evidence.areReadsRefused = probe->areReadsRefused;
+        one.evidence.otherList = probe->otherList;
     }
     if (!one.answers())
         return;
-    one.status = probe->second.status;
-    one.now[Figure::RoundTrip] = probe->second.roundTrip;
+    one.status = probe->status;
+    one.now[Figure::RoundTrip] = probe->roundTrip;
     for (const auto &[figure, bytes] : {std::pair{Figure::DatabaseSize, one.status->databaseSize},
                                         {Figure::DatabaseInUse, one.status->databaseInUse},
                                         {Figure::Quota, one.status->quota}}) {
@@ -208,10 +297,18 @@ void ClusterMonitor::findLeader()
         m_lastLeader = 0;
         m_state.leaderChanges.clear();
     }
-    if (m_state.leaderId != 0 && m_state.leaderId != m_lastLeader &&
-        std::exchange(m_lastLeader, m_state.leaderId) != 0)
-        m_state.leaderChanges.push_back(now);
-    std::erase_if(m_state.leaderChanges, [now](qint64 moment) { return moment < now - 15 * 60'000; });
+    if (m_state.leaderId != 0 && m_state.leaderId != m_lastLeader) {
+        if (const quint64 former = std::exchange(m_lastLeader, m_state.leaderId); former != 0)
+            m_state.leaderChanges.push_back({now, former});
+    }
+    // A leader that restarts has to be replaced. Whether it does so too often is a finding of its own.
+    std::erase_if(m_state.leaderChanges, [this, now](const LeaderChange &change) {
+        const MemberState *const former = m_state.find(change.formerLeader);
+        return change.time < now - 15 * 60'000 ||
+               (former && std::ranges::any_of(former->outages, [&change](qint64 noticed) {
+                    return noticed > change.time - 2 * readingInterval && noticed < change.time + 120'000;
+                }));
+    });
 }
 
 void ClusterMonitor::findSubstitute()
@@ -223,7 +320,26 @@ void ClusterMonitor::findSubstitute()
     const auto other = std::ranges::find_if(m_state.members, [](const MemberState &one) {
         return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
     });
-    m_state.substituteId = isLost && other != m_state.members.end() ? other->member.id : 0;
+    const bool isBusy =
+        std::ranges::count(m_state.members, MemberState::Reach::Busy, &MemberState::reach) > 0;
+    m_state.substituteId = isLost && !isBusy && other != m_state.members.end() ? other->member.id : 0;
+}
+
+/// What the peers said before a member fell silent says nothing about that silence.
+void ClusterMonitor::askPeers()
+{
+    using enum MemberState::Reach;
+    const qint64 recent = steadyNow() - 3 * readingInterval;
+    for (MemberState &one : m_state.members) {
+        const auto probe = m_probes.find(one.endpoint);
+        const bool wasExpected =
+            probe != m_probes.end() && (one.reach == Down || m_sources.configured.contains(one.endpoint));
+        one.peers = peerViewOf(m_state, one, std::max(recent, wasExpected ? probe->second.silentSince : 0));
+    }
+    for (MemberState &one : m_state.members) {
+        if (one.reach == Unknown)
+            judgeUnreached(one);
+    }
 }
 
 void ClusterMonitor::judgeUnreached(MemberState &one) const
@@ -239,19 +355,14 @@ void ClusterMonitor::judgeUnreached(MemberState &one) const
         return given == one.endpoint ||
                (one.error->kind == ErrorKind::Timeout && given.host() == one.endpoint.host());
     };
-    if (one.error && one.error->isOfEndpoint() && !one.hasInvalidCertificate() &&
+    if (one.error && one.error->isOfEndpoint() && !one.tlsError && !isShared(one.endpoint) &&
         std::ranges::any_of(m_sources.configured, shouldAnswer)) {
         one.reach = Down;
         return;
     }
-    const qint64 recent = steadyNow() - 3 * readingInterval;
-    for (const MemberState &witness : m_state.members) {
-        // Servers that do not name themselves do not name their peers either.
-        if (witness.isKnownToRun() && !witness.metrics.empty() && witness.metrics.back().first > recent &&
-            witness.metrics.back().second.memberId != 0 && one.reach != Hidden)
-            one.reach = witness.metrics.back().second.activePeers.contains(one.member.id) ? Hidden : Down;
-    }
-    if (one.reach == Unknown && one.member.id == m_state.leaderId)
+    if (one.peers == MemberState::Peers::Lost)
+        one.reach = Down;
+    else if (one.peers == MemberState::Peers::Connected || one.member.id == m_state.leaderId)
         one.reach = Hidden;
 }
 

@@ -38,6 +38,15 @@ std::vector<CallRate> mostFrequentFirst(const std::map<QByteArray, double> &rate
 
 } // namespace
 
+bool isCertificateFault(const std::optional<Error> &error)
+{
+    if (!error || error->kind != ErrorKind::Tls || error->tlsCause == TlsCause::NotTls)
+        return false;
+    // Without an alert, a proxy may merely have closed the connection.
+    const bool hasNoCause = error->tlsCause == TlsCause::None || error->tlsCause == TlsCause::Other;
+    return !hasNoCause || error->toString().contains(u" alert ");
+}
+
 bool CallRate::mayWrite() const
 {
     return method == "Put" || method == "Txn" || method == "DeleteRange" || method == "LeaseGrant" ||
@@ -76,9 +85,10 @@ qint64 MemberState::appliedIndex() const
                                     : status->position.value;
 }
 
-bool MemberState::hasInvalidCertificate() const
+void MemberState::noteOutage(qint64 after, qint64 time)
 {
-    return error && (error->tlsCause == TlsCause::Expired || error->tlsCause == TlsCause::NotYetValid);
+    if (outages.empty() || outages.back() <= after)
+        outages.push_back(time);
 }
 
 void MemberState::fillMetricsInterval()
@@ -96,6 +106,7 @@ void MemberState::fillMetricsInterval()
 void MemberState::forgetMetrics()
 {
     disk = {};
+    watchers = {};
     metrics.clear();
     std::fill(now.values.begin() + size_t(Figure::Calls), now.values.end(), qQNaN());
 }
@@ -131,8 +142,15 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
     if (!metrics.empty() && (std::abs(answer.startTime - metrics.back().second.startTime) > 1 ||
                              answer.calls < metrics.back().second.calls))
         forgetMetrics(); // the member has restarted
+    if (processStart > 0 && std::abs(answer.startTime - processStart) > 1) {
+        noteOutage(processSeenAt, time);
+        restartedAt = time;
+    }
+    processStart = answer.startTime;
+    processSeenAt = time;
     if (metrics.empty())
         disk.begin(answer, time);
+    watchers.add(answer.watchers, time);
     while (metrics.size() > 1 && metrics.front().first < time - 62'000)
         metrics.pop_front();
     if (answer.quota > 0 && !(status && status->quota > 0))
@@ -220,10 +238,19 @@ std::vector<const MemberState *> ClusterState::missingVoters() const
     using enum MemberState::Reach;
     std::vector<const MemberState *> voters;
     for (const MemberState &one : members) {
-        if ((one.reach == Down || one.reach == NeverStarted) && !one.member.isLearner)
+        // The peers of a frozen member can stay connected to it.
+        const bool runs =
+            one.peers == MemberState::Peers::Connected && one.error && one.error->kind != ErrorKind::Timeout;
+        if (((one.reach == Down && !runs) || one.reach == NeverStarted) && !one.member.isLearner)
             voters.push_back(&one);
     }
     return voters;
+}
+
+qsizetype ClusterState::advertisersOf(const QString &clientUrl) const
+{
+    return std::ranges::count_if(
+        members, [&clientUrl](const MemberState &one) { return one.member.clientUrls.contains(clientUrl); });
 }
 
 bool ClusterState::isLeaderless() const

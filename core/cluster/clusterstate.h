@@ -83,6 +83,9 @@ struct CertificateDate
     friend bool operator==(const CertificateDate &, const CertificateDate &) = default;
 };
 
+/// Whether the server's certificate was not accepted, or the server has refused the handshake.
+[[nodiscard]] bool isCertificateFault(const std::optional<Error> &error);
+
 /// Whether etcd's own users guard the keys. See Access::isRequired().
 enum class AuthenticationState { Unknown, Asking, Off, On };
 
@@ -93,31 +96,52 @@ struct MemberState
         Asking,
         Answers,
         Refuses, ///< it is there, but does not tell this user its status
+        Busy,    ///< it does not answer, and its metrics say that it is being defragmented
         Hidden, ///< never reached from here, but connected to other members; a frozen process can be that too
         Unknown, ///< never reached from here, and nothing tells whether it runs
         Down,    ///< it has stopped answering, or the other members do not see it either
         NeverStarted,
     };
+    /// What the other members say of one that does not answer here.
+    enum class Peers { Unknown, Connected, Lost };
 
     Member member;
     Reach reach = Reach::Asking;
-    QUrl endpoint;                      ///< where it is asked; empty = it has no usable address
-    QStringList unreachableUrls;        ///< those of its client URLs that do not lead to it from here
+    Peers peers = Peers::Unknown;
+    bool isBalanced = false;     ///< `endpoint` leads to other members too
+    bool lacksMetrics = false;   ///< it runs, and they were asked for in vain
+    QUrl ownEndpoint;            ///< an address that it alone advertises, if that is known to work from here
+    QUrl endpoint;               ///< where it is asked; empty = it has no usable address
+    QStringList unreachableUrls; ///< those of its client URLs that do not lead to it from here
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
-    qint64 unansweredAt = 0;                        ///< when the last question was sent that got no answer
-    std::optional<Error> error;                     ///< why it does not answer
+    qint64 unansweredAt = 0;       ///< when the last question was sent that got no answer
+    std::optional<Error> error;    ///< why it does not answer
+    std::optional<Error> tlsError; ///< why a new client cannot connect to it
+    qint64 lateAt = 0;             ///< when it last answered much slower than another member
+    std::vector<qint64> outages;   ///< those that were noticed within outageSpan
+    qint64 restartedAt = 0;        ///< when its metrics last showed a new process
+    double processStart = 0;       ///< as Metrics::startTime
+    qint64 processSeenAt = 0;
     Reading now;                                    ///< a member that is down keeps its sizes
     std::deque<Reading> history;                    ///< oldest first
     std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
     std::vector<CertificateDate> certificates;      ///< its chain at `endpoint`, its own first
     MemberEvidence evidence;
     DiskTrend disk;
+    WatcherTrend watchers;
+
+    static constexpr qint64 outageSpan = 300'000; ///< milliseconds
 
     /// Its applied index. etcd before 3.4 calls it the raft index, and v2 tells only the index of its store.
     [[nodiscard]] qint64 appliedIndex() const;
-    /// Its address could not be asked, because the certificate there has expired or is not valid yet.
-    [[nodiscard]] bool hasInvalidCertificate() const;
+    /// Where an action on this member goes.
+    [[nodiscard]] QUrl directEndpoint() const
+    {
+        return isBalanced && !ownEndpoint.isEmpty() ? ownEndpoint : endpoint;
+    }
+    /// It has restarted or dropped out between `after` and `time`. Several sources can tell of one outage.
+    void noteOutage(qint64 after, qint64 time);
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
@@ -144,6 +168,12 @@ struct StrayEndpoint
     std::optional<MemberStatus> status = {};
     std::optional<Error> error = {};
     qint64 time = 0; ///< as steadyNow()
+};
+
+struct LeaderChange
+{
+    qint64 time = 0; ///< as steadyNow()
+    quint64 formerLeader = 0;
 };
 
 /// How many members vote, and how many of them are known to run.
@@ -191,14 +221,19 @@ struct ClusterState
     bool isListed = false; ///< otherwise `members` has only those that answer at the session's endpoints
     qint64 listedAt = 0;   ///< when the question was sent that brought the last list
     std::optional<Error> listError;
-    bool isProxy = false;              ///< a gRPC proxy lists itself in place of the members
-    bool listHidesLearners = false;    ///< v2 lists them like voters; their metrics tell them apart
-    quint64 substituteId = 0;          ///< a voter that answers while none of the session's endpoints does
-    quint64 leaderId = 0;              ///< 0 = no member that answers has a leader
-    std::vector<qint64> leaderChanges; ///< the moments of those that were seen in the last 15 minutes
-    std::vector<Alarm> alarms;         ///< the member is 0 where only /health has told of an alarm
-    bool hasLogin = false;             ///< the session signs in with a password
-    bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
+    bool isProxy = false;           ///< a gRPC proxy lists itself in place of the members
+    bool listHidesLearners = false; ///< v2 lists them like voters; their metrics tell them apart
+    quint64 substituteId = 0;       ///< a voter that answers while none of the session's endpoints does
+    quint64 leaderId = 0;           ///< 0 = no member that answers has a leader
+    /// Those that were seen in the last 15 minutes, unless the former leader has restarted.
+    std::vector<LeaderChange> leaderChanges;
+    std::vector<Alarm> alarms;       ///< the member is 0 where only /health has told of an alarm
+    bool hasLogin = false;           ///< the session signs in with a password
+    bool isEndpointRefusing = false; ///< an endpoint of the session answers, but does not tell its status
+    bool needsLogin = false;         ///< it has none, and the cluster has begun to require one
+    bool isTunnelDown = false;
+    quint64 replacementId = 0;      ///< the one other cluster that answers in place of all members
+    bool isRestoreFinished = false; ///< that is the cluster of a restore plan of this program
     bool isV2 = false;
     bool isCheckingEndpoints = false; ///< it is not known yet where each configured endpoint leads
     std::vector<StrayEndpoint> strays;
@@ -222,8 +257,10 @@ struct ClusterState
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// The voters that answer from here, if only with a refusal.
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
-    /// The voters that are down or were never started.
+    /// The voters that are down or were never started. One that only refuses connections from here is not.
     [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
+    /// Every member that advertises this URL.
+    [[nodiscard]] qsizetype advertisersOf(const QString &clientUrl) const;
     /// Members say that they have no leader, in their status or else in their metrics.
     [[nodiscard]] bool isLeaderless() const;
     [[nodiscard]] Quorum quorum() const;

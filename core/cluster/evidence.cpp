@@ -173,6 +173,22 @@ bool DiskTrend::isSuspected() const
     return slowCount >= minSlowFsyncs && isLatestSlow && !isConfirmed();
 }
 
+void WatcherTrend::add(double watchers, qint64 time)
+{
+    constexpr double tolerance = 0.98; // other clients come and go
+    if (since == 0 || watchers < highest * tolerance || time - grewAt > 3 * DiskTrend::window())
+        *this = {.since = time, .grewAt = time, .first = watchers, .highest = watchers};
+    if (watchers > highest) {
+        highest = watchers;
+        grewAt = time;
+    }
+}
+
+double WatcherTrend::growth() const
+{
+    return grewAt - since >= 10 * DiskTrend::window() && highest >= 1.5 * first ? highest - first : 0;
+}
+
 bool MemberEvidence::isInDoubt() const
 {
     return failingReads.isSuspected() || otherList.isSuspected() || otherLeader.isSuspected() ||

@@ -45,6 +45,19 @@ struct DiskTrend
     [[nodiscard]] bool isSuspected() const;
 };
 
+/// How long a member's watchers have done nothing but grow, as they do when a client never cancels them.
+struct WatcherTrend
+{
+    qint64 since = 0;
+    qint64 grewAt = 0;
+    double first = 0;
+    double highest = 0;
+
+    void add(double watchers, qint64 time);
+    /// By how many they have grown; 0 unless that is by half, and over ten times DiskTrend::window().
+    [[nodiscard]] double growth() const;
+};
+
 /// What several readings have shown of one member.
 struct MemberEvidence
 {

@@ -2,32 +2,25 @@
 #include "core/cluster/findings.h"
 
 #include "core/cluster/checkup.h"
+#include "core/cluster/peerview.h"
 
 #include <QHash>
 #include <QStringList>
 
 #include <algorithm>
-#include <cmath>
+#include <set>
 
 namespace etcdscope {
 
 namespace {
 
-/// Among the few values of a minute, a single slow one is the 99th percentile already. The histogram counts
-/// only at its bounds, so the one nearest to `limit` is taken.
+/// Among the few values of a minute, a single slow one is the 99th percentile already.
 bool isRarelyAbove(const MemberState &one, Histogram Metrics::*which, double limit)
 {
     constexpr double several = 3;
-    if (one.metrics.empty() || (one.metrics.back().second.*which).empty())
-        return false;
-    const Histogram &now = one.metrics.back().second.*which;
-    const double bound = std::ranges::min_element(now, {}, [limit](const auto &bucket) {
-                             return std::abs(bucket.first - limit);
-                         })->first;
-    const auto slowOf = [bound](const Histogram &counts) {
-        return counts.contains(bound) ? counts.rbegin()->second - counts.at(bound) : 0;
-    };
-    return slowOf(now) - slowOf(one.metrics.front().second.*which) < several;
+    return !one.metrics.empty() && !(one.metrics.back().second.*which).empty() &&
+           countNearOrAbove(one.metrics.front().second.*which, one.metrics.back().second.*which, limit) <
+               several;
 }
 
 /// The share of failed calls is that of a whole minute, which outlasts the trouble.
@@ -56,18 +49,22 @@ public:
 
     std::vector<ClusterFinding> run()
     {
+        if (m_state.replacementId != 0)
+            return {{m_state.isRestoreFinished ? Restored : Replaced}};
         if (m_state.isProxy)
-            return {{Proxy, Note}};
+            return {{Proxy}};
         addresses();
         const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
-        if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking && !m_state.isEndpointRefusing &&
+        if (count(Reach::Answers) + count(Reach::Refuses) + count(Reach::Busy) == 0 && !isAsking &&
+            !m_state.isEndpointRefusing &&
             (!m_state.listError || m_state.listError->isOfEndpoint() || m_state.listError->mayPass())) {
             std::erase_if(m_found, [](const ClusterFinding &one) { return one.kind == EndpointStrays; });
-            add(true, {NothingAnswers, Critical});
+            add(true, m_state.isTunnelDown ? TunnelDown : NothingAnswers);
             return m_found;
         }
         quorum();
         cluster();
+        settings();
         for (const MemberState &one : m_state.members) {
             reach(one);
             symptoms(one);
@@ -92,6 +89,11 @@ private:
         if (isSo)
             m_found.push_back(finding);
     }
+    void add(bool isSo, ClusterFinding::Kind kind, quint64 memberId = 0, double figure = 0,
+             const QString &words = {})
+    {
+        add(isSo, {.kind = kind, .memberId = memberId, .figure = figure, .words = words});
+    }
 
     void addresses()
     {
@@ -100,14 +102,15 @@ private:
         for (const StrayEndpoint &stray : m_state.strays) {
             const bool hasOtherId = stray.status && own != m_state.members.end() &&
                                     stray.status->clusterId != own->status->clusterId;
-            add(true, {.kind = stray.isForeign ? Split : EndpointStrays,
-                       .severity = stray.isForeign ? Critical : Warning,
+            add(true, {.kind = stray.isForeign                   ? Split
+                               : isCertificateFault(stray.error) ? CertificateInvalid
+                                                                 : EndpointStrays,
                        .memberId = stray.memberId,
                        .words = hasOtherId ? QString::number(stray.status->clusterId, 16) : QString(),
                        .endpoint = stray.endpoint});
         }
         for (const MemberState &one : m_state.members)
-            add(one.hasInvalidCertificate(), {CertificateInvalid, Critical, one.member.id});
+            add(one.tlsError.has_value(), CertificateInvalid, one.member.id);
     }
 
     void symptoms(const MemberState &one)
@@ -117,13 +120,19 @@ private:
         const bool doesAnyServe = std::ranges::any_of(m_state.runningVoters(), [](const MemberState *voter) {
             return !voter->evidence.failingReads.isConfirmed;
         });
-        add(evidence.diverged.isConfirmed, {Diverged, Critical, id});
-        add(evidence.otherLeader.isConfirmed, {CutOff, Warning, id});
-        add(evidence.failingReads.isConfirmed, {ReadsFail, doesAnyServe ? Warning : Critical, id});
-        add(evidence.stalled.isConfirmed, {Stalled, Warning, id});
-        add(evidence.otherList.isConfirmed, {ListDiffers, Warning, id});
-        add(one.isKnownToRun() && one.metrics.size() > 1 && one.disk.isConfirmed(),
-            {SlowDisk, Warning, id, one.disk.p99});
+        add(evidence.diverged.isConfirmed, Diverged, id);
+        add(evidence.otherLeader.isConfirmed, CutOff, id);
+        // Only the metrics name a member that refuses its status. A balancer can take them from another one.
+        const bool isCertain = one.answers() || one.ownEndpoint == one.endpoint ||
+                               (m_state.runningVoters().size() > 1 && !one.isBalanced);
+        add(evidence.failingReads.isConfirmed, {.kind = ReadsFail,
+                                                .severity = doesAnyServe ? Warning : Critical,
+                                                .memberId = isCertain ? id : 0,
+                                                .endpoint = isCertain ? QUrl() : one.endpoint});
+        add(evidence.stalled.isConfirmed, Stalled, id);
+        add(evidence.otherList.isConfirmed, ListDiffers, id);
+        add(one.isKnownToRun() && one.metrics.size() > 1 && one.disk.isConfirmed(), SlowDisk, id,
+            one.disk.p99);
     }
 
     void quorum()
@@ -136,19 +145,19 @@ private:
             isLeaderless && m_state.hasLogin &&
             (m_state.listError ? m_state.listError->mayPass() && !m_state.listError->isOfLearner()
                                : !m_state.isListed);
-        add(cannotSignIn, {NoSignIn, Critical});
+        add(cannotSignIn, NoSignIn);
         add(isLeaderless && (m_state.isListed || !cannotSignIn),
-            {m_state.isListed && now.spare() < 0 ? NoQuorum : NoLeader, Critical});
-        add(m_state.substituteId != 0, {EndpointLost, Critical, m_state.substituteId});
-        add(m_state.listError && !cannotSignIn, {NotListed, Note});
-        add(m_state.mayHideLearners(), {HiddenLearners, Note});
+            m_state.isListed && now.voters - missing < now.needed() ? NoQuorum : NoLeader);
+        add(m_state.needsLogin, LoginRequired);
+        add(m_state.substituteId != 0, EndpointLost, m_state.substituteId);
+        add(m_state.listError && !cannotSignIn, NotListed);
+        add(m_state.mayHideLearners(), HiddenLearners);
         if (!m_state.isListed)
             return;
-        add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), {QuorumAtRisk, Critical});
-        add(now.voters == 1, {SingleVoter, Note});
+        add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), QuorumAtRisk);
+        add(now.voters == 1, SingleVoter);
         if (now.voters % 2 == 0 && missing == 0 && !m_state.mayHideLearners())
-            add(true,
-                now.voters == 2 ? ClusterFinding{TwoVoters, Critical} : ClusterFinding{EvenVoters, Note});
+            add(true, now.voters == 2 ? TwoVoters : EvenVoters);
     }
 
     void cluster()
@@ -161,51 +170,76 @@ private:
         if (const std::optional<QuotaForecast> &soon = m_state.quotaWarning)
             add(std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
                 {.kind = FillsUp,
-                 .severity = Warning,
                  .memberId = soon->memberId,
                  .figure = soon->secondsLeft,
                  .rate = soon->bytesPerSecond});
-        add(m_state.hashes.differs(), {HashesDiffer, Critical, m_state.hashes.oddMember()});
-        add(m_state.leaderChanges.size() >= alertLimits::leaderChanges,
-            {LeaderChanges, Warning, 0, double(m_state.leaderChanges.size())});
+        add(m_state.hashes.differs(), HashesDiffer, m_state.hashes.oddMember());
+        add(m_state.leaderChanges.size() >= alertLimits::leaderChanges, LeaderChanges, 0,
+            double(m_state.leaderChanges.size()));
 
+        for (const auto &[id, p99] : slowPeersOf(m_state))
+            add(true, SlowPeers, id, p99);
+    }
+
+    /// Where the members should be alike, or should differ.
+    void settings()
+    {
         QStringList versions;
+        std::set<int> minorVersions;
+        std::set<double> quotas;
         QHash<QString, quint64> owners; // of addresses
+        const auto isOwn = [this](const QString &url) { return m_state.advertisersOf(url) == 1; };
         for (const MemberState &one : m_state.members) {
-            if (one.answers() && !one.status->version.isEmpty())
+            if (one.answers() && !one.status->version.isEmpty()) {
                 versions += QString::fromUtf8(one.status->version);
-            for (const QString &url : one.member.peerUrls + one.member.clientUrls) {
-                add(owners.value(url, one.member.id) != one.member.id,
-                    {SharedAddress, Warning, one.member.id, 0, url});
-                owners.insert(url, one.member.id);
+                minorVersions.insert(QVersionNumber::fromString(versions.back()).minorVersion());
+            }
+            if (one.isKnownToRun() && one.now[Figure::Quota] > 0)
+                quotas.insert(one.now[Figure::Quota]);
+            // Beside an address of its own, a member may advertise that of a Service or a load balancer.
+            const Member &member = one.member;
+            const bool hasOwn = std::ranges::any_of(member.clientUrls, isOwn);
+            for (const QString &url : member.peerUrls + (hasOwn ? QStringList() : member.clientUrls)) {
+                add(owners.value(url, member.id) != member.id, SharedAddress, member.id, 0, url);
+                owners.insert(url, member.id);
             }
         }
+        add(quotas.size() > 1, QuotasDiffer);
         versions.removeDuplicates();
         const QVersionNumber target = m_state.downgradeTarget();
         const bool isDowngrading = !target.isNull() || m_state.isHeldAtOlderVersion();
-        add(isDowngrading, {Downgrade, Warning, 0, 0, target.toString()});
-        add(!isDowngrading && versions.size() > 1, {VersionsDiffer, Warning, 0, 0, versions.join(u", ")});
+        const bool mayEndUpgrade =
+            target.isNull() &&
+            std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.outages.empty(); });
+        add(isDowngrading, {Downgrade, mayEndUpgrade ? Note : Warning, 0, 0, target.toString()});
+        if (!isDowngrading && versions.size() > 1) {
+            const bool skipsVersion = *minorVersions.rbegin() - *minorVersions.begin() > 1;
+            add(true, {VersionsDiffer, skipsVersion ? Warning : Note, 0, 0, versions.join(u", ")});
+        }
     }
 
     void reach(const MemberState &one)
     {
         const quint64 id = one.member.id;
-        if (m_state.strayOf(id) || one.hasInvalidCertificate())
+        if (m_state.strayOf(id) || one.tlsError)
             return;
-        add(one.reach == Reach::Down, {MemberDown, Warning, id});
-        add(one.reach == Reach::NeverStarted, {NeverStarted, Warning, id});
+        add(one.outages.size() >= alertLimits::outages, CrashLoop, id, double(one.outages.size()));
+        add(one.reach == Reach::Busy, Defragmenting, id);
+        add(one.reach == Reach::Down, MemberDown, id);
+        add(one.reach == Reach::NeverStarted, NeverStarted, id);
         // NotListed tells of a refused login, once for all members.
         const bool isSignedOut =
             m_state.hasLogin && m_state.listError && m_state.listError->kind == ErrorKind::Unauthenticated;
-        add(one.reach == Reach::Refuses && !isSignedOut, {Refused, Note, id});
-        add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, {NotReached, Note, id});
-        add(one.member.isLearner && m_state.progressOf(one) >= 0.9, {CaughtUp, Note, id});
+        add(one.reach == Reach::Refuses && !isSignedOut, Refused, id);
+        add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, NotReached, id);
+        add(one.member.isLearner && m_state.progressOf(one) >= 0.9, CaughtUp, id);
     }
 
     /// A comparison with an unknown figure is false.
     void figures(const MemberState &one)
     {
-        constexpr double mostBehind = 1'000;   // entries
+        constexpr double mostBehind = 1'000; // entries
+        constexpr double manyWatchers = 1'000;
         constexpr double leastFailedCalls = 5; // on an idle member, a single call is more than 1 %
         const quint64 id = one.member.id;
         const Reading &now = one.now;
@@ -219,8 +253,9 @@ private:
             above(SlowLog, now[Figure::LogSync], alertLimits::logSync, alertLimits::criticalLogSync);
         if (!isRarelyAbove(one, &Metrics::commit, alertLimits::commit))
             above(SlowCommit, now[Figure::Commit], alertLimits::commit);
-        if (!isRarelyAbove(one, &Metrics::peerRoundTrip, alertLimits::peerRoundTrip))
-            above(SlowPeers, now[Figure::PeerRoundTrip], alertLimits::peerRoundTrip);
+        const double watchers = one.watchers.growth();
+        add(watchers >= manyWatchers,
+            {WatchersGrow, watchers >= 10 * manyWatchers ? Warning : Note, id, watchers});
         above(Behind, now[Figure::Behind], mostBehind);
         // Some versions count it as a failed call when they refuse this program their status.
         if (one.answers() && !one.metrics.empty() &&
@@ -234,14 +269,14 @@ private:
         }
         const double inUse = now[Figure::DatabaseInUse];
         add(inUse > alertLimits::leastInUse && inUse < now[Figure::DatabaseSize] * alertLimits::inUseShare,
-            {Unused, Warning, id, now[Figure::DatabaseSize] - inUse});
+            Unused, id, now[Figure::DatabaseSize] - inUse);
     }
 
     void errors(const MemberState &one)
     {
         for (const QByteArray &error : one.status->errors)
-            add(!error.contains("alarm:") && !error.contains("no leader"),
-                {MemberError, Warning, one.member.id, 0, QString::fromUtf8(error)});
+            add(!error.contains("alarm:") && !error.contains("no leader"), MemberError, one.member.id, 0,
+                QString::fromUtf8(error));
     }
 
     const ClusterState &m_state;

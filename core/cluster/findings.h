@@ -6,6 +6,7 @@
 
 #include <QDateTime>
 
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -22,15 +23,49 @@ inline constexpr double quotaShare = 0.95;
 inline constexpr double inUseShare = 0.5;
 inline constexpr double leastInUse = 100 * 1024 * 1024;
 inline constexpr size_t leaderChanges = 4; ///< in 15 minutes
+inline constexpr size_t outages = 3;       ///< in MemberState::outageSpan; this one is our own
 } // namespace alertLimits
+
+enum class ClusterCheck {
+    Reachable,
+    OneCluster,
+    Leader,
+    Reads,
+    Replication,
+    Revisions,
+    Alarms,
+    Space,
+    Disk,
+    Hashes
+};
+
+/// One row of the table of finding kinds, in findingkinds.cpp.
+struct FindingTraits
+{
+    enum Flag {
+        MakesUnhealthy = 1, ///< if it is critical
+        Recorded = 2,       ///< the timeline notes it as a failed check
+        NeedsTime = 4,      ///< the few seconds of a subcommand are no sample for it
+        OutOfReach = 8,     ///< nothing is known of the cluster now
+        Prominent = 16,     ///< a note that explains the page, and so is not folded away
+        OfCheckUp = 32,     ///< it tells how the cluster is set up, not how it runs now
+    };
+
+    const char *id = "";                    ///< in reports, so it never changes
+    Severity severity = Severity::Warning;  ///< unless the finding has a reason for another
+    std::optional<ClusterCheck> check = {}; ///< the one that it fails, unless it is a note
+    int flags = 0;
+};
 
 /// Something about a cluster that its keeper should know.
 struct ClusterFinding
 {
-    /// In the order of their harm. The comments say what `figure` is.
+    /// In the order of their harm, which is their rank. The comments say what `figure` is.
     enum class Kind {
+        Replaced, ///< see ClusterState::replacementId
         Split, ///< a different cluster answers at `endpoint`; `words` is its ID, if that is known to differ
-        CertificateInvalid,
+        CertificateInvalid, ///< without a member, at `endpoint`
+        TunnelDown,
         NothingAnswers,
         EndpointLost, ///< its member is one that answers
         NoSignIn,     ///< there is no leader, so etcd checks no password
@@ -42,14 +77,16 @@ struct ClusterFinding
         Diverged,
         QuorumAtRisk,
         TwoVoters,
+        CrashLoop, ///< outages
         MemberDown,
         CutOff,
         ReadsFail,
         Stalled,
         ListDiffers,
-        EndpointStrays,  ///< `endpoint` is configured, but leads to no member
-        FillsUp,         ///< seconds until the quota is reached
-        NearQuota,       ///< share of the quota
+        EndpointStrays, ///< `endpoint` is configured, but leads to no member
+        FillsUp,        ///< seconds until the quota is reached
+        NearQuota,      ///< share of the quota
+        QuotasDiffer,
         CertificateEnds, ///< seconds left of `certificate`; no member = the client's or an authority's
         KnownFault,      ///< index in Releases::faults; `words` is the oldest version that has it
         SlowDisk,        ///< p99
@@ -65,9 +102,13 @@ struct ClusterFinding
         Downgrade, ///< `words` is the target; empty = the members do not report one
         VersionsDiffer,
         Unused,       ///< bytes
+        WatchersGrow, ///< by how many
         NotCompacted, ///< revisions that are kept
         BusyWriter,   ///< share of all writes, or of their bytes, that go to `key`
         LargeValue,   ///< bytes of the value of `key`
+        Restored,     ///< see ClusterState::isRestoreFinished
+        LoginRequired,
+        Defragmenting,
         Proxy,
         NotListed,
         HiddenLearners,
@@ -83,11 +124,11 @@ struct ClusterFinding
         SupportEnded,
         RareFault, ///< as KnownFault, but rare, or not known to hit this cluster
         UnknownRelease,
-        UpgradeStep,
+        UpgradeStep, // the last one, by which the table checks that it is complete
     };
 
     Kind kind = Kind::NothingAnswers;
-    Severity severity = Severity::Warning;
+    Severity severity = traitsOf(kind).severity;
     quint64 memberId = 0; ///< 0 = the cluster
     double figure = 0;
     QString words = {};  ///< from the cluster: an error, an address, or the versions
@@ -97,8 +138,8 @@ struct ClusterFinding
     CertificateDate certificate = {};
     QUrl endpoint = {};
 
-    /// It tells how the cluster is set up, not how it runs now.
-    [[nodiscard]] bool isCheckUpNote() const { return kind >= Kind::NoAuthentication; }
+    [[nodiscard]] static const FindingTraits &traitsOf(Kind kind);
+    [[nodiscard]] bool is(FindingTraits::Flag flag) const { return (traitsOf(kind).flags & flag) != 0; }
 };
 
 /// Returns the findings, worst first. A member that cannot be reached from here is never called down for that

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 namespace etcdscope {
@@ -14,58 +15,48 @@ namespace {
 /// The check that this finding fails, if any.
 std::optional<Health::Kind> failedCheck(const ClusterFinding &finding)
 {
-    using enum ClusterFinding::Kind;
-    using Check = Health::Kind;
-    switch (finding.kind) {
-    case CertificateEnds:
-        return finding.figure > 0 ? std::nullopt : std::optional(Check::Reachable);
-    case CertificateInvalid:
-    case NothingAnswers:
-    case MemberDown:
-    case NeverStarted:
-    case EndpointStrays:
-        return Check::Reachable;
-    case Split:
-    case ListDiffers:
-        return Check::OneCluster;
-    case NoSignIn:
-    case NoQuorum:
-    case NoLeader:
-    case CutOff:
-    case LeaderChanges:
-        return Check::Leader;
-    case ReadsFail:
-        return Check::Reads;
-    case Stalled:
-    case Behind:
-        return Check::Replication;
-    case Diverged:
-        return Check::Revisions;
-    case Corrupt:
-    case NoSpace:
-    case MemberError:
-        return Check::Alarms;
-    case FillsUp:
-    case NearQuota:
-    case Unused:
-        return Check::Space;
-    case SlowDisk:
-    case SlowLog:
-    case SlowCommit:
-        return Check::Disk;
-    case HashesDiffer:
-        return Check::Hashes;
-    default:
-        return std::nullopt;
-    }
+    const bool isStillValid = finding.kind == ClusterFinding::Kind::CertificateEnds && finding.figure > 0;
+    return isStillValid ? std::nullopt : ClusterFinding::traitsOf(finding.kind).check;
 }
 
 bool makesUnhealthy(const ClusterFinding &finding)
 {
-    using enum ClusterFinding::Kind;
-    constexpr std::array kinds{Split,   NothingAnswers, NoSignIn,     NoQuorum, NoLeader,
-                               Corrupt, NoSpace,        HashesDiffer, Diverged, ReadsFail};
-    return finding.severity == Severity::Critical && std::ranges::count(kinds, finding.kind) > 0;
+    return finding.severity == Severity::Critical && finding.is(FindingTraits::MakesUnhealthy);
+}
+
+/// Waiting would not bring the evidence for this check.
+bool isGap(Health::Kind kind, const MemberState &one)
+{
+    using enum Health::Kind;
+    return one.answers() && (((kind == Space || kind == Disk) && one.lacksMetrics) ||
+                             (kind == Alarms && one.status->databaseInUse == 0) ||
+                             (kind == Reads && one.evidence.areReadsRefused));
+}
+
+void countCoverage(Health &health, const ClusterState &state)
+{
+    std::set<Health::Kind> gaps;
+    for (size_t i = 0; i < state.members.size(); ++i) {
+        const MemberState &one = state.members[i];
+        bool isWhole = true;
+        bool isCovered = true;
+        for (const Health::Check &check : health.checks) {
+            if (check.members[i].outcome != Health::Outcome::NotChecked ||
+                (check.kind == Health::Kind::Hashes && !state.hashes.isRequired))
+                continue;
+            isWhole = false;
+            if (isGap(check.kind, one))
+                gaps.insert(check.kind);
+            else
+                isCovered = false;
+        }
+        if (isWhole)
+            health.checkedMembers.push_back(one.member.id);
+        health.coveredCount += isCovered ? 1 : 0;
+        health.connectedCount += !isCovered && one.peers == MemberState::Peers::Connected ? 1 : 0;
+        health.time = std::max(health.time, one.answeredAt);
+    }
+    health.gaps = {gaps.begin(), gaps.end()};
 }
 
 bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberState &one)
@@ -171,18 +162,20 @@ Health::Check runCheck(Health::Kind kind, const ClusterState &state,
 Health::Verdict verdictOf(const Health &health, const ClusterState &state)
 {
     using enum Health::Verdict;
-    if (std::ranges::any_of(health.findings, makesUnhealthy))
+    const bool locksClientsOut =
+        !state.members.empty() &&
+        std::ranges::all_of(state.members, [](const MemberState &one) { return one.tlsError.has_value(); });
+    if (locksClientsOut || std::ranges::any_of(health.findings, makesUnhealthy))
         return Unhealthy;
     if (std::ranges::any_of(health.findings,
                             [](const ClusterFinding &one) { return one.severity != Severity::Note; }))
         return Degraded;
-    if (state.isProxy)
+    if (state.isProxy || state.replacementId != 0)
         return Incomplete;
     if ((!state.isListed && !state.listError) || state.isCheckingEndpoints ||
         std::ranges::count(state.members, MemberState::Reach::Asking, &MemberState::reach) > 0)
         return Checking;
-    return health.memberCount > 0 && std::ssize(health.checkedMembers) == health.memberCount ? Healthy
-                                                                                             : Incomplete;
+    return health.memberCount > 0 && health.coveredCount == health.memberCount ? Healthy : Incomplete;
 }
 
 } // namespace
@@ -193,15 +186,7 @@ Health Health::of(const ClusterState &state, std::vector<ClusterFinding> finding
                   .memberCount = state.isListed && !state.listError ? int(state.members.size()) : 0};
     for (int kind = 0; kind <= int(Kind::Hashes); ++kind)
         health.checks.push_back(runCheck(Kind(kind), state, health.findings));
-    for (size_t i = 0; i < state.members.size(); ++i) {
-        const auto isMissing = [&state, i](const Check &check) {
-            return check.members[i].outcome == Outcome::NotChecked &&
-                   (check.kind != Kind::Hashes || state.hashes.isRequired);
-        };
-        if (std::ranges::none_of(health.checks, isMissing))
-            health.checkedMembers.push_back(state.members[i].member.id);
-        health.time = std::max(health.time, state.members[i].answeredAt);
-    }
+    countCoverage(health, state);
     health.verdict = verdictOf(health, state);
     return health;
 }

@@ -17,22 +17,11 @@ struct Health
     enum class Verdict {
         Checking,   ///< the first answers are still to come
         Incomplete, ///< nothing has failed, but evidence is missing
-        Healthy,
-        Degraded,  ///< a check has failed or there is another warning, but the cluster works
-        Unhealthy, ///< it refuses writes, or its clients see different data
+        Healthy,    ///< but see `gaps`
+        Degraded,   ///< a check has failed or there is another warning, but the cluster works
+        Unhealthy,  ///< it refuses writes, or its clients see different data
     };
-    enum class Kind {
-        Reachable,
-        OneCluster,
-        Leader,
-        Reads,
-        Replication,
-        Revisions,
-        Alarms,
-        Space,
-        Disk,
-        Hashes
-    };
+    using Kind = ClusterCheck;
     /// From best to worst.
     enum class Outcome {
         NotApplicable, ///< this API, version or role does not have it
@@ -61,6 +50,9 @@ struct Health
     std::vector<Check> checks = {}; ///< in the order of Kind
     std::vector<ClusterFinding> findings = {};
     std::vector<quint64> checkedMembers = {}; ///< those for which no evidence is missing
+    std::vector<Kind> gaps = {};              ///< checks for which members that answer cannot give evidence
+    int coveredCount = 0;                     ///< members that lack only the evidence of `gaps`
+    int connectedCount = 0;                   ///< others, to which their peers are connected
     int memberCount = 0;                      ///< 0 = they are not known
     qint64 time = 0;                          ///< of the newest answer; 0 = there is none
 

@@ -4,6 +4,9 @@
 #include <QHash>
 #include <QList>
 
+#include <algorithm>
+#include <cmath>
+
 namespace etcdscope {
 
 namespace {
@@ -46,6 +49,8 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"etcd_mvcc_db_total_size_in_use_in_bytes", &Metrics::databaseInUse},
         {"process_start_time_seconds", &Metrics::startTime},
         {"process_resident_memory_bytes", &Metrics::memory},
+        {"etcd_debugging_mvcc_watcher_total", &Metrics::watchers},
+        {"etcd_disk_defrag_inflight", &Metrics::isDefragmenting},
         {"etcd_http_received_total", &Metrics::calls},
         {"etcd_server_quota_backend_bytes", &Metrics::quota},
         {"etcd_server_proposals_committed_total", &Metrics::committed},
@@ -61,14 +66,18 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"etcd_network_peer_round_trip_time_seconds_bucket", &Metrics::peerRoundTrip}};
     constexpr double largest = 1e18;
     constexpr size_t mostBuckets = 100;
+    constexpr size_t mostPeers = 100;
     const double value = number == "0" ? 0 : number.toDouble();
     if (!(value >= 0 && value < largest))
         return;
     if (const auto histogram = histograms.value(name)) {
         const QByteArrayView text = labelOf(labels, "le=\"");
-        if (const double bound = text == "+Inf" ? qInf() : text.toDouble();
-            bound > 0 && (metrics.*histogram).size() < mostBuckets)
-            (metrics.*histogram)[bound] += value;
+        const double bound = text == "+Inf" ? qInf() : text.toDouble();
+        if (!(bound > 0) || (metrics.*histogram).size() >= mostBuckets)
+            return;
+        (metrics.*histogram)[bound] += value;
+        if (histogram == &Metrics::peerRoundTrip && metrics.roundTripTo.size() < mostPeers)
+            metrics.roundTripTo[labelOf(labels, "To=\"").toULongLong(nullptr, 16)][bound] += value;
     } else if (value == 0) {
         return;
     } else if (const auto field = plain.value(name)) {
@@ -85,6 +94,8 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
             std::max(metrics.clusterVersion, QVersionNumber::fromString(QLatin1String(version)));
     } else if (name == "etcd_network_active_peers") {
         metrics.activePeers.insert(labelOf(labels, "Remote=\"").toULongLong(nullptr, 16));
+    } else if (name == "etcd_network_disconnected_peers_total" && metrics.peerLosses.size() < mostPeers) {
+        metrics.peerLosses[labelOf(labels, "Remote=\"").toULongLong(nullptr, 16)] = value;
     }
 }
 
@@ -129,6 +140,32 @@ double percentile99(const Histogram &before, const Histogram &now)
         below = count;
     }
     return qQNaN();
+}
+
+double countNearOrAbove(const Histogram &before, const Histogram &now, double limit)
+{
+    if (now.empty())
+        return 0;
+    const double bound = std::ranges::min_element(now, {}, [limit](const auto &bucket) {
+                             return std::abs(bucket.first - limit);
+                         })->first;
+    const auto above = [bound](const Histogram &counts) {
+        return counts.contains(bound) ? counts.rbegin()->second - counts.at(bound) : 0;
+    };
+    return above(now) - above(before);
+}
+
+std::optional<QList<QUrl>> parseMetricsUrls(const QString &text)
+{
+    QList<QUrl> urls;
+    for (const QString &word : QString(text).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts)) {
+        const QUrl url(word.contains(u"://") ? word : QLatin1String("http://") + word);
+        if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
+            !url.userInfo().isEmpty() || url.hasQuery())
+            return std::nullopt;
+        urls += url;
+    }
+    return urls;
 }
 
 } // namespace etcdscope

@@ -3,6 +3,8 @@
 
 #include <QByteArray>
 #include <QByteArrayView>
+#include <QList>
+#include <QUrl>
 #include <QVersionNumber>
 
 #include <map>
@@ -35,10 +37,14 @@ struct Metrics
     double sentBytes = 0;
     double receivedBytes = 0;
     double memory = 0;
+    double watchers = 0;
+    double isDefragmenting = 0;                 ///< 1 = it is
     std::map<QByteArray, double> callsByMethod; ///< the gRPC calls of `calls`, such as "Put" or "LeaseGrant"
     Histogram logSync;
     Histogram commit;
     Histogram peerRoundTrip; ///< to all peers together
+    std::map<quint64, Histogram> roundTripTo;
+    std::map<quint64, double> peerLosses; ///< how often the connection to each peer was lost
     std::set<quint64> activePeers;
     QVersionNumber
         clusterVersion; ///< the version that the members have agreed on, such as 3.5; null = not said
@@ -51,5 +57,11 @@ struct Metrics
 /// Returns the 99th percentile of the values that were counted between two answers, as Prometheus'
 /// histogram_quantile() does. NaN if there were none.
 [[nodiscard]] double percentile99(const Histogram &before, const Histogram &now);
+/// How many of those values were above the bound that is nearest to `limit`.
+[[nodiscard]] double countNearOrAbove(const Histogram &before, const Histogram &now, double limit);
+
+/// Reads URLs of metrics, with blanks or commas between them. The default scheme is http. Empty if one is no
+/// such URL, or has a user or a query: the text is stored, so it must not have a password.
+[[nodiscard]] std::optional<QList<QUrl>> parseMetricsUrls(const QString &text);
 
 } // namespace etcdscope

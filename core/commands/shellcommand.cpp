@@ -341,6 +341,33 @@ QString etcdctlAwaitCompaction(qint64 revision, const EtcdctlAccess &access)
         .arg(etcdctlCommand(verb.constData(), access));
 }
 
+QString etcdctlRequireRoom(qint64 quota, const EtcdctlAccess &access)
+{
+    constexpr const char *verb = "endpoint status -w fields";
+    constexpr const char *what = "the smallest --quota-backend-bytes of the members";
+    const QString complaint =
+        commandWord(access.endpoint + QLatin1String(" is not below 90 % of its quota, so the alarm stays."),
+                    access.shell);
+    if (isForPowerShell(access)) {
+        const QString bytes = quota > 0
+                                  ? QString::number(quota)
+                                  : u'"' + powerShellVariable(QStringLiteral("QUOTA_BYTES"), what) + u'"';
+        return powerShellCommand(
+            access, verb, {}, {},
+            QStringLiteral(
+                " | Set-Variable said\n"
+                R"(if ("$said" -notmatch '"DBSize" : (\d+)' -or [long]$Matches[1] -ge 0.9 * [long]%1) )"
+                "{ %2; $global:LASTEXITCODE = 1 }")
+                .arg(bytes, complaint));
+    }
+    const QString bytes = quota > 0 ? QString::number(quota)
+                                    : QStringLiteral("${QUOTA_BYTES:?set it to %1}").arg(QLatin1String(what));
+    return QStringLiteral(R"((size=$(%1 | sed -n 's/^"DBSize" : //p'))"
+                          "\n"
+                          R"(  [ "$size" -lt $((%2 / 10 * 9)) ] || { printf '%s\n' %3 >&2; false; }))")
+        .arg(etcdctlCommand(verb, access), bytes, complaint);
+}
+
 QString etcdctlCompare(QByteArrayView key, qint64 createRevision)
 {
     return QStringLiteral("create(%1) = \"%2\"").arg(goHexLiteral(key), QString::number(createRevision));

@@ -61,6 +61,10 @@ struct EtcdctlAccess
 /// history. It also waits, and succeeds, if that compaction was requested before.
 [[nodiscard]] QString etcdctlAwaitCompaction(qint64 revision, const EtcdctlAccess &access);
 
+/// Returns a command that fails unless the DB size of the member at the endpoint is below 90 % of `quota`
+/// bytes. With 0, it takes the quota from the variable QUOTA_BYTES.
+[[nodiscard]] QString etcdctlRequireRoom(qint64 quota, const EtcdctlAccess &access);
+
 /// Returns `etcdctl txn` with this input, see txnText().
 [[nodiscard]] QString etcdctlTxn(const QString &input, const EtcdctlAccess &access);
 /// Joins commands for one paste. With a user, the shell reads all of them and then asks once for the

@@ -10,6 +10,7 @@
 #include "core/snapshot/rawfile.h"
 #include "core/snapshot/snapshotcontents.h"
 
+#include <QStorageInfo>
 #include <QVersionNumber>
 
 #include <algorithm>
@@ -75,6 +76,7 @@ public:
             return add({.kind = Kind::ArchiveDamaged});
         checkDatabaseFile();
         checkLog();
+        checkFreeSpace();
         // The files of a running member are of different moments, and damage hides snapshots and entries.
         if (!m_files.isInUse && m_isLogWhole && m_log.memberId != 0)
             checkStart();
@@ -206,6 +208,18 @@ private:
              .effect = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled  ? Effect::StopsStart
                        : hasLostPages || loss->isGarbled || loss->missingBytes > 0 ? Effect::MayStopStart
                                                                                    : Effect::Starts});
+    }
+
+    /// etcd allocates its next segment ahead, and stops if it cannot write.
+    void checkFreeSpace()
+    {
+        constexpr qint64 segmentBytes = 64'000'000;
+        if (m_folder.wal.empty() || m_folder.wal.begin()->second.unpacked)
+            return;
+        const QStorageInfo disk(m_folder.wal.begin()->second.path);
+        if (disk.isValid() && disk.isReady() && !disk.isReadOnly() && disk.bytesTotal() > 0 &&
+            disk.bytesAvailable() < segmentBytes)
+            add({.kind = Kind::DiskFull, .index = disk.bytesAvailable()});
     }
 
     void checkLog()

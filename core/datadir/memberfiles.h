@@ -35,6 +35,7 @@ struct MemberFault
         Alarm,               ///< `words` names it
         Removed,
         V2Entries,      ///< of etcd 3.5: 3.6 would replay v2 entries up to `index`, and panic
+        DiskFull,       ///< the file system of the WAL has only `index` bytes free
         ArchiveDamaged, ///< so the files in it prove no other fault
     };
     /// What etcd of this version does with it, as far as that is known.

@@ -20,6 +20,8 @@ Survivor::Flaw flawOfFiles(const MemberFiles &files)
     if (files.has(Removed))
         return Survivor::Flaw::Removed;
     const auto isHarmful = [](const MemberFault &fault) {
+        if (fault.kind == DiskFull)
+            return false;
         if (fault.kind == Alarm)
             return fault.words.contains(u"CORRUPT");
         return fault.effect != MemberFault::Effect::Starts || fault.kind == NoLog ||

@@ -29,14 +29,14 @@ KnownHealth::Verdict verdictOn(const ClusterState &state, const QDateTime &now)
 {
     using enum KnownHealth::Verdict;
     const std::vector<ClusterFinding> findings = findingsOf(state, now);
-    if (!findings.empty() && findings.front().kind == ClusterFinding::Kind::NothingAnswers)
+    if (!findings.empty() && findings.front().is(FindingTraits::OutOfReach))
         return NoAnswer;
     if (!findings.empty() && findings.front().severity != Severity::Note)
         return findings.front().severity == Severity::Critical ? Critical : Warning;
-    const Health::Verdict verdict = Health::of(state, findings).verdict;
-    return verdict == Health::Verdict::Healthy    ? Well
-           : verdict == Health::Verdict::Checking ? Unknown
-                                                  : Partial;
+    const Health health = Health::of(state, findings);
+    return health.verdict == Health::Verdict::Healthy && health.gaps.empty() ? Well
+           : health.verdict == Health::Verdict::Checking                     ? Unknown
+                                                                             : Partial;
 }
 
 qint64 bytesOrZero(double figure)

@@ -5,17 +5,38 @@
 
 namespace etcdscope {
 
-MaintenancePlan MaintenancePlan::compaction(Position position, bool physical)
+namespace {
+
+std::vector<quint64> hiddenVotersOf(const ClusterState &state)
+{
+    using enum MemberState::Reach;
+    std::vector<quint64> ids;
+    for (const MemberState &one : state.members) {
+        const bool mayRun = one.reach == Hidden || one.reach == Unknown ||
+                            (one.reach == Down && one.peers == MemberState::Peers::Connected);
+        if (mayRun && !one.member.isLearner)
+            ids.push_back(one.member.id);
+    }
+    return ids;
+}
+
+} // namespace
+
+MaintenancePlan MaintenancePlan::compaction(const ClusterState &state, Position position, bool physical)
 {
     MaintenancePlan plan{.steps = {{MaintenanceStep::Kind::Compact}}, .position = position};
-    if (physical)
+    if (physical) {
         plan.steps.push_back({MaintenanceStep::Kind::AwaitCompaction});
+        plan.hiddenVoters = hiddenVotersOf(state);
+    }
     return plan;
 }
 
 MaintenancePlan MaintenancePlan::defragmentation(const ClusterState &state, quint64 only)
 {
     MaintenancePlan plan;
+    plan.hiddenVoters = hiddenVotersOf(state);
+    std::erase_if(plan.hiddenVoters, [only](quint64 id) { return only != 0 && only != id; });
     for (const bool leads : {false, true}) {
         for (const MemberState *one : state.runningVoters()) {
             const quint64 id = one->member.id;
@@ -29,7 +50,7 @@ MaintenancePlan MaintenancePlan::defragmentation(const ClusterState &state, quin
 MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position position)
 {
     using enum MaintenanceStep::Kind;
-    MaintenancePlan plan = compaction(position, true);
+    MaintenancePlan plan = compaction(state, position, true);
     for (const MaintenanceStep &step : defragmentation(state).steps)
         plan.steps.push_back(step);
     for (const auto kind : {CheckQuota, Disarm, TryWriting})
@@ -41,6 +62,7 @@ MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position po
         if (isDead && !one.member.isLearner && state.quorum().spare() >= 0)
             plan.skippedVoters.push_back(one.member.id);
     }
+    std::erase_if(plan.hiddenVoters, [&plan](quint64 id) { return plan.skips(id); });
     return plan;
 }
 

@@ -46,7 +46,8 @@ struct MaintenancePlan
     static constexpr double mostQuotaShare = 0.9;
 
     /// With `physical`, the run waits until the members have removed the history from their databases.
-    [[nodiscard]] static MaintenancePlan compaction(Position position, bool physical);
+    [[nodiscard]] static MaintenancePlan compaction(const ClusterState &state, Position position,
+                                                    bool physical);
     /// Of the member `only`, or with 0 of all voters that can be reached, the leader last. Learners refuse
     /// it.
     [[nodiscard]] static MaintenancePlan defragmentation(const ClusterState &state, quint64 only = 0);
@@ -63,6 +64,9 @@ struct MaintenancePlan
     std::vector<MaintenanceStep> steps;
     Position position = {}; ///< the oldest one that stays
     std::vector<quint64> skippedVoters = {};
+    /// Voters that the steps concern and that may run, but that cannot be reached from here. Only commands
+    /// on a node can include them.
+    std::vector<quint64> hiddenVoters = {};
 };
 
 } // namespace etcdscope

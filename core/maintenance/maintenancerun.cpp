@@ -21,7 +21,7 @@ MaintenanceRun::MaintenanceRun(MaintenancePlan plan, const ClusterState &cluster
     , m_leases(leases)
 {
     for (const MemberState *one : cluster.runningVoters())
-        m_voters.push_back({one->member.id, one->endpoint});
+        m_voters.push_back({one->member.id, one->directEndpoint()});
     m_askAgain.setSingleShot(true);
     m_askAgain.setInterval(250);
     connect(&m_askAgain, &QTimer::timeout, this, &MaintenanceRun::askVoters);

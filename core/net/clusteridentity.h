@@ -36,6 +36,9 @@ public:
 
     /// The endpoints that were rejected, with their cluster IDs.
     [[nodiscard]] const QHash<QUrl, quint64> &foreign() const { return m_foreign; }
+    /// The user has been shown a restore plan that makes a cluster with this ID.
+    void expect(quint64 clusterId) { m_expected += clusterId; }
+    [[nodiscard]] bool isExpected(quint64 clusterId) const { return m_expected.contains(clusterId); }
     /// The user has chosen to continue with this cluster.
     void switchTo(quint64 clusterId);
 
@@ -47,6 +50,7 @@ private:
     quint64 m_id = 0;
     QSet<QUrl> m_verified;
     QSet<QUrl> m_splitOff;
+    QSet<quint64> m_expected;
     QHash<QUrl, quint64> m_foreign;
 };
 

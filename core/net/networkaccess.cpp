@@ -237,20 +237,29 @@ NetworkAccess &NetworkAccess::lane()
     if (hasRoom())
         return *this;
     const auto free = std::ranges::find_if(m_lanes, [](const auto &lane) { return lane->hasRoom(); });
-    NetworkAccess *lane = free == m_lanes.end() ? nullptr : free->get();
-    if (!lane) {
-        lane = m_lanes.emplace_back(std::make_unique<NetworkAccess>()).get();
-        lane->setCallPolicy(m_policy);
-        lane->m_tls = m_tls;
-        lane->setConnectionTiming(m_timing);
-        connect(lane, &NetworkAccess::operationStarted, this, &NetworkAccess::operationStarted);
-        connect(lane, &NetworkAccess::operationFinished, this, &NetworkAccess::operationFinished);
-    }
-    if (proxyFactory()) // nobody says when the proxy changes
-        lane->setProxies(m_usualProxy, m_socketGate);
+    NetworkAccess &lane = free == m_lanes.end() ? *m_lanes.emplace_back(newLane()) : **free;
+    passProxies(lane); // nobody says when the proxy changes
+    return lane;
+}
+
+std::unique_ptr<NetworkAccess> NetworkAccess::newLane()
+{
+    auto lane = std::make_unique<NetworkAccess>();
+    lane->setCallPolicy(m_policy);
+    lane->m_tls = m_tls;
+    lane->setConnectionTiming(m_timing);
+    passProxies(*lane);
+    connect(lane.get(), &NetworkAccess::operationStarted, this, &NetworkAccess::operationStarted);
+    connect(lane.get(), &NetworkAccess::operationFinished, this, &NetworkAccess::operationFinished);
+    return lane;
+}
+
+void NetworkAccess::passProxies(NetworkAccess &lane) const
+{
+    if (proxyFactory())
+        lane.setProxies(m_usualProxy, m_socketGate);
     else
-        lane->setProxy(proxy());
-    return *lane;
+        lane.setProxy(proxy());
 }
 
 /// Two of the six are left for what takes the place of another before that has gone.

@@ -88,6 +88,9 @@ public:
     /// identity, proxy and timing of this object, and its operations are reported by this object's signals.
     [[nodiscard]] NetworkAccess &lane();
 
+    /// Returns a lane without connections, for a request that needs a new one. It gets no later settings.
+    [[nodiscard]] std::unique_ptr<NetworkAccess> newLane();
+
     /// Adds to the log what only the reader of an answer knows: its revision and an error in its body. Call
     /// it no later than in a slot of QNetworkReply::finished.
     static void annotate(QNetworkReply *reply, qint64 revision, const std::optional<Error> &error);
@@ -112,6 +115,7 @@ private:
     Http2Session *newSession(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] std::shared_ptr<LinkMeter> meterFor(const QUrl &url);
     [[nodiscard]] bool hasRoom() const;
+    void passProxies(NetworkAccess &lane) const;
     [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
     const CallPolicy *m_policy = nullptr;

@@ -9,12 +9,14 @@
 #include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/session.h"
+#include "core/tunnel/tunnel.h"
 #include "core/v2/serverapi.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QNetworkReply>
 #include <QPointer>
+#include <QScopeGuard>
 #include <QSet>
 #include <QSslCertificate>
 #include <QSslConfiguration>
@@ -46,11 +48,10 @@ std::vector<CertificateDate> datesOfChain(const QList<QSslCertificate> &chain, b
     return dates;
 }
 
-void readCertificates(const QSslConfiguration &tls, MetricsPage &page)
+Handshake certificatesOf(const QSslConfiguration &tls)
 {
     constexpr qsizetype maxListed = 8; // a longer file is a bundle of public authorities
-    if (tls.peerCertificate().isNull())
-        return;
+    Handshake seen;
     const QList<QSslCertificate> given = tls.caCertificates();
     const auto ofSystem = [] { // Qt loads them on demand, and then does not tell them
         static const QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
@@ -58,39 +59,46 @@ void readCertificates(const QSslConfiguration &tls, MetricsPage &page)
     };
     const QList<QSslCertificate> chain =
         chainOf(tls.peerCertificate(), tls.peerCertificateChain(), given.isEmpty() ? ofSystem() : given);
-    page.certificates = datesOfChain(chain, true);
+    seen.certificates = datesOfChain(chain, true);
     for (const QSslCertificate &one : given) {
         if (given.size() <= maxListed && !chain.contains(one))
-            page.certificates.push_back({.role = CertificateDate::Role::Unused,
+            seen.certificates.push_back({.role = CertificateDate::Role::Unused,
                                          .subject = one.subjectDisplayName(),
                                          .end = one.expiryDate()});
     }
-    page.clientCertificates =
+    seen.clientCertificates =
         datesOfChain(chainOf(tls.localCertificate(), tls.localCertificateChain(), {}), false);
+    return seen;
 }
 
-void readMetrics(QNetworkReply &reply, const Promise<MetricsPage> &promise)
+/// A port that serves only gRPC completes the handshake, and then gives no answer.
+void readHandshake(QNetworkReply &reply, const Promise<Handshake> &promise)
 {
-    const bool isAnswered = reply.error() == QNetworkReply::NoError;
-    const Error error = isAnswered ? Error{.kind = ErrorKind::Protocol,
-                                           .detail = QStringLiteral("the answer has no metrics of etcd")}
-                                   : transportError(reply);
-    std::optional<QSslConfiguration> tls;
-    if (reply.url().scheme() == u"https")
-        tls = reply.sslConfiguration();
-    if (!isAnswered && (!tls || tls->peerCertificate().isNull()))
-        return promise.finish(MetricsPage{.metrics = error});
+    const auto error =
+        reply.error() == QNetworkReply::NoError ? std::nullopt : std::optional(transportError(reply));
+    const QSslConfiguration tls = reply.sslConfiguration();
+    if (isCertificateFault(error))
+        return promise.finish(Handshake{.error = error});
+    if (tls.peerCertificate().isNull())
+        return promise.finish(error.value_or(Error{.kind = ErrorKind::Protocol}));
     inBackground(
-        reply.manager(),
-        [error, tls, text = isAnswered ? reply.readAll() : QByteArray()] {
-            MetricsPage page{.metrics = error};
-            if (const std::optional<Metrics> metrics = parseMetrics(text))
-                page.metrics = *metrics;
-            if (tls)
-                readCertificates(*tls, page);
-            return page;
-        },
-        [promise](const MetricsPage &page) { promise.finish(page); });
+        reply.manager(), [tls] { return certificatesOf(tls); },
+        [promise](const Handshake &seen) { promise.finish(seen); });
+}
+
+void readMetrics(QNetworkReply &reply, const Promise<Metrics> &promise)
+{
+    if (reply.error() != QNetworkReply::NoError)
+        return promise.finish(transportError(reply));
+    inBackground(
+        reply.manager(), [text = reply.readAll()] { return parseMetrics(text); },
+        [promise](const std::optional<Metrics> &metrics) {
+            if (metrics)
+                promise.finish(*metrics);
+            else
+                promise.finish(Error{.kind = ErrorKind::Protocol,
+                                     .detail = QStringLiteral("the answer has no metrics of etcd")});
+        });
 }
 
 /// etcd answers {"health":"false","reason":"ALARM NOSPACE"}, with the status 503.
@@ -140,6 +148,24 @@ Call<T> fetchPage(NetworkAccess &network, const QUrl &url, CallInfo call,
         read(*reply, promise);
     });
     return promise.call();
+}
+
+Call<Handshake> shakeHands(Session &session, QUrl url)
+{
+    url.setPath(session.settings().basePath + QLatin1String("/version"));
+    // The lane ends with the call, and the session's network ends it at the latest.
+    const QPointer<NetworkAccess> lane = session.network().newLane().release();
+    lane->setParent(&session.network());
+    const auto owner = std::make_shared<QScopeGuard<std::function<void()>>>([lane] {
+        if (lane)
+            lane->deleteLater();
+    });
+    return fetchPage(*lane, url, {.method = "GET /version", .key = {}}, readHandshake)
+        .transform([owner, lane](Result<Handshake> seen) {
+            if (lane)
+                lane->deleteLater();
+            return seen;
+        });
 }
 
 /// /health is a v2 entry in the raft log before etcd 3.5, and on 3.5 with --enable-v2, which has no /livez.
@@ -247,6 +273,14 @@ ClusterSources clusterSourcesOf(Session &session)
                         return isRequired;
                     });
             },
+        .handshake = [&session](const QUrl &address) { return shakeHands(session, address); },
+        .pinsServer = !session.settings().tls.serverName.isEmpty() ||
+                      !session.settings().tls.acceptedFingerprints.isEmpty(),
+        .foreignId =
+            [&session](const QUrl &endpoint) { return session.identity().foreign().value(endpoint); },
+        .isExpected = [&session](quint64 clusterId) { return session.identity().isExpected(clusterId); },
+        .isTunnelDown =
+            [&session] { return session.tunnel() && session.tunnel()->state() != Tunnel::State::Up; },
         .isV2 = link.api() == Api::V2};
 }
 

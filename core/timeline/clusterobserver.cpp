@@ -115,13 +115,11 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
 void ClusterObserver::followChecks(const ClusterState &state)
 {
     using enum ClusterFinding::Kind;
-    constexpr std::array recorded{Split,   CertificateInvalid, HashesDiffer, Diverged, CutOff, ReadsFail,
-                                  Stalled, ListDiffers,        SlowDisk};
     auto ended = std::exchange(m_checkEvents, {});
     const Health health = Health::of(state);
     for (const Health::Check &check : health.checks) {
         for (const Health::MemberResult &result : check.members) {
-            if (!result.failure || std::ranges::count(recorded, result.failure->kind) == 0 ||
+            if (!result.failure || !result.failure->is(FindingTraits::Recorded) ||
                 (result.failure->kind == ReadsFail && state.isLeaderless()))
                 continue;
             const std::pair key(Health::idOf(check.kind),

@@ -117,7 +117,8 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
         known.presence = KnownMember::Presence::New;
     if (one.reach == Down)
         followAbsence(state, one, known);
-    else if (one.reach == Hidden && (!m_wasInterrupted || m_now.steady - m_reachedSince > longestDoubt))
+    else if ((one.reach == Hidden || one.reach == Busy) &&
+             (!m_wasInterrupted || m_now.steady - m_reachedSince > longestDoubt))
         notePresence(known, m_now.wall - peerReportAge, m_now.steady);
     if (!isFresh(one)) {
         if (track.comeback)

@@ -117,15 +117,16 @@ Call<Position> V3Maintenance::compact(Position position, bool physical)
 
 Call<MemberStatus> V3Maintenance::probe(const QUrl &endpoint)
 {
+    // A call that left before the login had ended says nothing about the token that has come since.
     return statusOf(m_channel->at(endpoint), {})
-        .transform([channel = QPointer(m_channel.get()), endpoint](Result<MemberStatus> status) {
-            if (!status && channel)
+        .transform([channel = QPointer(m_channel.get()), endpoint,
+                    hadToken = m_channel->hasToken()](Result<MemberStatus> status) {
+            if (!status && channel && hadToken)
                 channel->noteRefusal(endpoint, status.error());
             return status;
         });
 }
 
-/// etcd waits for the read index before it checks the login, so a refusal is proof too.
 Call<void> V3Maintenance::probeRead(const QUrl &endpoint)
 {
     etcdserverpb::RangeRequest request;
@@ -134,16 +135,8 @@ Call<void> V3Maintenance::probeRead(const QUrl &endpoint)
     request.set_key(options.key.toStdString());
     request.set_count_only(true);
     options.isAutomatic = true;
-    return m_channel->at(endpoint)
-        .call<etcdserverpb::RangeResponse>(methods::range, request, options)
-        .transform([](const Result<etcdserverpb::RangeResponse> &response) -> Result<void> {
-            if (response)
-                return {};
-            const Error &error = response.error();
-            const bool isRefusal =
-                error.kind == ErrorKind::Unauthenticated || error.kind == ErrorKind::PermissionDenied;
-            return isRefusal && error.grpcCode >= 0 ? Result<void>() : error;
-        });
+    return withoutValue(
+        m_channel->at(endpoint).call<etcdserverpb::RangeResponse>(methods::range, request, options));
 }
 
 void V3Maintenance::trust(const QUrl &endpoint)

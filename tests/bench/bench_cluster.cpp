@@ -3,6 +3,7 @@
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
+#include "tests/support/tlscertificates.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/clusterworkspace.h"
 
@@ -88,12 +89,13 @@ void measureFive(QJsonObject &figures)
     figures[u"four_of_five_ms"] = Board(cluster, 4).firstFigures;
 }
 
-/// A hidden page whose traffic to all members is counted, in both directions.
+/// A hidden page whose traffic to all members, with TLS, is counted, in both directions.
 void measureHidden(QJsonObject &figures)
 {
     std::array wires{TcpRelay(0), TcpRelay(0), TcpRelay(0)};
-    const auto urlOf = [&wires](int i) { return u"http://127.0.0.1:%1"_s.arg(wires[size_t(i)].port()); };
-    EtcdCluster cluster;
+    const auto urlOf = [&wires](int i) { return u"https://127.0.0.1:%1"_s.arg(wires[size_t(i)].port()); };
+    const TlsCertificates certificates;
+    EtcdCluster cluster({.tls = &certificates});
     for (int i = 0; i < 3; ++i)
         cluster.addArguments(i, {u"--advertise-client-urls="_s + urlOf(i)});
     if (!cluster.start())
@@ -101,7 +103,9 @@ void measureHidden(QJsonObject &figures)
     for (int i = 0; i < 3; ++i)
         wires[size_t(i)].setTargets({cluster.at(i).port()});
     const int leader = cluster.leader();
-    WorkspaceBench bench({urlOf(leader)});
+    TlsSettings tls;
+    tls.authorityFile = certificates.caFile();
+    WorkspaceBench bench({urlOf(leader)}, {}, tls);
     const ClusterWorkspace workspace(bench.openTabs, bench.session, bench.observers, bench.actions);
     const auto bytes = [&wires] {
         qint64 sum = 0;
@@ -117,7 +121,7 @@ void measureHidden(QJsonObject &figures)
     figures[u"hidden_entries"] = workspace.state().members.at(0).appliedIndex() - index;
     bench.begin();
     cluster.at((leader + 1) % 3).freeze();
-    figures[u"hidden_noticed_ms"] = bench.waitFor([&] { return bool(workspace.alert()); });
+    figures[u"hidden_noticed_ms"] = bench.waitFor([&] { return !workspace.state().missingVoters().empty(); });
 }
 
 void measurePainting(QJsonObject &figures)

@@ -29,8 +29,9 @@ namespace etcdscope {
 class WorkspaceBench final
 {
 public:
-    explicit WorkspaceBench(const QStringList &endpoints, const TunnelSettings &tunnel = {})
-        : session(settingsOf(endpoints, tunnel))
+    explicit WorkspaceBench(const QStringList &endpoints, const TunnelSettings &tunnel = {},
+                            const TlsSettings &tls = {})
+        : session(settingsOf(endpoints, tunnel, tls))
     {
         open();
     }
@@ -108,11 +109,13 @@ private:
         QLabel(QStringLiteral("a <b>b <tt>c</tt></b> <tt>d</tt>")).grab();
     }
 
-    static SessionSettings settingsOf(const QStringList &endpoints, const TunnelSettings &tunnel)
+    static SessionSettings settingsOf(const QStringList &endpoints, const TunnelSettings &tunnel,
+                                      const TlsSettings &tls)
     {
         SessionSettings settings;
         settings.endpoints = *EndpointSet::parse(endpoints);
         settings.tunnel = tunnel;
+        settings.tls = tls;
         return settings;
     }
 

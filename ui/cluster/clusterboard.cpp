@@ -10,7 +10,6 @@
 #include "ui/cluster/verdictlabel.h"
 #include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
-#include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
@@ -222,7 +221,6 @@ void ClusterBoard::setWork(const QString &headline)
 
 void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
 {
-    using enum ClusterFinding::Kind;
     m_health = Health::of(m_state);
     std::vector<ClusterFinding> findings = m_health.findings;
     findings.insert(findings.end(), notes.begin(), notes.end());
@@ -231,13 +229,9 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     for (const Cause &cause : groupByCause(findings)) {
         const ClusterFinding &finding = cause.finding;
         const MemberState *const one = m_state.find(finding.memberId);
-        FindingText text = FindingText::of(
+        const FindingText text = FindingText::of(
             cause, m_state, one && m_session.settings().login.isSet() && !m_monitor.isTrusted(one->endpoint));
-        if (finding.kind == NothingAnswers && tunnelFailure(m_session)) {
-            text.advice = tr("The cluster is unreachable through the tunnel. Metrics below are stale.");
-            text.step = FindingText::Step::None;
-        }
-        const bool explainsTable = (finding.kind == Proxy || finding.kind == NotListed) && bars.empty();
+        const bool explainsTable = finding.is(FindingTraits::Prominent) && bars.empty();
         (finding.severity != Severity::Note || explainsTable ? bars : noteTexts).push_back(text);
     }
     m_checks->showHealth(m_health, int(noteTexts.size()));
@@ -260,8 +254,14 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     QStringList addresses;
     for (const auto &[address, error] : errors)
         addresses += isSocket(address) ? endpointText(address) : address.authority();
-    m_metricsNote->setText(errors.empty()
-                               ? QString()
+    // An address at which a member answers can be reached, whatever the error says.
+    const bool isOfMembers = std::ranges::all_of(errors, [this](const auto &one) {
+        return std::ranges::count(m_state.members, one.first, &MemberState::endpoint) > 0;
+    });
+    m_metricsNote->setText(errors.empty() ? QString()
+                           : isOfMembers
+                               ? tr("There are no metrics at %1. etcd may serve them on another port.")
+                                     .arg(addresses.join(tr(", ")))
                                : tr("Metrics are not reachable at %1. %2")
                                      .arg(addresses.join(tr(", ")), errorSentence(errors.begin()->second)),
                            tr("Set Metrics URLs…"));

@@ -417,6 +417,10 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
                 link->addEndpoint(one->endpoint);
         }
         return m_session.renewConnections();
+    case FindingText::Step::SwitchCluster:
+        if (state().replacementId != 0)
+            m_session.switchToCluster(state().replacementId);
+        return;
     case FindingText::Step::CopySource:
         QGuiApplication::clipboard()->setText(finding.source);
         emit messageRequested(tr("Copied the link"));
@@ -428,22 +432,16 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
 
 void ClusterWorkspace::setMetricsAddresses(const QString &text)
 {
-    QList<QUrl> addresses;
-    for (const QString &word : QString(text).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts)) {
-        const QUrl url(word.contains(u"://") ? word : QLatin1String("http://") + word);
-        // The text is kept in a file, so it must not have a password.
-        if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
-            !url.userInfo().isEmpty() || url.hasQuery()) {
-            m_sheets->message().showMessage(
-                Severity::Critical,
-                tr("Enter a metrics URL such as http://10.0.0.3:2381, without a user or query."));
-            return board().editMetricsAddresses(text);
-        }
-        addresses += url;
+    const std::optional<QList<QUrl>> addresses = parseMetricsUrls(text);
+    if (!addresses) {
+        m_sheets->message().showMessage(
+            Severity::Critical,
+            tr("Enter a metrics URL such as http://10.0.0.3:2381, without a user or query."));
+        return board().editMetricsAddresses(text);
     }
     m_sheets->message().dismiss();
     m_metricsText = text.simplified();
-    m_monitor.setMetricsAddresses(addresses);
+    m_monitor.setMetricsAddresses(*addresses);
 }
 
 void ClusterWorkspace::sayHashes()

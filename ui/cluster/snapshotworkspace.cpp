@@ -157,7 +157,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matchi
 void SnapshotWorkspace::showCommands()
 {
     if (!m_commands) {
-        m_commands = new RestoreCommandsView(this);
+        m_commands = new RestoreCommandsView(m_openTabs, this);
         m_commands->setContentsMargins(16, 12, 16, 12);
         m_pages->addWidget(withHead(ActionRegistry::plainTextOf(m_showCommands), m_commands));
     }

@@ -49,6 +49,7 @@ etcdscope_room(
   commands
   datadir
   edit
+  net
   preferences
   session
   store

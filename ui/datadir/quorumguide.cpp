@@ -41,7 +41,7 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     , m_survivors(new SurvivorsPage(openTabs, session, this))
     , m_title(makeSentences(u"quorumChosen"_s, this))
     , m_warning(new MessageBar(this))
-    , m_commands(new RestoreCommandsView(this))
+    , m_commands(new RestoreCommandsView(openTabs, this))
     , m_back(new QPushButton(tr("&Back"), this))
     , m_next(new QPushButton(this))
 {

@@ -2,6 +2,8 @@
 #include "ui/datadir/restorecommandsview.h"
 
 #include "core/commands/restoredmembers.h"
+#include "core/net/clusteridentity.h"
+#include "core/session/session.h"
 #include "ui/datadir/restoresteptext.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
@@ -9,6 +11,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/opentabs.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -51,8 +54,9 @@ QPlainTextEdit *newCommandBox(const QString &commands, QWidget *parent)
 
 } // namespace
 
-RestoreCommandsView::RestoreCommandsView(QWidget *parent)
+RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     : QWidget(parent)
+    , m_openTabs(openTabs)
     , m_installation(new QComboBox(this))
     , m_members(new QPushButton(tr("Members to Restore"), this))
     , m_note(makeSentences(u"restoreNote"_s, this))
@@ -120,6 +124,10 @@ void RestoreCommandsView::showSteps()
 {
     const auto installation = Installation(m_installation->currentIndex());
     m_note->setText(RestoreStepText::note(installation));
+    std::vector<Member> restored = distinctMembers(m_task);
+    std::erase_if(restored, [this](const Member &member) { return !getsSnapshot(member, m_task); });
+    for (const Session *const session : m_openTabs.sessions())
+        session->identity().expect(restoredClusterId(restored, m_task.token));
     m_members->setVisible(m_task.goal == RestoreTask::Goal::RestoreSnapshot &&
                           m_members->menu()->actions().size() > 1 &&
                           (installation == Installation::Plain || installation == Installation::Kubeadm));

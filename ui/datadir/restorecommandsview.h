@@ -12,6 +12,8 @@ class QScrollArea;
 
 namespace etcdscope {
 
+class OpenTabs;
+
 /// The steps of a RestoreTask with their commands, for the installation that the user chooses. It says that
 /// the program runs none of them. It scrolls by itself, so give it the room that is left.
 class RestoreCommandsView final : public QWidget
@@ -20,7 +22,8 @@ class RestoreCommandsView final : public QWidget
     Q_DISABLE_COPY_MOVE(RestoreCommandsView)
 
 public:
-    explicit RestoreCommandsView(QWidget *parent = nullptr);
+    /// The sessions of `openTabs` learn which cluster ID the plan makes.
+    RestoreCommandsView(OpenTabs &openTabs, QWidget *parent);
 
     void setTask(const RestoreTask &task);
 
@@ -28,6 +31,7 @@ private:
     void chooseMembers(QAction &toggled);
     void showSteps();
 
+    OpenTabs &m_openTabs;
     RestoreTask m_task;
     QComboBox *m_installation;
     QPushButton *m_members;

@@ -49,7 +49,7 @@ SaveSnapshotDialog::SaveSnapshotDialog(OpenTabs &openTabs, const SnapshotInfo &s
     , m_status(makeSentences(u"saveSnapshotStatus"_s, this))
     , m_progress(new JobBar(u"saveSnapshotProgress"_s, this))
     , m_message(new MessageBar(this))
-    , m_commands(new RestoreCommandsView(this))
+    , m_commands(new RestoreCommandsView(openTabs, this))
 {
     setObjectName(u"saveSnapshotDialog"_s);
     setWindowTitle(tr("Save as Snapshot"));

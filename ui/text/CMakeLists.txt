@@ -17,6 +17,7 @@ etcdscope_room(
   cluster/findingtextchecks.cpp
   cluster/findingtextcheckup.cpp
   cluster/findingtextusage.cpp
+  cluster/findingwording.cpp
   cluster/hashtext.cpp
   cluster/hashtext.h
   cluster/healthtext.cpp

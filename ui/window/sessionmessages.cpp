@@ -127,9 +127,12 @@ void SessionView::askAboutOtherCluster()
     const quint64 other = identity.foreign().value(endpoint);
     m_messages->show(
         topic::identity,
-        {.severity = Severity::Critical,
-         .text = tr("A different cluster answers at %1. This tab neither reads nor writes there unless you "
-                    "switch.")
+        {.severity = identity.isExpected(other) ? Severity::Note : Severity::Critical,
+         .text = (identity.isExpected(other)
+                      ? tr("The cluster of your restore plan answers at %1. Switch to use it.")
+                      : tr("A different cluster answers at %1. This tab neither reads nor writes there "
+                           "unless you "
+                           "switch."))
                      .arg(endpointText(endpoint)),
          .details = other == identity.id()
                         ? tr("It has the same cluster ID, but other members or data.")

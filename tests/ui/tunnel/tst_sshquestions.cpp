@@ -260,7 +260,7 @@ void TestSshQuestions::theClusterPageBlamesATunnelThatIsDown()
     QVERIFY(ssh > 0);
     server.reset();
     ::kill(pid_t(ssh), SIGKILL);
-    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "unreachable through the tunnel"), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "The tunnel is down."), 30'000);
 }
 
 void TestSshQuestions::theStartPageNamesAChangedHostKey()

@@ -231,7 +231,8 @@ private slots:
         for (int i = 0; i < 100 && fits; ++i)
             server.etcdctl({"put", "/large"}, QByteArray(200'000, 'x'), &fits);
         open(settingsOf(server.endpoint()));
-        ETCDSCOPE_SOON(w->says("findings", "NOSPACE") && rowOf(server).contains("NOSPACE"));
+        ETCDSCOPE_SOON(w->says("findings", "NOSPACE") && rowOf(server).contains("NOSPACE") &&
+                       rowOf(server).contains("quota"));
         QVERIFY(w->click("findingStep") && w->click("planCopy") && w->click("planCancel"));
         OtherClient shell(u"sh"_s, {u"-c"_s, QGuiApplication::clipboard()->text()});
         ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));

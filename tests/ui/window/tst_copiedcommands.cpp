@@ -127,6 +127,7 @@ private slots:
         ClusterState state;
         state.members.emplace_back().member.id = 1;
         state.members.back().endpoint = server->url();
+        state.members.back().now[Figure::Quota] = 2e9;
         const MaintenancePlan plan{{{Compact}, {Defragment, 1}, {Disarm}}, {2}};
         const QByteArray said = pasted(PlanText::commands(plan, state, etcdctlAccess(w->view->session())));
         QVERIFY2(said.startsWith("compacted revision 2 Finished defragmenting"), said.constData());
@@ -138,6 +139,8 @@ private slots:
                 MaintenancePlan::recovery(state, {revision}), state, etcdctlAccess(w->view->session()))));
         };
         QVERIFY(recover(2).contains("Finished defragmenting"));
+        state.members.back().now[Figure::Quota] = 1'000;
+        QVERIFY(recover(2).endsWith("so the alarm stays. stopped"));
         QVERIFY(recover(1'000'000).endsWith("is a future revision stopped"));
     }
 

@@ -235,6 +235,11 @@ private slots:
                 shell.startService(u"restored"_s);
         }
         QVERIFY(before.size() > 6'000'000 && server.etcdctl({"get", "--prefix", ""}) == before);
+
+        QVERIFY(w->trigger("cluster.showBoard"));
+        ETCDSCOPE_SOON(w->says("findings", "The restore has finished.") && !w->view->summary().alert);
+        QVERIFY(w->click("findingStep"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));
     }
 
     void aSnapshotComesOverTls()

@@ -41,7 +41,6 @@ private slots:
         constexpr double mebibyte = 1024 * 1024;
         for (const auto &[figure, limit, kind] : {std::tuple{Figure::LogSync, 0.5, SlowLog},
                                                   {Figure::Commit, 0.25, SlowCommit},
-                                                  {Figure::PeerRoundTrip, 0.15, SlowPeers},
                                                   {Figure::Behind, 1'000.0, Behind},
                                                   {Figure::DatabaseSize, 950 * mebibyte, NearQuota},
                                                   {Figure::DatabaseInUse, 100 * mebibyte, Unused}}) {
@@ -57,7 +56,7 @@ private slots:
 
     void theWorstComesFirst()
     {
-        last().status->version = "3.6.1";
+        last().status->version = "3.7.1";
         last().member.clientUrls = m_state.members[0].member.clientUrls = QStringList{u"http://a:2379"_s};
         last().certificates = {{.end = QDateTime::currentDateTime().addDays(20)}};
         last().now[Figure::LogSync] = 1.1;
@@ -213,7 +212,7 @@ private:
     {
         Kinds kinds;
         for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTime())) {
-            if (!one.isCheckUpNote())
+            if (!one.is(FindingTraits::OfCheckUp))
                 kinds.push_back(one.kind);
         }
         return kinds;

@@ -43,8 +43,7 @@ public:
                 .maintenance = *this,
                 .endpoints = endpoints,
                 .addressOf = [](const QString &url) { return QUrl(url); },
-                .fetchMetrics =
-                    [](const QUrl &) { return answered<MetricsPage>(MetricsPage{.metrics = Error()}); },
+                .fetchMetrics = [](const QUrl &) { return answered<Metrics>(Error()); },
                 .fetchAlarms = [](const QUrl &) { return answered<std::vector<Alarm>>(Error()); },
                 .configured = endpoints(),
                 .clusterId = [] { return quint64(7); },
@@ -61,7 +60,11 @@ public:
                 .hasLogin = [] { return false; },
                 .endpointText = [] { return addressOf(0).toString(); },
                 .showsCertificate = [] { return false; },
-                .isAuthenticationRequired = [] { return answered<bool>(true); }};
+                .isAuthenticationRequired = [] { return answered<bool>(true); },
+                .handshake = [](const QUrl &) { return answered<Handshake>(Error()); },
+                .foreignId = [](const QUrl &) { return quint64(0); },
+                .isExpected = [](quint64) { return false; },
+                .isTunnelDown = [] { return false; }};
     }
 
     void release(size_t member)

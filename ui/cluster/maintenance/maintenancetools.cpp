@@ -220,7 +220,7 @@ void MaintenanceTools::saveSnapshot(const QString &path)
         m_snapshot->save().deleteLater();
     }
     m_snapshot = new SnapshotPage(
-        *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
+        m_openTabs, *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
         source.arg(m_target.fullText()), task, m_actions);
     if (Link *const v2 = m_session.linkOf(Api::V2))
         m_snapshot->tellOfV2(v2->keys());

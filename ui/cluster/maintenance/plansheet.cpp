@@ -149,8 +149,8 @@ QList<QUrl> PlanSheet::strangers() const
 {
     QList<QUrl> addresses;
     for (const MemberState *one : m_state.runningVoters()) {
-        if (!m_monitor.isTrusted(one->endpoint) && (!m_physical || m_physical->isChecked()))
-            addresses += one->endpoint;
+        if (!m_monitor.isTrusted(one->directEndpoint()) && (!m_physical || m_physical->isChecked()))
+            addresses += one->directEndpoint();
     }
     return addresses;
 }
@@ -166,8 +166,16 @@ EffectSheet::Effect PlanSheet::makePlan()
     if (!effect.problem.isEmpty()) {
         m_plan = {};
     } else if (m_purpose == Purpose::Compact) {
-        m_plan = MaintenancePlan::compaction(position, m_physical->isChecked());
+        m_plan = MaintenancePlan::compaction(m_state, position, m_physical->isChecked());
         effect.text += tr("Only defragmenting makes the files smaller.");
+        QStringList unseen;
+        for (const MemberState &one : m_state.members) {
+            if (!one.isKnownToRun() && !one.member.isLearner && m_physical->isChecked())
+                unseen += MemberText::name(m_state, one.member.id);
+        }
+        if (!unseen.isEmpty())
+            effect.text +=
+                u'\n' + tr("Not waited for, because unreachable from here: %1.").arg(unseen.join(tr(", ")));
     } else {
         m_plan = m_number ? MaintenancePlan::recovery(m_state, position)
                           : MaintenancePlan::defragmentation(m_state, m_member);
@@ -224,16 +232,29 @@ void PlanSheet::judgeMembers(Effect &effect) const
                             "it to block the whole cluster.")
                        : tr("Defragmentation blocks a member, so it runs on one at a time, the leader last. "
                             "Each must be healthy again before the next starts.");
+    QStringList hidden;
+    QStringList unhealthy;
+    bool areAllConnected = true;
     for (const MemberState &one : m_state.members) {
         const QString name = MemberText::name(m_state, one.member.id);
-        if (one.member.isLearner)
+        if (one.member.isLearner) {
             effect.text += u'\n' + tr("%1 is skipped, because a learner cannot be defragmented.").arg(name);
-        else if (one.reach == MemberState::Reach::Hidden && m_purpose == Purpose::Defragment)
-            effect.danger =
-                tr("%1 is skipped: it is unreachable from here, though its peers report it as up.").arg(name);
-        else if (!one.isKnownToRun() && !m_plan.skips(one.member.id))
-            effect.problem = tr("%1 is unreachable. All voting members must be healthy first.").arg(name);
+        } else if (std::ranges::count(m_plan.hiddenVoters, one.member.id) > 0) {
+            hidden += name;
+            areAllConnected &= one.reach == MemberState::Reach::Hidden;
+        } else if (!one.isKnownToRun() && one.reach != MemberState::Reach::Hidden &&
+                   !m_plan.skips(one.member.id)) {
+            unhealthy += name;
+        }
     }
+    const QString onNode = u' ' + tr("Copy as Commands includes all members. Run those on a node.");
+    if (!hidden.isEmpty() && areAllConnected && m_purpose == Purpose::Defragment)
+        effect.danger = tr("Skipped, because unreachable from here: %1.").arg(hidden.join(tr(", "))) + onNode;
+    else if (!hidden.isEmpty())
+        effect.problem = tr("Unreachable from here: %1.").arg(hidden.join(tr(", "))) + onNode;
+    if (!unhealthy.isEmpty())
+        effect.problem =
+            tr("Unreachable: %1. All voting members must be healthy first.").arg(unhealthy.join(tr(", ")));
     if (!m_plan.skippedVoters.empty()) {
         if (m_state.quorum().spare() == 0)
             effect.text += u'\n' + tr("Quorum needs every voting member that is up, so the whole cluster can "

@@ -7,6 +7,8 @@
 #include "ui/text/format.h"
 
 #include <QStringList>
+#include <cmath>
+#include <functional>
 
 namespace etcdscope {
 
@@ -110,32 +112,63 @@ QString PlanText::skippedVoters(const MaintenancePlan &plan, const ClusterState 
     return lines.join(u'\n');
 }
 
-QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &state,
-                           const EtcdctlAccess &access)
+QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &state, EtcdctlAccess access)
 {
     using enum MaintenanceStep::Kind;
-    const auto accessTo = [&access](const MemberState &one) {
+    const auto has = [&plan](MaintenanceStep::Kind kind) {
+        return std::ranges::count(plan.steps, kind, &MaintenanceStep::kind) > 0;
+    };
+    const bool isForNode = !plan.hiddenVoters.empty();
+    if (isForNode) {
+        access.shell = Shell::Posix;
+        access.isTunnelled = false;
+        access.tlsForms = {false, false, false}; // the files of this computer are not there
+    }
+    const auto accessTo = [&](const MemberState *one) {
+        const QStringList &urls = one->member.clientUrls;
+        const auto own = std::ranges::find(urls, 1, std::bind_front(&ClusterState::advertisersOf, &state));
         EtcdctlAccess toMember = access;
-        toMember.endpoint = endpointText(one.endpoint);
+        toMember.endpoint = !isForNode          ? endpointText(one->directEndpoint())
+                            : own != urls.end() ? *own
+                                                : urls.value(0);
         return toMember;
     };
-    const bool waits = std::ranges::count(plan.steps, AwaitCompaction, &MaintenanceStep::kind) > 0;
-    QStringList lines;
-    for (const MaintenanceStep &step : plan.steps) {
-        if (step.kind == Compact && !waits) {
-            lines += etcdctlCommand(
-                QByteArray("compact " + QByteArray::number(plan.position.value)).constData(), access);
-        } else if (step.kind == AwaitCompaction) {
-            for (const MemberState *voter : state.runningVoters())
-                lines += etcdctlAwaitCompaction(plan.position.value, accessTo(*voter));
-        } else if (const MemberState *one = state.find(step.memberId)) {
-            lines += etcdctlCommand("defrag --command-timeout=1h", accessTo(*one));
-        } else if (step.kind == Disarm &&
-                   std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) == 0) {
-            // etcdctl can only disarm all alarms.
-            lines += etcdctlCommand("alarm disarm", access);
-        }
+    const bool defragments = has(Defragment) || !has(Compact);
+    std::vector<const MemberState *> members; // the leader last
+    for (const MemberState &one : state.members) {
+        const bool hasStep = std::ranges::count(plan.steps, one.member.id, &MaintenanceStep::memberId) > 0;
+        if (hasStep || std::ranges::count(plan.hiddenVoters, one.member.id) > 0 ||
+            (!defragments && one.isKnownToRun() && !one.member.isLearner))
+            members.push_back(&one);
     }
+    std::ranges::stable_partition(
+        members, [&state](const MemberState *one) { return one->member.id != state.leaderId; });
+    if (plan.steps.empty() && !isForNode)
+        return {};
+
+    QStringList lines;
+    if (has(Compact) && !has(AwaitCompaction))
+        lines += etcdctlCommand(QByteArray("compact " + QByteArray::number(plan.position.value)).constData(),
+                                access);
+    for (size_t i = 0; has(AwaitCompaction) && i < members.size(); ++i)
+        lines += etcdctlAwaitCompaction(plan.position.value, accessTo(members[i]));
+    for (size_t i = 0; defragments && i < members.size(); ++i)
+        lines += etcdctlCommand("defrag --command-timeout=1h", accessTo(members[i]));
+    // etcdctl can only disarm all alarms.
+    if (!has(Disarm) || members.empty() ||
+        std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
+        return etcdctlSequence(lines, access);
+    double smallestQuota = qQNaN();
+    for (const MemberState &one : state.members)
+        smallestQuota = std::fmin(smallestQuota, one.now[Figure::Quota]);
+    for (const MemberState *one : members) {
+        const double quota = qIsNaN(one->now[Figure::Quota]) ? smallestQuota : one->now[Figure::Quota];
+        lines += etcdctlRequireRoom(qIsNaN(quota) ? 0 : qint64(quota), accessTo(one));
+    }
+    lines += etcdctlCommand("alarm disarm", isForNode ? accessTo(members.back()) : access);
+    // Each member checks its own quota for a lease, which expires by itself.
+    for (const MemberState *one : members)
+        lines += etcdctlCommand("lease grant 10", accessTo(one));
     return etcdctlSequence(lines, access);
 }
 

@@ -26,7 +26,7 @@ public:
     [[nodiscard]] static QString skippedVoters(const MaintenancePlan &plan, const ClusterState &state);
     /// The same work for a shell, without the checks. Each command runs only if the former has succeeded.
     [[nodiscard]] static QString commands(const MaintenancePlan &plan, const ClusterState &state,
-                                          const EtcdctlAccess &access);
+                                          EtcdctlAccess access);
 
 private:
     [[nodiscard]] static ListCell progress(const MaintenanceStep &step);

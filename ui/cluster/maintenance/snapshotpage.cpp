@@ -16,12 +16,12 @@
 
 namespace etcdscope {
 
-SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const RestoreTask &task,
-                           const ClusterActions &actions)
+SnapshotPage::SnapshotPage(OpenTabs &openTabs, SnapshotSave &save, const QString &source,
+                           const RestoreTask &task, const ClusterActions &actions)
     : ToolPage(QStringLiteral("snapshot"), actions.showBoard)
     , m_save(&save)
     , m_source(source)
-    , m_command(new RestoreCommandsView(this))
+    , m_command(new RestoreCommandsView(openTabs, this))
 {
     m_command->setContentsMargins(16, 0, 16, 0);
     m_command->setTask(task);

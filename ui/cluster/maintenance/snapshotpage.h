@@ -12,6 +12,7 @@ class QPushButton;
 namespace etcdscope {
 
 class KeySpace;
+class OpenTabs;
 class RestoreCommandsView;
 struct RestoreTask;
 
@@ -23,7 +24,7 @@ class SnapshotPage final : public ToolPage
 
 public:
     /// `save` is borrowed. `source` is a sentence that says where the snapshot comes from.
-    SnapshotPage(SnapshotSave &save, const QString &source, const RestoreTask &task,
+    SnapshotPage(OpenTabs &openTabs, SnapshotSave &save, const QString &source, const RestoreTask &task,
                  const ClusterActions &actions);
 
     [[nodiscard]] SnapshotSave &save() const { return *m_save; }

@@ -6,8 +6,6 @@
 
 #include <QCoreApplication>
 
-#include <utility>
-
 namespace etcdscope {
 
 /// The worst finding in a word.
@@ -21,10 +19,6 @@ public:
     [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now, bool servesKeys);
     /// That the quota is reached soon, which Usage shows. Empty if it is not.
     [[nodiscard]] static Alert ofForecast(const ClusterState &state, const QDateTime &now);
-
-    /// The word, and what it means in a few more.
-    [[nodiscard]] static std::pair<QString, QString> words(const ClusterFinding &finding,
-                                                           const ClusterState &state);
 };
 
 } // namespace etcdscope

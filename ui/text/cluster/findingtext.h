@@ -36,6 +36,7 @@ public:
         SignInThere,
         SignIn,
         Connect,
+        SwitchCluster,
         CopySource
     };
 
@@ -61,20 +62,29 @@ public:
     QString source = {};  ///< the address of a public page that says so; may be empty
     QString details = {}; ///< evidence and effects, one per line; may be empty
     QString fix = {};     ///< longer instructions; may be empty
+    /// For the tab and the list of members: "Full", and "writes are refused". Notes need none.
+    QString word = {};
+    QString meaning = {};
 
 private:
-    [[nodiscard]] static FindingText ofCheck(const ClusterFinding &finding, const ClusterState &state);
+    /// Has the one switch over all kinds. The functions below it word the longer ones.
+    [[nodiscard]] static FindingText wording(const ClusterFinding &finding, const ClusterState &state,
+                                             bool mayLackLogin);
+    [[nodiscard]] static FindingText ofUnreachable(const ClusterState &state);
+    [[nodiscard]] static FindingText ofLeaderless(const ClusterState &state);
+    [[nodiscard]] static FindingText ofNotListed(const ClusterState &state);
+    [[nodiscard]] static FindingText ofDown(const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static FindingText ofRefusal(const MemberState &one, const ClusterState &state,
+                                               bool mayLackLogin);
+    [[nodiscard]] static FindingText ofHandshake(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSplit(const ClusterFinding &finding, const ClusterState &state);
-    [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofCorruption(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
-    [[nodiscard]] static FindingText ofUsage(const ClusterFinding &finding, const ClusterState &state);
-    [[nodiscard]] static FindingText ofCheckUp(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofQuotas(const ClusterState &state);
     [[nodiscard]] static FindingText ofCertificate(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofRelease(const ClusterFinding &finding);
     [[nodiscard]] static FindingText ofUpgrade(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static QString effectOf(const ReleaseFault &fault);
-    [[nodiscard]] static FindingText ofMember(const ClusterFinding &finding, const ClusterState &state,
-                                              bool mayLackLogin);
 };
 
 } // namespace etcdscope

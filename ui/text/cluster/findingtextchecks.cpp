@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The texts of failed health checks, and of findings that are grouped by their cause.
+// The texts of failed health checks that depend on their cause.
+#include "core/cluster/checkup.h"
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
-#include "ui/text/format.h"
+#include "ui/text/errortext.h"
 
 #include <QLocale>
 #include <QStringList>
@@ -12,32 +13,6 @@
 #include <algorithm>
 
 namespace etcdscope {
-
-FindingText FindingText::of(const Cause &cause, const ClusterState &state, bool mayLackLogin)
-{
-    using enum ClusterFinding::Kind;
-    FindingText text = of(cause.finding, state, mayLackLogin);
-    QStringList others;
-    QStringList details{text.details};
-    for (const ClusterFinding &effect : cause.effects) {
-        const FindingText part = of(effect, state, false);
-        if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk ||
-            effect.kind == EndpointStrays || (effect.kind == NothingAnswers && state.members.size() > 1))
-            text.headline += u' ' + part.headline;
-        else if (effect.kind == cause.finding.kind && (effect.memberId != 0 || !effect.endpoint.isEmpty()))
-            others += effect.memberId != 0 ? MemberText::name(state, effect.memberId)
-                                           : endpointText(effect.endpoint);
-        else
-            details += part.headline;
-        details += part.details;
-    }
-    if (!others.isEmpty())
-        text.headline += u' ' + tr("The same applies to %1.").arg(QLocale().createSeparatedList(others));
-    details.removeAll(QString());
-    details.removeDuplicates();
-    text.details = details.join(u'\n');
-    return text;
-}
 
 FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterState &state)
 {
@@ -57,62 +32,143 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
     return text;
 }
 
-FindingText FindingText::ofCheck(const ClusterFinding &finding, const ClusterState &state)
+FindingText FindingText::ofUnreachable(const ClusterState &state)
 {
-    using enum ClusterFinding::Kind;
-    if (finding.kind == Split)
-        return ofSplit(finding, state);
-    if (finding.kind == EndpointStrays)
-        return {
-            tr("No member of this cluster answers at %1.").arg(endpointText(finding.endpoint)),
-            tr("If its member was removed, also remove the endpoint from your connections and clients. After "
-               "--force-new-cluster, do not start the former members with their old data.")};
-    const MemberState *const one = state.find(finding.memberId);
-    if (!one)
-        return {};
-    const auto say = [&](const QString &headline, const QString &advice, Step next = Step::ShowMember) {
-        return FindingText{headline.arg(MemberText::name(state, finding.memberId)), advice, next};
-    };
-    switch (finding.kind) {
-    case CertificateInvalid:
-        return say(one->error && one->error->tlsCause == TlsCause::NotYetValid
-                       ? tr("The certificate of %1 is not valid yet.")
-                       : tr("The certificate of %1 has expired."),
-                   tr("Clients cannot connect to it. Renew the certificate, or check the clocks."));
-    case Diverged:
-        return say(
-            tr("%1 has different data than the other members."),
-            tr("Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then "
-               "replace the member that is wrong.")
-                .arg(formatNumber(one->status.value_or(MemberStatus()).position.value),
-                     formatNumber(one->appliedIndex())),
-            Step::FindDifferingKeys);
-    case CutOff:
-        return say(tr("%1 is cut off from the leader."),
-                   tr("Check the network between the members in both directions, and this member's log."));
-    case ReadsFail:
-        if (state.isV2)
-            return say(tr("%1 serves stale v2 keys."),
-                       tr("Its index stays behind that of the other members. Check for a stuck disk or a "
-                          "broken link to the leader."));
-        return say(tr("%1 does not serve linearizable reads."),
-                   tr("It reports its status, but client requests hang. Check for a stuck disk, a running "
-                      "defragmentation, or a broken link to the leader."));
-    case Stalled:
-        return say(tr("%1 has stopped applying changes."),
-                   tr("It stays at applied index %1. Check its disk and its link to the leader.")
-                       .arg(formatNumber(one->appliedIndex())));
-    case ListDiffers:
-        return say(tr("%1 has a different member list."),
-                   tr("Compare “etcdctl member list” on each endpoint before you change any member."));
-    case SlowDisk:
-        return say(
-            tr("%1 has a slow disk."),
-            tr("WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.")
-                .arg(MemberText::figure(Figure::LogSync, finding.figure)));
-    default:
-        return {};
+    const QString headline = tr("No member is reachable.");
+    bool isAdvertised = false;
+    bool isElsewhere = false;
+    for (const MemberState &one : state.members) {
+        if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
+            !hint.isEmpty() && state.quorum().voters > 1)
+            return {headline, tr("The cluster or the network may be down.") + u' ' + hint,
+                    Step::RecoverQuorum};
+        isAdvertised |= one.member.clientUrls.contains(state.endpoint);
+        isElsewhere |= std::ranges::any_of(one.member.clientUrls, isNetworkAddress);
     }
+    if (isElsewhere && !isAdvertised && !isNetworkAddress(state.endpoint))
+        return {headline, tr("%1 is on this computer, and the members are not. If it is a port-forward or a "
+                             "tunnel, start that again.")
+                              .arg(state.endpoint)};
+    return {headline, tr("The cluster or the network may be down. Metrics below are stale.")};
+}
+
+FindingText FindingText::ofLeaderless(const ClusterState &state)
+{
+    QStringList seen;
+    QStringList unseen;
+    for (const MemberState &one : state.members) {
+        if (!one.member.isLearner && (one.isKnownToRun() || one.reach == MemberState::Reach::Unknown))
+            (one.isKnownToRun() ? seen : unseen) += MemberText::name(state, one.member.id);
+    }
+    if (state.isListed && !seen.isEmpty() && unseen.size() >= state.quorum().needed())
+        return {
+            tr("%1 has no leader.").arg(seen.first()),
+            tr("Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. "
+               "Check them from a node before you recover anything.")
+                .arg(QLocale().createSeparatedList(unseen)),
+            Step::RecoverQuorum};
+    return {tr("The cluster has no leader."),
+            tr("Writes fail until a leader is elected. If that takes more than a few seconds, check the "
+               "network between the members."),
+            state.isListed && state.quorum().spare() >= 0 ? Step::None : Step::RecoverQuorum};
+}
+
+FindingText FindingText::ofNotListed(const ClusterState &state)
+{
+    if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated)
+        return {tr("This tab is signed out."), tr("This page may be stale until you sign in."), Step::SignIn};
+    if (state.isListed)
+        return {tr("The member list may be stale."), errorText(*state.listError)};
+    if (state.listError->mayPass())
+        return {tr("The members cannot be listed."), errorText(*state.listError)};
+    return {tr("This user may not list the members."),
+            tr("The server refuses Cluster.MemberList, so only the endpoints of this tab are shown. %1")
+                .arg(errorSentence(*state.listError)),
+            Step::SignIn};
+}
+
+/// Removing a member is advised only if its peers have lost it too.
+FindingText FindingText::ofDown(const MemberState &one, const ClusterState &state)
+{
+    using enum MemberState::Peers;
+    const QString name = MemberText::name(state, one.member.id);
+    if (one.peers == Connected) {
+        const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
+        return {tr("%1 is unreachable from here.").arg(name),
+                isSilent ? tr("Its peers are still connected to it. It may be frozen or overloaded, or the "
+                              "network between you may be down.")
+                         : tr("Its peers are still connected to it, so it runs. Check the network between "
+                              "you, and its client port."),
+                Step::ShowMember};
+    }
+    return {tr("%1 is unreachable.").arg(name),
+            one.peers == Lost && state.leaderId != 0
+                ? tr("Its peers have lost it too. Check its process and its log. If it is permanently lost, "
+                     "remove it before you add another.")
+                : tr("Check its process, its log, and the network between you."),
+            Step::ShowMember};
+}
+
+FindingText FindingText::ofRefusal(const MemberState &one, const ClusterState &state, bool mayLackLogin)
+{
+    const QString name = MemberText::name(state, one.member.id);
+    if (mayLackLogin)
+        return {tr("%1 requires authentication.").arg(name),
+                tr("Your credentials were not sent to %1, because that address is not part of this "
+                   "connection.")
+                    .arg(endpointText(one.endpoint)),
+                Step::SignInThere};
+    if (state.hasLogin && one.error && one.error->kind == ErrorKind::Unauthenticated)
+        return {tr("The status of %1 is unknown.").arg(name), errorSentence(*one.error), Step::SignIn};
+    return {tr("This user may not read the status of %1.").arg(name),
+            tr("It refuses Maintenance.Status. %1").arg(errorSentence(one.error.value_or(Error()))),
+            Step::SignIn};
+}
+
+FindingText FindingText::ofHandshake(const ClusterFinding &finding, const ClusterState &state)
+{
+    const MemberState *const one = state.find(finding.memberId);
+    const auto stray = std::ranges::find(state.strays, finding.endpoint, &StrayEndpoint::endpoint);
+    const Error error = (one                           ? one->tlsError
+                         : stray != state.strays.end() ? stray->error
+                                                       : std::nullopt)
+                            .value_or(Error());
+    const QString name = one ? MemberText::name(state, finding.memberId) : endpointText(finding.endpoint);
+    const Step step = one ? Step::ShowMember : Step::None;
+    if (error.tlsCause == TlsCause::Expired || error.tlsCause == TlsCause::NotYetValid)
+        return {(error.tlsCause == TlsCause::Expired ? tr("The certificate of %1 has expired.")
+                                                     : tr("The certificate of %1 is not valid yet."))
+                    .arg(name),
+                tr("Clients cannot connect to it. Renew the certificate, or check the clocks."), step};
+    return {tr("New TLS connections to %1 fail.").arg(name),
+            errorSentence(error) + u' ' +
+                tr("Open connections keep working. Check the certificate and key files."),
+            step};
+}
+
+FindingText FindingText::ofCorruption(const ClusterFinding &finding, const ClusterState &state)
+{
+    const MemberState *const one = state.find(finding.memberId); // an alarm can outlive its member
+    const bool canCompare = state.quorum().voters > 1;
+    if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
+        return {tr("A CORRUPT alarm is active."),
+                tr("The cluster refuses writes. etcd does not name the member that differs."),
+                Step::FindDifferingKeys};
+    if (finding.memberId == 0)
+        return {tr("A CORRUPT alarm is active."),
+                tr("The cluster refuses writes. A user with the root role can see which member must be "
+                   "replaced."),
+                Step::SignIn};
+    const QString name = MemberText::name(state, finding.memberId);
+    if (one)
+        return {tr("%1 has raised a CORRUPT alarm.").arg(name),
+                tr("The cluster refuses writes. Remove this member, add it again with an empty data "
+                   "directory, and disarm the alarm."),
+                canCompare ? Step::FindDifferingKeys : Step::ShowMember};
+    return {(state.isListed ? tr("The CORRUPT alarm of the removed member %1 is still raised.")
+                            : tr("%1 has raised a CORRUPT alarm."))
+                .arg(name),
+            tr("The cluster refuses writes. That member is gone, so disarm the alarm.")};
 }
 
 } // namespace etcdscope

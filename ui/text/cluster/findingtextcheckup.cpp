@@ -67,48 +67,6 @@ public:
 
 } // namespace
 
-/// Empty for other findings.
-FindingText FindingText::ofCheckUp(const ClusterFinding &finding, const ClusterState &state)
-{
-    using enum ClusterFinding::Kind;
-    const QString address = shortName(finding.words.toUtf8());
-    const auto say = [](const QString &headline, const QString &advice) {
-        return FindingText{.headline = headline,
-                           .advice = advice,
-                           .step = Step::CopySource,
-                           .source = Releases::known().securitySource};
-    };
-    switch (finding.kind) {
-    case CertificateEnds:
-        return ofCertificate(finding, state);
-    case NoAuthentication:
-        return say(tr("Clients need no authentication."),
-                   tr("Whoever can reach %1 can read and change all keys. Turn authentication on, or require "
-                      "client certificates.")
-                       .arg(address));
-    case NoTls:
-        return say(tr("Clients can connect without TLS."),
-                   tr("etcd does not encrypt keys, values and passwords at %1, which is not a local address.")
-                       .arg(address));
-    case NoPeerTls:
-        return say(tr("A peer URL has no TLS."),
-                   tr("etcd does not encrypt what members send to %1, and checks no certificate there.")
-                       .arg(address));
-    case KnownFault:
-    case RareFault:
-    case SupportEnded:
-    case UnknownRelease:
-    case UpgradeStep: {
-        FindingText text = finding.kind == UpgradeStep ? ofUpgrade(finding, state) : ofRelease(finding);
-        text.advice += u' ' + tr("(Release data of %1.)").arg(Releases::known().date.toString(Qt::ISODate));
-        text.step = Step::CopySource;
-        return text;
-    }
-    default:
-        return {};
-    }
-}
-
 FindingText FindingText::ofCertificate(const ClusterFinding &finding, const ClusterState &state)
 {
     using enum CertificateDate::Role;

@@ -3,17 +3,18 @@
 
 #include "core/cluster/clusterstate.h"
 #include "core/cluster/findings.h"
+#include "core/maintenance/maintenanceplan.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 
-#include <QLocale>
 #include <QString>
+#include <QStringList>
 #include <QtGlobal>
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <optional>
 
 namespace etcdscope {
@@ -49,43 +50,86 @@ std::optional<Destination> FindingText::destination() const
     }
 }
 
-/// Empty for other findings.
-FindingText FindingText::ofUsage(const ClusterFinding &finding, const ClusterState &state)
+FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterState &state)
 {
-    // A report may name no keys.
-    const QString subject = !finding.key.isEmpty() ? shortName(finding.key)
-                            : finding.isFolder     ? tr("The folder", "begins a sentence")
-                                                   : tr("The key", "begins a sentence");
-    switch (finding.kind) {
-    case ClusterFinding::Kind::FillsUp:
-        return {.headline = tr("The database of %1 will be full in about %2.")
-                                .arg(MemberText::name(state, finding.memberId), timeLeft(finding.figure)),
-                .advice = tr("It grows by %1 a second. At the quota, etcd refuses new data. Find what is "
-                             "written, and stop it or compact.")
-                              .arg(formatSize(qRound64(finding.rate))),
-                .step = Step::ShowUsage};
-    case ClusterFinding::Kind::NotCompacted:
-        return {.headline = tr("A lot of history has not been compacted."),
-                .advice = tr("The database keeps %1 revisions. Compact, and start etcd with "
-                             "--auto-compaction-retention.")
-                              .arg(formatNumber(qRound64(finding.figure))),
-                .step = Step::Compact};
-    case ClusterFinding::Kind::BusyWriter:
-        return {.headline = finding.isFolder ? tr("One folder receives most of the written data.")
-                                             : tr("One key receives most of the written data."),
-                .advice = tr("%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.")
-                              .arg(subject, MemberText::figure(Figure::FailedShare, finding.figure),
-                                   QLocale().toString(finding.rate, 'f', finding.rate < 100 ? 1 : 0)),
-                .step = Step::Watch};
-    case ClusterFinding::Kind::LargeValue:
-        return {.headline = tr("A value is near the request limit."),
-                .advice = tr("%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, "
-                             "or raise --max-request-bytes.")
-                              .arg(subject, formatSize(qRound64(finding.figure))),
-                .step = Step::OpenKey};
-    default:
-        return {};
+    using enum ClusterFinding::Kind;
+    const QString name = MemberText::name(state, finding.memberId);
+    FindingText text{{},
+                     {},
+                     finding.kind == Unused      ? Step::Defragment
+                     : finding.kind == NearQuota ? Step::ShowUsage
+                                                 : Step::Recover};
+    // An alarm stops the whole cluster, so the fullest member decides what ends it.
+    double inUse = qQNaN();
+    double quota = qQNaN();
+    for (const MemberState &one : state.members) {
+        if (finding.kind == NoSpace || one.member.id == finding.memberId) {
+            inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
+            quota = std::fmin(quota, one.now[Figure::Quota]);
+        }
     }
+    const bool isMostlyFree = inUse < quota * alertLimits::inUseShare;
+    const QString little =
+        tr("Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.")
+            .arg(MemberText::figure(Figure::DatabaseInUse, inUse), MemberText::figure(Figure::Quota, quota));
+    const QString ifKeysFill = tr("If that frees too little, current keys or leases take the space. Remove "
+                                  "some, or raise --quota-backend-bytes.");
+    if (finding.kind == Unused) {
+        text.headline = tr("%1 is fragmented, with %2 unused.")
+                            .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
+        text.advice = tr("Defragmenting frees the space, and blocks the member while it runs.");
+    } else if (finding.kind == NearQuota) {
+        text.headline = tr("The database of %1 fills %2 of its quota.")
+                            .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
+        text.advice =
+            isMostlyFree
+                ? tr("At the quota, etcd refuses new data. Defragment this member.") + u' ' + little
+                : tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
+                     "then defragment.") +
+                      u' ' + ifKeysFill;
+        if (isMostlyFree)
+            text.step = Step::Defragment;
+    } else {
+        text.headline = finding.memberId == 0 ? tr("A NOSPACE alarm is active.")
+                                              : tr("%1 has raised a NOSPACE alarm.").arg(name);
+        text.advice = isMostlyFree
+                          ? tr("The cluster accepts only reads and deletes. Defragment the members and "
+                               "disarm the alarm.") +
+                                u' ' + little + u' ' +
+                                tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions.")
+                          : tr("The cluster accepts only reads and deletes. Compact, which discards all "
+                               "older revisions, then defragment and disarm the alarm.") +
+                                u' ' + ifKeysFill;
+        if (finding.memberId != 0 && state.isListed && !state.find(finding.memberId)) {
+            text.headline = tr("The NOSPACE alarm of the removed member %1 is still raised.").arg(name);
+            if (std::ranges::all_of(state.members, [](const MemberState &one) {
+                    return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * alertLimits::quotaShare;
+                })) {
+                text.advice = tr("The cluster accepts only reads and deletes. The current members have free "
+                                 "space, so disarm the alarm.");
+                text.step = Step::ShowAlarms;
+            }
+        }
+        for (const quint64 learner : MaintenancePlan::fullLearners(state))
+            text.advice += u' ' + MemberText::fullLearner(state, learner);
+    }
+    return text;
+}
+
+FindingText FindingText::ofQuotas(const ClusterState &state)
+{
+    QStringList quotas;
+    for (const MemberState &one : state.members) {
+        if (one.isKnownToRun() && one.now[Figure::Quota] > 0)
+            quotas += tr("%1: %2", "a member, its quota")
+                          .arg(MemberText::name(state, one.member.id),
+                               MemberText::figure(Figure::Quota, one.now[Figure::Quota]));
+    }
+    return {
+        tr("The members have different quotas."),
+        tr("The whole cluster refuses writes when the smallest is reached (%1). Give all members the same "
+           "--quota-backend-bytes.")
+            .arg(quotas.join(u", "))};
 }
 
 } // namespace etcdscope

@@ -7,29 +7,45 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
 
+#include <QLocale>
 #include <QStringList>
 
 namespace etcdscope {
 
 QString HealthText::verdict(const Health &health)
 {
+    using enum ClusterFinding::Kind;
+    const auto worst = health.findings.empty() ? std::nullopt : std::optional(health.findings.front().kind);
+    QStringList gaps;
+    for (const Health::Kind kind : health.gaps)
+        gaps += kind == Health::Kind::Disk     ? tr("disk", "what is not checked")
+                : kind == Health::Kind::Space  ? tr("space", "what is not checked")
+                : kind == Health::Kind::Alarms ? tr("alarms", "what is not checked")
+                                               : tr("reads", "what is not checked");
     switch (health.verdict) {
     case Health::Verdict::Checking:
         return tr("Checking…");
     case Health::Verdict::Healthy:
-        return tr("Healthy");
+        return gaps.isEmpty() ? tr("Healthy")
+                              : tr("Healthy, %1 not checked").arg(QLocale().createSeparatedList(gaps));
     case Health::Verdict::Degraded:
-        return tr("Degraded");
+        return worst == Replaced ? tr("Replaced") : tr("Degraded");
     case Health::Verdict::Unhealthy:
         // The cause may as well be this computer's network.
-        return health.findings.front().kind == ClusterFinding::Kind::NothingAnswers ? tr("Unreachable")
-                                                                                    : tr("Unhealthy");
+        return worst == NothingAnswers ? tr("Unreachable")
+               : worst == TunnelDown   ? tr("Tunnel down")
+                                       : tr("Unhealthy");
     case Health::Verdict::Incomplete:
         break;
     }
+    if (worst == Restored)
+        return tr("Restored");
     if (health.memberCount == 0)
         return tr("Members not checked");
-    return tr("%1 of %n member(s) checked", nullptr, health.memberCount).arg(health.checkedMembers.size());
+    const QString checked =
+        tr("%1 of %n member(s) checked", nullptr, health.memberCount).arg(health.coveredCount);
+    return health.connectedCount == 0 ? checked
+                                      : tr("%1, %2 more connected").arg(checked).arg(health.connectedCount);
 }
 
 QString HealthText::name(Health::Kind kind)
@@ -42,15 +58,16 @@ QString HealthText::name(Health::Kind kind)
 QString HealthText::purpose(Health::Kind kind)
 {
     const QStringList sentences{
-        tr("Every member and every endpoint of this connection must be reachable."),
+        tr("Every member and every endpoint of this connection must be reachable, also on a new TLS "
+           "connection. No member may keep restarting."),
         tr("All endpoints must report the same cluster ID and the same members."),
         tr("All members must follow the same leader."),
         tr("Every voting member must complete a linearizable read. With the v2 API, it must reach the "
            "others' index."),
-        tr("Every member must apply what the cluster has committed."),
+        tr("Every member must apply what the cluster has committed, and answer its peers within 150 ms."),
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
-        tr("Every member's DB size must stay below its quota."),
+        tr("Every member's DB size must stay below its quota, and the quotas must be equal."),
         tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 "
            "above 250 ms, it fails at once."),
         tr("The members' keys must have the same hash. This is only checked by Compare Hashes.")};
@@ -120,13 +137,19 @@ QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, con
     using enum Health::Kind;
     if (state.strayOf(one.member.id))
         return tr("A different cluster answers at its address");
+    if (one.reach == MemberState::Reach::Busy)
+        return tr("It is being defragmented");
     if (!one.isKnownToRun() && one.reach != MemberState::Reach::Asking)
-        return tr("Not reachable from here");
+        return one.peers == MemberState::Peers::Connected
+                   ? tr("Not reachable from here, but connected to its peers")
+                   : tr("Not reachable from here");
     if (kind == Hashes)
         return tr("Not compared");
     if (kind == Disk && one.disk.isLatestSlow)
         return tr("WAL fsync p99 was %1, but not yet for a minute of writes")
             .arg(MemberText::figure(Figure::LogSync, one.disk.p99));
+    if (kind == Disk && one.lacksMetrics)
+        return tr("No metrics, so restarts and peer RTT are not checked either");
     if (kind == Disk || kind == Space)
         return tr("No metrics");
     if (kind == Reads ? one.evidence.areReadsRefused : one.reach == MemberState::Reach::Refuses)

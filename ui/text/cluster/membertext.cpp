@@ -6,7 +6,7 @@
 #include "core/commands/quoting.h"
 #include "core/commands/restorecommands.h"
 #include "core/net/unixendpoint.h"
-#include "ui/text/cluster/alerttext.h"
+#include "ui/text/cluster/findingtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -189,14 +189,14 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         .toolTip = one.error ? errorText(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
     if (hasFinding && worst->kind == Kind::Split) {
         cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
-    } else if (one.reach == Down && !one.hasInvalidCertificate()) {
+    } else if (one.reach == Down && !one.tlsError) {
         cell.text = tr("Unreachable");
         if (one.answeredAt != 0)
             cell.second = tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1));
     } else if (one.answers() && state.isLeaderless()) {
         cell.text = tr("No leader");
     } else if (hasFinding) {
-        cell.text = AlertText::words(*worst, state).first;
+        cell.text = FindingText::of(*worst, state, false).word;
         if (worst->severity == Severity::Warning) {
             cell.tone = Tone::Warning;
             cell.glyph = Glyph::Warning;
@@ -208,6 +208,8 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         cell = {.text = one.isKnownToRun() ? tr("Partly checked") : tr("Not checked"),
                 .second = one.answers()          ? QString()
                           : one.reach == Asking  ? tr("checking…")
+                          : one.reach == Busy    ? tr("defragmenting")
+                          : one.reach == Hidden  ? tr("seen only by its peers")
                           : isSignedOut          ? tr("not signed in")
                           : one.reach == Refuses ? tr("permission denied")
                                                  : tr("unreachable from here"),

@@ -54,6 +54,16 @@ public:
         case DatabaseDamaged:
             sayDamagedDatabase();
             break;
+        case DiskFull:
+            say(u"disk-full"_s, tr("Disk full"), tr("The disk with the files of %1 is full."));
+            m_text.detail =
+                tr("It has %1 free, and etcd needs 64 MB for its next WAL segment. Without that, it "
+                   "stops with “no space left on device”.")
+                    .arg(formatSize(m_fault.index));
+            m_text.steps +=
+                tr("If the member runs on this disk, free space or enlarge the volume. Do not delete "
+                   "files in “wal” or “snap”.");
+            break;
         case DatabaseBehind:
             say(u"db-behind"_s, tr("Outdated database"),
                 tr("%1 does not start because its database is behind its WAL."));

@@ -81,6 +81,10 @@ void addChecksToJson(QJsonObject &report, const Health &health, const ClusterSta
                               {u"members"_s, members}};
     }
     report[u"checks"] = checks;
+    QJsonArray gaps;
+    for (const Health::Kind kind : health.gaps)
+        gaps += Health::idOf(kind);
+    report[u"notChecked"] = gaps;
     report[u"health"] = health.verdict == Healthy     ? u"healthy"_s
                         : health.verdict == Degraded  ? u"degraded"_s
                         : health.verdict == Unhealthy ? u"unhealthy"_s

@@ -21,130 +21,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// An id must not change when its kind is renamed.
-QString findingId(ClusterFinding::Kind kind)
-{
-    using enum ClusterFinding::Kind;
-    switch (kind) {
-    case Split:
-        return u"split"_s;
-    case CertificateInvalid:
-        return u"certificate-invalid"_s;
-    case Diverged:
-        return u"revisions-differ"_s;
-    case ReadsFail:
-        return u"reads-fail"_s;
-    case Stalled:
-        return u"stalled"_s;
-    case ListDiffers:
-        return u"member-list-differs"_s;
-    case EndpointStrays:
-        return u"dead-endpoint"_s;
-    case SlowDisk:
-        return u"slow-disk"_s;
-    case NothingAnswers:
-        return u"nothing-answers"_s;
-    case EndpointLost:
-        return u"endpoint-lost"_s;
-    case NoSignIn:
-        return u"no-sign-in"_s;
-    case NoQuorum:
-        return u"no-quorum"_s;
-    case NoLeader:
-        return u"no-leader"_s;
-    case Corrupt:
-        return u"corrupt"_s;
-    case NoSpace:
-        return u"no-space"_s;
-    case HashesDiffer:
-        return u"hashes-differ"_s;
-    case QuorumAtRisk:
-        return u"quorum-at-risk"_s;
-    case TwoVoters:
-        return u"two-voters"_s;
-    case MemberDown:
-        return u"member-down"_s;
-    case FillsUp:
-        return u"fills-up"_s;
-    case NearQuota:
-        return u"near-quota"_s;
-    case CertificateEnds:
-        return u"certificate-ends"_s;
-    case KnownFault:
-        return u"known-fault"_s;
-    case SlowLog:
-        return u"slow-log"_s;
-    case SlowCommit:
-        return u"slow-commit"_s;
-    case SlowPeers:
-        return u"slow-peers"_s;
-    case FailedCalls:
-        return u"failed-calls"_s;
-    case LeaderChanges:
-        return u"leader-changes"_s;
-    case Behind:
-        return u"behind"_s;
-    case CutOff:
-    case MemberError:
-        return u"member-error"_s;
-    case SharedAddress:
-        return u"shared-address"_s;
-    case NeverStarted:
-        return u"never-started"_s;
-    case Downgrade:
-        return u"downgrade"_s;
-    case VersionsDiffer:
-        return u"versions-differ"_s;
-    case Unused:
-        return u"unused"_s;
-    case NotCompacted:
-        return u"not-compacted"_s;
-    case BusyWriter:
-        return u"busy-writer"_s;
-    case LargeValue:
-        return u"large-value"_s;
-    case Proxy:
-        return u"proxy"_s;
-    case NotListed:
-        return u"not-listed"_s;
-    case HiddenLearners:
-        return u"hidden-learners"_s;
-    case CaughtUp:
-        return u"caught-up"_s;
-    case Refused:
-        return u"refused"_s;
-    case NotReached:
-        return u"not-reached"_s;
-    case SingleVoter:
-        return u"single-voter"_s;
-    case EvenVoters:
-        return u"even-voters"_s;
-    case NoAuthentication:
-        return u"no-authentication"_s;
-    case NoTls:
-        return u"no-tls"_s;
-    case NoPeerTls:
-        return u"no-peer-tls"_s;
-    case SupportEnded:
-        return u"support-ended"_s;
-    case RareFault:
-        return u"rare-fault"_s;
-    case UnknownRelease:
-        return u"unknown-release"_s;
-    case UpgradeStep:
-        return u"upgrade-step"_s;
-    }
-    return {};
-}
-
-/// While the verb waits for a silent member, the others are read again. A second or two is no sample.
-bool needsTwoReadings(ClusterFinding::Kind kind)
-{
-    using enum ClusterFinding::Kind;
-    return kind == FillsUp || kind == SlowLog || kind == SlowCommit || kind == SlowPeers ||
-           kind == FailedCalls || kind == LeaderChanges;
-}
-
 struct ReportFindingText
 {
     Q_DECLARE_TR_FUNCTIONS(ReportFindingText)
@@ -235,8 +111,12 @@ Health reportHealth(const ReportFacts &facts)
     if (!facts.cluster)
         return {};
     std::vector<ClusterFinding> found = findingsOf(*facts.cluster, facts.time);
-    if (facts.isOfVerb)
-        std::erase_if(found, [](const ClusterFinding &one) { return needsTwoReadings(one.kind); });
+    // The verb waits for the peers' next measurement only if a member answers late.
+    std::erase_if(found, [&facts](const ClusterFinding &one) {
+        const MemberState *const member = facts.cluster->find(one.memberId);
+        const bool isAwaited = one.kind == ClusterFinding::Kind::SlowPeers && member && member->lateAt != 0;
+        return facts.isOfVerb && one.is(FindingTraits::NeedsTime) && !isAwaited;
+    });
     return Health::of(*facts.cluster, std::move(found));
 }
 
@@ -262,7 +142,8 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
         QString words = text.headline + u' ' + text.advice;
         if (!text.source.isEmpty())
             words += u' ' + ReportFindingText::tr("Source: %1").arg(text.source);
-        findings.push_back({findingId(one.kind), one.severity, withoutLogins(words)});
+        findings.push_back(
+            {QLatin1String(ClusterFinding::traitsOf(one.kind).id), one.severity, withoutLogins(words)});
     }
     if (facts.logs)
         std::ranges::copy(logFindings(facts), std::back_inserter(findings));

@@ -51,6 +51,8 @@ public:
         case Hidden:
         case Unknown:
             return tr("not reachable here");
+        case Busy:
+            return tr("being defragmented");
         case NeverStarted:
             return tr("never started");
         case Asking:

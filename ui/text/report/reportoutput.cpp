@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/report/reportoutput.h"
 
+#include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
 #include "ui/text/kinetext.h"
@@ -63,7 +64,13 @@ public:
                                                    : tr("The quota usage of the members %1 is unknown."))
                              .arg(QLocale().createSeparatedList(withoutQuota));
         }
-        if (sentences.isEmpty() && reportHealth(facts).verdict < Health::Verdict::Healthy)
+        if (std::ranges::any_of(state.members, &MemberState::lacksMetrics))
+            sentences +=
+                facts.isOfVerb
+                    ? tr("Metrics are missing. If etcd serves them on another port, pass --metrics-url.")
+                    : tr("Metrics are missing.");
+        const Health health = reportHealth(facts);
+        if (sentences.isEmpty() && (health.verdict < Health::Verdict::Healthy || !health.gaps.empty()))
             sentences += tr("Some health checks have no result.");
         return sentences;
     }
@@ -80,6 +87,9 @@ public:
             return kineHealthText();
         if (!facts.cluster)
             return tr("No cluster was asked, so its health is unknown");
+        if (const Health health = reportHealth(facts);
+            health.verdict == Health::Verdict::Healthy && !health.gaps.empty())
+            return HealthText::verdict(health);
         return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
     }
 

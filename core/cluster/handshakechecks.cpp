@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/handshakechecks.h"
+
+#include "core/base/steadytime.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+HandshakeChecks::HandshakeChecks(Connect connect)
+    : m_connect(std::move(connect))
+{
+}
+
+void HandshakeChecks::check(const QSet<QUrl> &addresses)
+{
+    std::erase_if(m_checks, [&addresses](const auto &one) { return !addresses.contains(one.first); });
+    for (const QUrl &address : addresses) {
+        if (address.scheme() != u"https")
+            continue;
+        Check &one = m_checks[address];
+        if (one.call.isActive() || steadyNow() < one.dueAt)
+            continue;
+        one.call = m_connect(address).then(this, [this, &one](const Result<Handshake> &seen) {
+            if (seen)
+                one.result = *seen;
+            one.dueAt = steadyNow() + DiskTrend::window() / (seen && !seen->error ? 1 : 4);
+            emit checked();
+        });
+    }
+}
+
+void HandshakeChecks::expire()
+{
+    for (auto &[address, one] : m_checks)
+        one.dueAt = 0;
+}
+
+const Handshake *HandshakeChecks::resultAt(const QUrl &address) const
+{
+    const auto found = m_checks.find(address);
+    return found != m_checks.end() && found->second.result ? &*found->second.result : nullptr;
+}
+
+bool HandshakeChecks::isWaiting() const
+{
+    return std::ranges::any_of(m_checks, [](const auto &one) { return one.second.call.isActive(); });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/cluster/clusterstate.h"
+
+#include <QObject>
+#include <QSet>
+#include <QUrl>
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// What a client sees that opens a new TLS connection.
+struct Handshake
+{
+    std::optional<Error> error = {};                ///< only if isCertificateFault()
+    std::vector<CertificateDate> certificates = {}; ///< the server's chain, its own first
+    std::vector<CertificateDate> clientCertificates = {};
+};
+
+/// Makes a new TLS connection to each address once a minute, and sooner after a failure. etcd reads its
+/// certificate files for each new connection, so an open one shows neither a bad rotation nor a renewal.
+class HandshakeChecks final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(HandshakeChecks)
+
+public:
+    /// The call fails if nothing was learned about TLS.
+    using Connect = std::function<Call<Handshake>(const QUrl &address)>;
+
+    explicit HandshakeChecks(Connect connect);
+
+    /// Checks those of `addresses` that use TLS and are due, and forgets all others.
+    void check(const QSet<QUrl> &addresses);
+    /// Makes all due.
+    void expire();
+    /// Null until there is a result.
+    [[nodiscard]] const Handshake *resultAt(const QUrl &address) const;
+    [[nodiscard]] bool isWaiting() const;
+
+signals:
+    void checked();
+
+private:
+    struct Check
+    {
+        Call<Handshake> call;
+        qint64 dueAt = 0; ///< as steadyNow()
+        std::optional<Handshake> result;
+    };
+
+    const Connect m_connect;
+    std::map<QUrl, Check> m_checks;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/peerview.h"
+
+#include "core/cluster/findings.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// Servers that do not name themselves do not name their peers either.
+bool isWitness(const MemberState &one)
+{
+    return one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
+           one.metrics.back().second.memberId != 0;
+}
+
+bool isWithMajority(const MemberState &witness)
+{
+    const Metrics &metrics = witness.metrics.back().second;
+    return metrics.hasLeader > 0 && !metrics.activePeers.empty() &&
+           !witness.evidence.failingReads.isConfirmed;
+}
+
+template<class Value> Value valueOfPeer(const std::map<quint64, Value> &values, quint64 id)
+{
+    const auto found = values.find(id);
+    return found == values.end() ? Value() : found->second;
+}
+
+struct PeerLink
+{
+    quint64 from = 0;
+    quint64 to = 0;
+    double p99 = 0;
+    bool isSlow = false;
+};
+
+/// etcd notes two smoothed round trips to each peer every 30 seconds.
+constexpr double samplesOfOneRound = 2;
+
+std::vector<PeerLink> measuredLinks(const ClusterState &state)
+{
+    std::vector<PeerLink> links;
+    for (const MemberState &witness : state.members) {
+        if (!isWitness(witness))
+            continue;
+        for (const auto &[to, now] : witness.metrics.back().second.roundTripTo) {
+            const Histogram before = valueOfPeer(witness.metrics.front().second.roundTripTo, to);
+            const double p99 = percentile99(before, now);
+            const bool isSlow =
+                p99 > alertLimits::peerRoundTrip &&
+                countNearOrAbove(before, now, alertLimits::peerRoundTrip) >= samplesOfOneRound;
+            if (const MemberState *const peer = state.find(to);
+                !qIsNaN(p99) && peer && peer->reach != MemberState::Reach::Down)
+                links.push_back({witness.member.id, to, p99, isSlow});
+        }
+    }
+    return links;
+}
+
+} // namespace
+
+MemberState::Peers peerViewOf(const ClusterState &state, const MemberState &one, qint64 since)
+{
+    using enum MemberState::Peers;
+    constexpr qint64 simultaneous = 2'000; // milliseconds
+    const auto toldAt = [since](const MemberState &witness) {
+        return isWitness(witness) && witness.metrics.back().first > since ? witness.metrics.back().first : 0;
+    };
+    qint64 newest = 0;
+    for (const MemberState &witness : state.members)
+        newest = std::max(newest, toldAt(witness));
+    MemberState::Peers view = Unknown;
+    for (const MemberState &witness : state.members) {
+        if (toldAt(witness) == 0 || toldAt(witness) < newest - simultaneous)
+            continue;
+        const std::set<quint64> &connected = witness.metrics.back().second.activePeers;
+        if (&witness == &one ? !connected.empty() : connected.contains(one.member.id))
+            return Connected;
+        if (&witness != &one && (isWithMajority(witness) || !witness.ownEndpoint.isEmpty()))
+            view = Lost;
+    }
+    return view;
+}
+
+void notePeerLosses(ClusterState &state, const MemberState &witness)
+{
+    if (witness.metrics.size() < 2 || !isWithMajority(witness))
+        return;
+    const auto &[after, before] = witness.metrics[witness.metrics.size() - 2];
+    const auto &[time, now] = witness.metrics.back();
+    std::vector<MemberState *> lost;
+    for (MemberState &peer : state.members) {
+        if (valueOfPeer(now.peerLosses, peer.member.id) > valueOfPeer(before.peerLosses, peer.member.id))
+            lost.push_back(&peer);
+    }
+    if (lost.size() + 1 >= state.members.size()) // the witness itself was away
+        return;
+    for (MemberState *const peer : lost) {
+        if (peer->metrics.empty())
+            peer->noteOutage(after, time);
+    }
+}
+
+/// A slow round trip is blamed on the member that it goes to, unless the sender is the worse of the two.
+std::map<quint64, double> slowPeersOf(const ClusterState &state)
+{
+    const std::vector<PeerLink> links = measuredLinks(state);
+    std::map<quint64, std::set<quint64>> slow; // in either direction
+    std::set<quint64> withFastLink;
+    for (const PeerLink &link : links) {
+        if (link.isSlow) {
+            slow[link.from].insert(link.to);
+            slow[link.to].insert(link.from);
+        }
+    }
+    for (const PeerLink &link : links) {
+        if (!slow[link.from].contains(link.to))
+            withFastLink.insert({link.from, link.to});
+    }
+    std::map<quint64, double> blamed;
+    for (const PeerLink &link : links) {
+        if (!link.isSlow)
+            continue;
+        const bool isOfSender =
+            !withFastLink.contains(link.from) &&
+            (withFastLink.contains(link.to) || slow[link.from].size() > slow[link.to].size());
+        double &worst = blamed[isOfSender ? link.from : link.to];
+        worst = std::max(worst, link.p99);
+    }
+    return blamed;
+}
+
+/// The counters of the peers have no dates, so they count only together with a present sign.
+bool needsLongerLook(const ClusterState &state)
+{
+    constexpr double young = 20; // seconds
+    for (const MemberState &one : state.members) {
+        const bool isYoung = std::abs(double(QDateTime::currentSecsSinceEpoch()) - one.processStart) < young;
+        for (const MemberState &witness : state.members) {
+            if (!isWitness(witness))
+                continue;
+            const Metrics &metrics = witness.metrics.back().second;
+            const double slowSamples = countNearOrAbove({}, valueOfPeer(metrics.roundTripTo, one.member.id),
+                                                        alertLimits::peerRoundTrip);
+            if ((one.lateAt != 0 && slowSamples >= samplesOfOneRound) ||
+                (isYoung && valueOfPeer(metrics.peerLosses, one.member.id) >= alertLimits::outages))
+                return true;
+        }
+    }
+    return false;
+}
+
+} // namespace etcdscope

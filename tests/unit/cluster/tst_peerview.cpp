@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/findings.h"
+#include "core/cluster/health.h"
+#include "core/cluster/peerview.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+#include <algorithm>
+#include <set>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Who is blamed for what the metrics say of peers, and the findings that need several readings.
+class TestPeerView : public QObject
+{
+    Q_OBJECT
+    using enum ClusterFinding::Kind;
+    using Ids = std::set<quint64>;
+
+    MemberState &member(quint64 id) { return *m_state.find(id); }
+
+    static Metrics metricsOf(quint64 id, const Ids &activePeers = {})
+    {
+        Metrics metrics;
+        metrics.memberId = id;
+        metrics.hasLeader = 1;
+        metrics.activePeers = activePeers;
+        return metrics;
+    }
+
+    /// Gives a member two readings, between which it has measured its peers once.
+    void measure(quint64 from, const Ids &slowPeers)
+    {
+        Metrics metrics = metricsOf(from);
+        member(from).takeMetrics(metrics, 1'000);
+        for (quint64 to = 1; to <= 3; ++to) {
+            if (to != from)
+                metrics.roundTripTo[to] = {
+                    {0.1024, slowPeers.contains(to) ? 0 : 2}, {0.2048, 2}, {qInf(), 2}};
+        }
+        member(from).takeMetrics(metrics, 31'000);
+    }
+    [[nodiscard]] Ids blamedFor(ClusterFinding::Kind kind) const
+    {
+        Ids ids;
+        for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTime())) {
+            if (one.kind == kind)
+                ids.insert(one.memberId);
+        }
+        return ids;
+    }
+
+    ClusterState m_state;
+
+private slots:
+    void init()
+    {
+        m_state = {};
+        m_state.isListed = true;
+        m_state.leaderId = 1;
+        for (quint64 id = 1; id <= 3; ++id) {
+            MemberState &one = m_state.members.emplace_back();
+            one.member.id = id;
+            one.reach = MemberState::Reach::Answers;
+            one.status.emplace().version = "3.5.21";
+        }
+    }
+
+    void slowRoundTripsBlameTheMemberThatTheyGoTo()
+    {
+        for (const Ids &ofStarved : {Ids(), Ids{1, 2}}) {
+            init();
+            measure(1, {3});
+            QCOMPARE(blamedFor(SlowPeers), Ids{3});
+            measure(2, {3});
+            measure(3, ofStarved);
+            QCOMPARE(blamedFor(SlowPeers), Ids{3});
+        }
+    }
+
+    void aWitnessThatFindsAllSlowIsBlamedItself()
+    {
+        measure(1, {2, 3});
+        QCOMPARE(blamedFor(SlowPeers), Ids{1});
+        measure(2, {1, 3});
+        measure(3, {1, 2});
+        QCOMPARE(blamedFor(SlowPeers), (Ids{1, 2, 3}));
+    }
+
+    void aWitnessWithoutALeaderProvesNoLoss()
+    {
+        using enum MemberState::Peers;
+        member(1).takeMetrics(metricsOf(1, {2}), 1'000);
+        QCOMPARE(peerViewOf(m_state, member(2), 0), Connected);
+        QCOMPARE(peerViewOf(m_state, member(3), 0), Lost);
+        QCOMPARE(peerViewOf(m_state, member(3), 1'000), Unknown);
+        Metrics alone = metricsOf(1);
+        alone.hasLeader = 0;
+        member(1).takeMetrics(alone, 9'000);
+        QCOMPARE(peerViewOf(m_state, member(3), 0), Unknown);
+        member(1).ownEndpoint = QUrl(u"http://m1:2379"_s); // so that of member 3 would work too
+        QCOMPARE(peerViewOf(m_state, member(3), 0), Lost);
+    }
+
+    void threeOutagesAreACrashLoop()
+    {
+        for (int turn = 0; turn <= 3; ++turn) {
+            QCOMPARE(blamedFor(CrashLoop), Ids());
+            // Member 2 restarts. Member 3 gives no metrics, but its peers count how often they lose it.
+            for (const quint64 id : {1, 2}) {
+                Metrics metrics = metricsOf(id, {3});
+                metrics.startTime = id == 2 ? 100 + 8 * turn : 100;
+                metrics.peerLosses = {{3, turn}};
+                member(id).takeMetrics(metrics, 2'000 + 8'000 * turn + qint64(id));
+                notePeerLosses(m_state, member(id));
+            }
+        }
+        QCOMPARE(blamedFor(CrashLoop), (Ids{2, 3}));
+        QCOMPARE(member(3).outages.size(), 3U);
+    }
+
+    void watchersThatOnlyGrowAreFound()
+    {
+        const auto watch = [this](quint64 id, int minute, double count) {
+            Metrics metrics = metricsOf(id);
+            metrics.watchers = count;
+            member(id).takeMetrics(metrics, 1'000 + 60'000 * minute);
+        };
+        for (int minute = 0; minute <= 12; ++minute) {
+            watch(1, minute, 500 + 200 * minute);
+            watch(2, minute, 500 + 200 * (minute % 8));
+            watch(3, minute, minute == 0 ? 0 : 5'000);
+        }
+        QCOMPARE(blamedFor(WatchersGrow), Ids{1});
+    }
+
+    void aSharedUrlBesideAnOwnOneIsNoFault()
+    {
+        for (MemberState &one : m_state.members)
+            one.member.clientUrls = {u"http://m%1:2379"_s.arg(one.member.id), u"http://service:2379"_s};
+        QCOMPARE(blamedFor(SharedAddress), Ids());
+        member(3).member.clientUrls = member(2).member.clientUrls;
+        QCOMPARE(blamedFor(SharedAddress), Ids{3});
+    }
+
+    void idsAreWordsWithHyphens()
+    {
+        for (int kind = 0; kind <= int(UpgradeStep); ++kind) {
+            const QByteArray id = ClusterFinding::traitsOf(ClusterFinding::Kind(kind)).id;
+            QVERIFY(!id.isEmpty() &&
+                    std::ranges::all_of(id, [](char c) { return c == '-' || (c >= 'a' && c <= 'z'); }));
+        }
+    }
+
+    void metricsUrlsHaveNoPassword()
+    {
+        QCOMPARE(parseMetricsUrls(u"a:1, https://b/m"_s).value(),
+                 (QList{QUrl(u"http://a:1"_s), QUrl(u"https://b/m"_s)}));
+        for (const QString &text : {u"u:p@a"_s, u"ftp://a"_s, u"a/?token=1"_s})
+            QVERIFY(!parseMetricsUrls(text));
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestPeerView, QCoreApplication)
+#include "tst_peerview.moc"

@@ -1,0 +1,355 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The words for each kind of finding. The switch has no default, so a kind without words does not compile.
+#include "core/cluster/releases.h"
+#include "core/net/unixendpoint.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+FindingText FindingText::wording(const ClusterFinding &finding, const ClusterState &state, bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    static const MemberState nobody;
+    const MemberState *const found = state.find(finding.memberId); // an alarm can outlive its member
+    const MemberState &one = found ? *found : nobody;
+    const QString name =
+        finding.memberId != 0 ? MemberText::name(state, finding.memberId) : finding.endpoint.authority();
+    const QString words = shortName(finding.words.trimmed().toUtf8());
+    const QString time = MemberText::figure(Figure::LogSync, finding.figure);
+    const QString share = MemberText::figure(Figure::FailedShare, finding.figure);
+    // A report may name no keys.
+    const QString key = !finding.key.isEmpty() ? shortName(finding.key)
+                        : finding.isFolder     ? tr("The folder", "begins a sentence")
+                                               : tr("The key", "begins a sentence");
+    const Quorum quorum = state.quorum();
+    const auto up = std::ranges::count_if(state.members, [&state](const MemberState &other) {
+        const bool isHidden =
+            other.peers == MemberState::Peers::Connected && other.reach != MemberState::Reach::Down;
+        return !other.member.isLearner && (other.isKnownToRun() || (isHidden && state.leaderId != 0));
+    });
+    const QString running = tr("%1 of %2 voting members are up, and quorum needs %3.")
+                                .arg(up)
+                                .arg(quorum.voters)
+                                .arg(quorum.needed());
+    const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
+    const auto limit = [](double seconds) { return MemberText::figure(Figure::LogSync, seconds); };
+    const auto called = [](const QString &word, const QString &meaning, FindingText text) {
+        text.word = word;
+        text.meaning = meaning;
+        return text;
+    };
+    // `headline` has %1 for the member.
+    const auto ofMember = [&](const QString &word, const QString &headline, const QString &advice,
+                              Step step = Step::ShowMember) {
+        return called(word, name,
+                      {headline.arg(name.isEmpty() ? MemberText::name(state, 0) : name), advice,
+                       found ? step : Step::None});
+    };
+    const auto ofSecurity = [](const QString &headline, const QString &advice) {
+        return FindingText{.headline = headline,
+                           .advice = advice,
+                           .step = Step::CopySource,
+                           .source = Releases::known().securitySource};
+    };
+    const auto dated = [](FindingText text) {
+        text.advice += u' ' + tr("(Release data of %1.)").arg(Releases::known().date.toString(Qt::ISODate));
+        text.step = Step::CopySource;
+        return text;
+    };
+
+    switch (finding.kind) {
+    case Replaced:
+        return called(tr("Replaced"), tr("another cluster answers"),
+                      {tr("The cluster was restored or replaced."),
+                       tr("All members that answer have the new cluster ID %1. Nothing is read or written "
+                          "there unless you switch.")
+                           .arg(state.replacementId, 0, 16),
+                       Step::SwitchCluster});
+    case Restored:
+        return {tr("The restore has finished."),
+                tr("The cluster of your plan answers, with the ID %1. Switch to it to check its health.")
+                    .arg(state.replacementId, 0, 16),
+                Step::SwitchCluster};
+    case Split:
+        return called(tr("Split brain"), tr("a different cluster answers"), ofSplit(finding, state));
+    case CertificateInvalid:
+        return called(tr("Invalid certificate"), name, ofHandshake(finding, state));
+    case TunnelDown:
+        return called(
+            tr("Tunnel down"), {},
+            {tr("The tunnel is down."), tr("The cluster's health is unknown until it is up again.")});
+    case NothingAnswers:
+        return called(tr("Unreachable"), tr("no member is reachable"), ofUnreachable(state));
+    case EndpointLost:
+        return called(tr("Endpoint lost"), tr("another member is reachable"),
+                      {tr("All endpoints of this tab are unreachable."),
+                       tr("%1 is reachable at %2. This tab can connect there with its credentials, if any.")
+                           .arg(name, endpointText(one.endpoint)),
+                       Step::Connect});
+    case NoSignIn:
+        return called(
+            tr("No leader"), tr("nobody can sign in"),
+            {tr("Nobody can sign in, because the cluster has no leader."),
+             tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
+                "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
+                "are lost, compare the survivors first. The file member/snap/db alone can lack the latest "
+                "writes."),
+             Step::RecoverQuorum});
+    case NoQuorum:
+        return called(
+            tr("No quorum"), tr("writes are refused"),
+            {tr("The cluster has no quorum."),
+             tr("%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, "
+                "compare the survivors, and recover from the most up-to-date one. Restore a snapshot only "
+                "if none is usable.")
+                 .arg(running),
+             Step::RecoverQuorum});
+    case NoLeader:
+        return called(tr("No leader"), tr("writes are refused"), ofLeaderless(state));
+    case Corrupt:
+        return called(tr("Corrupt"), tr("writes are refused"), ofCorruption(finding, state));
+    case NoSpace:
+        return called(tr("Full"), tr("writes are refused"), ofSpace(finding, state));
+    case HashesDiffer:
+        return called(
+            tr("Data differs"), {},
+            {finding.memberId == 0 ? tr("The members have different data.")
+                                   : tr("%1 has different data than the other members.").arg(name),
+             tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
+                "member that differs from the others.")
+                 .arg(formatNumber(state.hashes.at.value)),
+             Step::FindDifferingKeys});
+    case Diverged:
+        return ofMember(
+            tr("Data differs"), tr("%1 has different data than the other members."),
+            tr("Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then "
+               "replace the member that is wrong.")
+                .arg(formatNumber(one.status.value_or(MemberStatus()).position.value),
+                     formatNumber(one.appliedIndex())),
+            Step::FindDifferingKeys);
+    case QuorumAtRisk:
+        return called(down > 0 ? tr("%1 down", "a number of members").arg(down) : tr("Not started"),
+                      tr("the quorum is at risk"),
+                      {up < quorum.needed() ? tr("Quorum cannot be confirmed.")
+                                            : tr("One more failure loses the quorum."),
+                       tr("%1 Start the missing members before any other work.").arg(running)});
+    case TwoVoters:
+        return called(tr("Two voting members"), tr("the quorum is at risk"),
+                      {tr("One more failure loses the quorum."),
+                       tr("Both voting members are needed for quorum. Three tolerate one failure."),
+                       Step::AddMember});
+    case CrashLoop:
+        return ofMember(
+            tr("Crash loop"),
+            one.restartedAt != 0 ? tr("%1 keeps restarting.") : tr("%1 keeps dropping out."),
+            tr("It did so %1 times in five minutes. Check its log, its memory limit and its liveness "
+               "probe, and whether its disk is full.")
+                .arg(finding.figure));
+    case MemberDown:
+        return called(tr("%1 down", "a number of members").arg(down), down == 1 ? name : QString(),
+                      ofDown(one, state));
+    case CutOff:
+        return ofMember(
+            tr("Partitioned"), tr("%1 is cut off from the leader."),
+            tr("Check the network between the members in both directions, and this member's log."));
+    case ReadsFail: {
+        FindingText text =
+            state.isV2
+                ? ofMember({}, tr("%1 serves stale v2 keys."),
+                           tr("Its index stays behind that of the other members. Check for a stuck disk or a "
+                              "broken link to the leader."))
+                : ofMember(
+                      {}, tr("%1 does not serve linearizable reads."),
+                      tr("It reports its status, but client requests hang. Check for a stuck disk, a running "
+                         "defragmentation, or a broken link to the leader."));
+        return called(tr("Reads fail"), finding.severity == Severity::Critical ? QString() : name, text);
+    }
+    case Stalled:
+        return ofMember(tr("Stalled"), tr("%1 has stopped applying changes."),
+                        tr("It stays at applied index %1. Check its disk and its link to the leader.")
+                            .arg(formatNumber(one.appliedIndex())));
+    case ListDiffers:
+        return ofMember(tr("Members differ"), tr("%1 has a different member list."),
+                        tr("Compare “etcdctl member list” on each endpoint before you change any member."));
+    case EndpointStrays:
+        return called(tr("Dead endpoint"), name,
+                      {tr("No member of this cluster answers at %1.").arg(endpointText(finding.endpoint)),
+                       tr("If its member was removed, also remove the endpoint from your connections and "
+                          "clients. After "
+                          "--force-new-cluster, do not start the former members with their old data.")});
+    case FillsUp:
+        return called(tr("Almost full"), name,
+                      {tr("The database of %1 will be full in about %2.").arg(name, timeLeft(finding.figure)),
+                       tr("It grows by %1 a second. At the quota, etcd refuses new data. Find what is "
+                          "written, and stop it or compact.")
+                           .arg(formatSize(qRound64(finding.rate))),
+                       Step::ShowUsage});
+    case NearQuota:
+        return called(tr("Almost full"), name, ofSpace(finding, state));
+    case QuotasDiffer:
+        return called(tr("Quotas differ"), {}, ofQuotas(state));
+    case CertificateEnds:
+        return called(tr("Certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired"),
+                      ofCertificate(finding, state));
+    case KnownFault:
+        return called(tr("Known issue"), tr("it can lose data"), dated(ofRelease(finding)));
+    case SlowDisk:
+        return ofMember(
+            tr("Slow disk"), tr("%1 has a slow disk."),
+            tr("WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.")
+                .arg(time));
+    case SlowLog:
+        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."),
+                        tr("WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.")
+                            .arg(time, limit(alertLimits::logSync)));
+    case SlowCommit:
+        return ofMember(
+            tr("Slow disk"), tr("%1 has a slow disk."),
+            tr("Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.")
+                .arg(time, limit(alertLimits::commit)));
+    case SlowPeers:
+        return ofMember(tr("High peer RTT"), tr("Round trips to %1 are slow."),
+                        tr("Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.")
+                            .arg(time, limit(alertLimits::peerRoundTrip)));
+    case FailedCalls:
+        if (finding.severity == Severity::Note)
+            return ofMember({}, tr("RPCs to %1 no longer fail."),
+                            tr("%1 of them failed earlier in the last minute.").arg(share));
+        return ofMember(tr("RPC errors"), tr("RPCs to %1 are failing."),
+                        tr("%1 of them failed in the last minute. Its log may say why.").arg(share));
+    case LeaderChanges:
+        return called(
+            tr("Unstable"), tr("the leader keeps changing"),
+            {tr("Frequent leader changes."),
+             tr("It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the "
+                "network between the members.")
+                 .arg(finding.figure)});
+    case Behind:
+        return ofMember(
+            tr("Lagging"), tr("%1 is behind the leader."),
+            tr("It is %1 Raft entries behind. If that number does not fall, check its disk and its network.")
+                .arg(MemberText::figure(Figure::Behind, finding.figure)));
+    case MemberError:
+        return ofMember(tr("Member error"), tr("%1 reports an error."),
+                        tr("It reports “%1”. Check its log.").arg(words));
+    case SharedAddress:
+        return ofMember(tr("Duplicate URL"), tr("%1 has the address of another member."),
+                        tr("Both advertise %1. Give each an address of its own.").arg(words));
+    case NeverStarted:
+        return ofMember(tr("Not started"), tr("%1 was added but never started."),
+                        tr("Start it with the command on its page, or remove it."));
+    case Downgrade:
+        if (finding.words.isEmpty())
+            return called(
+                tr("Older version"), {},
+                {tr("The cluster version is older than the members' version."),
+                 tr("This is expected while a downgrade is enabled, and briefly after disabling it or "
+                    "upgrading."),
+                 Step::ShowDowngrade});
+        return called(
+            tr("Downgrading"), {},
+            {tr("A downgrade to %1 is enabled.").arg(finding.words),
+             tr("Once their storage has that version, replace the members with etcd %1, one at a time. Or "
+                "disable the downgrade.")
+                 .arg(finding.words),
+             Step::ShowDowngrade});
+    case VersionsDiffer:
+        return called(
+            tr("Mixed versions"), {},
+            {tr("The members run different versions."),
+             tr("They are %1. Finish the upgrade or the downgrade, one member at a time.").arg(words)});
+    case Unused:
+        return called(tr("Fragmented"), name, ofSpace(finding, state));
+    case WatchersGrow:
+        return ofMember(
+            tr("Watchers grow"), tr("The watchers of %1 only grow."),
+            tr("There are %1 more, and each takes memory. A client may open watches and never cancel them.")
+                .arg(formatNumber(qRound64(finding.figure))));
+    case NotCompacted:
+        return {
+            tr("A lot of history has not been compacted."),
+            tr("The database keeps %1 revisions. Compact, and start etcd with --auto-compaction-retention.")
+                .arg(formatNumber(qRound64(finding.figure))),
+            Step::Compact};
+    case BusyWriter:
+        return {finding.isFolder ? tr("One folder receives most of the written data.")
+                                 : tr("One key receives most of the written data."),
+                tr("%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.")
+                    .arg(key, share, QLocale().toString(finding.rate, 'f', finding.rate < 100 ? 1 : 0)),
+                Step::Watch};
+    case LargeValue:
+        return {tr("A value is near the request limit."),
+                tr("%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, "
+                   "or raise --max-request-bytes.")
+                    .arg(key, formatSize(qRound64(finding.figure))),
+                Step::OpenKey};
+    case LoginRequired:
+        return {tr("The cluster now requires a login."),
+                tr("Authentication was turned on, so reads and writes are refused."), Step::SignIn};
+    case Defragmenting:
+        return ofMember({}, tr("%1 is being defragmented."), tr("It serves no requests until that ends."));
+    case Proxy:
+        return {tr("This endpoint is a gRPC proxy."),
+                tr("It does not list the members behind it. Connect to a member to see the cluster.")};
+    case NotListed:
+        return ofNotListed(state);
+    case HiddenLearners:
+        return {tr("The v2 API lists learners as voting members."),
+                tr("A member without metrics counts as a voting member here, so the quorum may be wrong. "
+                   "Connect with the v3 API to be sure.")};
+    case CaughtUp:
+        return ofMember({}, tr("The learner %1 has caught up."),
+                        tr("It can be promoted to a voting member."));
+    case Refused:
+        return ofRefusal(one, state, mayLackLogin);
+    case NotReached:
+        return ofMember(
+            {}, tr("%1 is unreachable from here."),
+            one.reach == MemberState::Reach::Hidden
+                ? tr("Other members are connected to it. To see its metrics, add a reachable endpoint "
+                     "to this connection.")
+                : tr("It may be up or down. Add a reachable endpoint to this connection."));
+    case SingleVoter:
+        return {tr("There is only one voting member."),
+                tr("If it fails, the cluster stops. Three voting members tolerate one failure."),
+                Step::AddMember};
+    case EvenVoters:
+        return {tr("The number of voting members is even."),
+                tr("%1 voting members tolerate no more failures than %2. Add or remove one.")
+                    .arg(quorum.voters)
+                    .arg(quorum.voters - 1),
+                Step::AddMember};
+    case NoAuthentication:
+        return ofSecurity(
+            tr("Clients need no authentication."),
+            tr("Whoever can reach %1 can read and change all keys. Turn authentication on, or require "
+               "client certificates.")
+                .arg(words));
+    case NoTls:
+        return ofSecurity(
+            tr("Clients can connect without TLS."),
+            tr("etcd does not encrypt keys, values and passwords at %1, which is not a local address.")
+                .arg(words));
+    case NoPeerTls:
+        return ofSecurity(
+            tr("A peer URL has no TLS."),
+            tr("etcd does not encrypt what members send to %1, and checks no certificate there.").arg(words));
+    case SupportEnded:
+    case RareFault:
+    case UnknownRelease:
+        return dated(ofRelease(finding));
+    case UpgradeStep:
+        return dated(ofUpgrade(finding, state));
+    }
+    return {};
+}
+
+} // namespace etcdscope
