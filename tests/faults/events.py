@@ -4,6 +4,7 @@ import re
 import shutil
 import signal
 import subprocess
+import threading
 
 from cluster import QUOTA, SAMPLE_VALUE, Member
 from link import LINKS
@@ -20,6 +21,21 @@ EXTERNAL_FAULTS = ["kill", "freeze", "partition", "partition-inbound", "partitio
 FIRST_FAULTS = [*EXTERNAL_FAULTS, "nospace", "removed", "restored-alone", "started-alone", "missing-keys", "changed-value",
                 "expired-certificate"]
 FAULTS = [*FIRST_FAULTS, "separate-clusters", "forced-others-dead", "forced-others-alive", "hung-disk-all", "slow-disk-all"]
+# Each layout meets one event of each family.
+FAMILIES = {
+    "sound": ["nothing"],
+    "maintenance": ["rolling-restart", "renewed-certificate"],
+    "down": ["kill"],
+    "cut off": ["freeze", "partition"],
+    "space": ["nospace", "unequal-quotas"],
+    "slow": ["starved", "slow-disk-one"],
+    "busy": ["defragmenting", "crash-loop"],
+    "certificate": ["bad-rotation", "wrong-name"],
+    "identity": ["restored-all", "restored-alone"],
+}
+NEED_TLS = {"expired-certificate", "renewed-certificate", "bad-rotation", "wrong-name"}
+# On the leader, these would only cause an election.
+OF_FOLLOWERS = {"hung-disk-follower", "starved", "crash-loop"}
 
 
 def patch_database(member, pattern, replacement):
@@ -31,14 +47,36 @@ def patch_database(member, pattern, replacement):
     path.write_bytes(patched)
 
 
-def delay_fsync(member, milliseconds):
-    command = ["strace", "-f", "-p", str(member.process.pid), "-e", "trace=fsync,fdatasync", "-e", "signal=none",
-               "-e", f"inject=fsync,fdatasync:delay_enter={milliseconds * 1000}"]
+def delay_calls(member, calls, milliseconds):
+    command = ["strace", "-f", "-p", str(member.process.pid), "-e", f"trace={calls}", "-e", "signal=none",
+               "-e", f"inject={calls}:delay_enter={milliseconds * 1000}"]
     with member.trace.open("w") as trace:
         tracer = start(member.cluster.cleanup, command, stderr=trace)
     wait_until(lambda: "attached" in member.trace.read_text() or tracer.poll() is not None, "strace does not attach")
     if tracer.poll() is not None:
         raise SetupError(member.trace.read_text())
+
+
+def repeat(cluster, act):
+    """Calls act(wait) again and again, for as long as the cluster lasts. wait(seconds) returns whether it has ended."""
+    def run():
+        while not ended.is_set():
+            act(ended.wait)
+
+    ended = threading.Event()
+    thread = threading.Thread(target=run, daemon=True)
+    cluster.cleanup.callback(thread.join)
+    cluster.cleanup.callback(ended.set)
+    thread.start()
+
+
+def restore(member, snapshot, members, *flags):
+    shutil.rmtree(member.data)
+    words = ["snapshot", "restore", snapshot, *member.bootstrap_flags(members), *flags]
+    if etcdutl := member.program("etcdutl"):
+        subprocess.run([etcdutl, *words], check=True, capture_output=True, text=True, timeout=40)
+    else:
+        member.etcdctl(*words)
 
 
 class Events:
@@ -51,17 +89,22 @@ class Events:
         self.silent = set()  # those of the broken that no client can talk to
         self.changed = set()  # only a hash shows their fault
         self.slow = set()
+        self.unsteady = set()  # the oracle may or may not find them
+        self.alive = set()  # those of the touched that their peers never lose
+        self.finding = None  # the ID that a watcher must give, if its layout shows it
+        self.names = []
 
     def cause(self, name, member):
         getattr(self, name.replace("-", "_"))(member)
         self.broken |= self.silent
-        self.touched |= self.broken | self.changed | self.slow
+        self.touched |= self.broken | self.changed | self.slow | self.unsteady
+        self.names.append(name)
 
     def nothing(self, _):
         pass
 
     def leader_transfer(self, _):
-        leader, follower, _ = self.cluster.leader_first()
+        leader, follower, *_ = self.cluster.leader_first()
         leader.etcdctl("move-leader", follower.hex_id())
 
     def compaction(self, member):
@@ -137,12 +180,7 @@ class Events:
         snapshot = self.cluster.folder / "snapshot.db"
         member.etcdctl("snapshot", "save", snapshot)
         member.kill()
-        shutil.rmtree(member.data)
-        restore = ["snapshot", "restore", snapshot, *member.bootstrap_flags([member])]
-        if shutil.which("etcdutl"):
-            subprocess.run(["etcdutl", *restore], check=True, capture_output=True, text=True, timeout=40)
-        else:
-            member.etcdctl(*restore)
+        restore(member, snapshot, [member])
         member.restart()
         self.broken.add(member)
 
@@ -189,12 +227,12 @@ class Events:
 
     def expired_certificate(self, member):
         member.stop()
-        member.certificate = "expired"
+        member.install_certificate("expired")
         member.restart()
         self.silent.add(member)
 
     def hung_disk_follower(self, member):
-        delay_fsync(member, 2_000_000)
+        delay_calls(member, "fsync,fdatasync", 2_000_000)
         self.broken.add(member)
 
     def hung_disk_all(self, _):
@@ -202,9 +240,92 @@ class Events:
             self.hung_disk_follower(member)
 
     def slow_disk_one(self, member):
-        delay_fsync(member, 200)
+        delay_calls(member, "fsync,fdatasync", 200)
         self.slow.add(member)
 
     def slow_disk_all(self, _):
         for member in self.cluster.members:
             self.slow_disk_one(member)
+
+    def rolling_restart(self, _):
+        """Always the leader, but no member more than twice. That makes more leader changes than the alert allows."""
+        restarted = []
+        for _ in range(5):
+            member = next(one for one in self.cluster.leader_first() if restarted.count(one) < 2)
+            restarted.append(member)
+            member.stop()
+            pause(3)
+            member.restart()
+
+    def renewed_certificate(self, member):
+        member.install_certificate("expired")
+        pause(8)
+        member.install_certificate("valid")
+
+    def bad_rotation(self, _):
+        """The new certificates do not fit their keys. Open connections keep working."""
+        for member in self.cluster.members:
+            member.install_certificate("ca")
+            self.silent.add(member)
+            self.alive.add(member)
+        self.finding = "certificate-invalid"
+
+    def wrong_name(self, member):
+        member.install_certificate("misnamed")
+        self.silent.add(member)
+        self.alive.add(member)
+        self.finding = "certificate-invalid"
+
+    def unequal_quotas(self, member):
+        member.stop()
+        member.restart(f"--quota-backend-bytes={2 * self.cluster.quota}")
+        self.touched.add(member)
+        self.finding = "quotas-differ"
+
+    def starved(self, member):
+        """It runs for an eighth of the time, as under a tight CPU limit."""
+        def throttle(wait):
+            member.process.send_signal(signal.SIGSTOP)
+            wait(0.7)
+            member.process.send_signal(signal.SIGCONT)
+            wait(0.1)
+
+        repeat(self.cluster, throttle)
+        self.unsteady.add(member)
+        self.alive.add(member)
+        self.finding = "slow-peers"
+
+    def crash_loop(self, member):
+        def crash(wait):
+            member.kill()
+            member.start([member])
+            wait(8)
+
+        repeat(self.cluster, crash)
+        self.unsteady.add(member)
+        self.finding = "crash-loop"
+
+    def defragmenting(self, member):
+        """etcd holds its locks while it puts the new file in place."""
+        delay_calls(member, "/^rename", 600_000)
+        start(self.cluster.cleanup, [*member.etcdctl_command(600), "defrag"], {"ETCDCTL_API": "3"}, stderr=subprocess.DEVNULL)
+        wait_until(lambda: "db.tmp" in member.trace.read_text(), "the defragmentation does not begin")
+        self.broken.add(member)
+        self.alive.add(member)
+        self.finding = "defragmenting"
+
+    def restored_all(self, member):
+        cluster = self.cluster
+        snapshot = cluster.folder / "snapshot.db"
+        cluster.members[-1].etcdctl("snapshot", "save", snapshot)
+        for one in cluster.members:
+            one.kill()
+        for one in cluster.members:
+            one.programs = cluster.programs
+            restore(one, snapshot, cluster.members, "--initial-cluster-token=restored")
+        for one in cluster.members:
+            one.start(cluster.members)
+        for one in cluster.members:
+            one.wait_until_ready()
+        cluster.id = member.status()["header"]["cluster_id"]
+        self.finding = "replaced"

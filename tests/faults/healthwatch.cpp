@@ -28,8 +28,10 @@ void printHealth(const ClusterState &state)
     const Health health = Health::of(state);
     QJsonArray findings;
     for (const Cause &cause : groupByCause(health.findings)) {
-        if (cause.finding.severity != Severity::Note)
-            findings += FindingText::of(cause, state, false).headline;
+        const FindingText text = FindingText::of(cause, state, false);
+        findings += QJsonObject{
+            {QStringLiteral("id"), QLatin1String(ClusterFinding::traitsOf(cause.finding.kind).id)},
+            {QStringLiteral("text"), QString(text.headline + u' ' + text.advice)}};
     }
     QJsonObject line{{QStringLiteral("findings"), findings}};
     addChecksToJson(line, health, state);
@@ -43,6 +45,8 @@ int main(int argc, char **argv)
     const QCoreApplication application(argc, argv);
     QCommandLineParser parser;
     parser.addOptions(sourceOptions());
+    const QCommandLineOption metrics(QStringLiteral("metrics-url"), {}, QStringLiteral("URL"));
+    parser.addOption(metrics);
     parser.process(application);
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
     if (!request)
@@ -53,6 +57,8 @@ int main(int argc, char **argv)
     QTimer printing;
     printing.callOnTimeout(&printing, [&source] { printHealth(source.session().monitor()->state()); });
     QObject::connect(&source, &VerbSource::opened, &printing, [&] {
+        source.session().monitor()->setMetricsAddresses(
+            parseMetricsUrls(parser.value(metrics)).value_or(QList<QUrl>()));
         source.session().monitor()->setActive(true);
         printing.start(1'000);
     });

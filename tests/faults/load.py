@@ -19,9 +19,9 @@ class Writer:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
             context.load_verify_locations(self.cluster.folder / "ca.crt")
             context.load_cert_chain(self.cluster.folder / "valid.crt", self.cluster.folder / "leaf.key")
-            self.connection = http.client.HTTPSConnection("127.0.0.1", member.port, timeout=3, context=context)
+            self.connection = http.client.HTTPSConnection("127.0.0.1", member.http_port, timeout=3, context=context)
         else:
-            self.connection = http.client.HTTPConnection("127.0.0.1", member.port, timeout=3)
+            self.connection = http.client.HTTPConnection("127.0.0.1", member.http_port, timeout=3)
 
     def close(self):
         self.connection.close()
