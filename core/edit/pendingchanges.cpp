@@ -385,10 +385,19 @@ void PendingChanges::removeWritten(const StagedChanges &changes)
 void PendingChanges::followRenames()
 {
     const Stage::Renames renames = std::exchange(m_renames, {});
+    // A name that was free on the server can have pending work of its own. An edit and a staged change of
+    // different keys must not meet there, or staging the edit would drop the change. So the work stays
+    // behind.
+    Stage::Renames followed = renames;
+    for (const auto &[from, to] : renames.asKeyValueRange()) {
+        const SharedChange staged = m_stage.find(to.key);
+        if (m_drafts.contains(to.key) || (decidesValue(staged) && staged->write.partner != from))
+            followed.remove(from);
+    }
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
-        const auto to = renames.constFind(key);
-        if (to == renames.cend() || m_drafts.contains(to->key))
+        const auto to = followed.constFind(key);
+        if (to == followed.cend())
             continue;
         m_drafts.collect(key);
         if (!m_drafts.contains(key))
@@ -409,7 +418,7 @@ void PendingChanges::followRenames()
         m_drafts.restore(draft);
         m_drafts.remove(key);
     }
-    m_stage.followRenames(renames);
+    m_stage.followRenames(followed);
     emit renamed(renames);
 }
 

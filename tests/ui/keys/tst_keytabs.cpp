@@ -223,6 +223,30 @@ private slots:
         QCOMPARE(m_f->keys->drafts().find("/a/new")->value, "two");
     }
 
+    void aRenameDoesNotMixTheWorkOfTwoKeys()
+    {
+        edit("/b/db", u"two"_s);
+        m_f->store->remove("/b/db");
+        edit("/a/db", u"three"_s);
+        PendingChanges &pending = m_f->keys->pending();
+        pending.drafts().collect("/a/db");
+        pending.stageEdits({"/a/db"});
+        bool isFollowed = false;
+        const QObject context;
+        connect(&pending, &PendingChanges::renamed, &context, [&isFollowed] { isFollowed = true; });
+        m_f->select("/a/db");
+        m_f->press(Qt::Key_F2);
+        m_f->press(Qt::Key_A, Qt::ControlModifier);
+        m_f->type(u"/b/db"_s);
+        QTRY_VERIFY(m_f->find<QWidget>("renameConfirm")->isEnabled());
+        m_f->press(Qt::Key_Return);
+        QTRY_VERIFY(isFollowed);
+        pending.stageEdits({"/b/db"});
+        QVERIFY(pending.stage().find("/a/db") && pending.stage().find("/b/db"));
+        QCOMPARE(pending.stage().find("/a/db")->write.value, "three");
+        QCOMPARE(pending.stage().find("/b/db")->write.value, "two");
+    }
+
     void newKeyStartsInTheSelectedFolder()
     {
         m_f->select("/b/db");

@@ -51,9 +51,11 @@ private slots:
             advertised.at(i).setListening(false);
         }
         bool fits = true;
+        // Two keys fill over 90 % of the quota. With small ones, free pages could raise the alarm much
+        // earlier.
         for (int i = 0; i < 200 && fits; ++i)
             cluster.at(0).etcdctl({"put", "/k" + QByteArray::number(isHistory ? 0 : i)},
-                                  QByteArray(60'000, 'x'), &fits);
+                                  QByteArray(isHistory ? 60'000 : 1'400'000, 'x'), &fits);
         open(settingsAt(cluster.at(0).port()));
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(!state().alarms.empty() && state().members[2].reach == MemberState::Reach::Hidden);
