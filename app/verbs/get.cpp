@@ -46,7 +46,7 @@ private:
         m_reading =
             store().get(key(), {.at = m_source.at()}).then(this, [this](const Result<ReadResult> &read) {
                 if (!read)
-                    return m_console.fail(m_source.failureText(read.error()));
+                    return m_source.fail(read.error());
                 m_isFound = read->entry && read->entry->kind == Entry::Kind::Value;
                 if (!m_isFound)
                     return conclude();

@@ -352,6 +352,7 @@ void VerbSource::chooseRanges()
         return checkRevision();
     m_rights.then(this, [this](const Result<AccessRights> &rights) {
         // The name in a certificate need not be a user. If it matters, reading the keys will fail.
+        m_isNoUser = !rights && rights.error().kind == ErrorKind::NotFound;
         rights ? narrowRanges(*rights) : checkRevision();
     });
 }
@@ -441,6 +442,10 @@ QString VerbSource::refusalText(const Error &error) const
     if (error.kind != ErrorKind::PermissionDenied || m_session->user().isEmpty() || m_ranges.isEmpty())
         return {};
     const QString user = printable(m_session->user());
+    if (m_isNoUser && !m_settings.login.isSet()) {
+        const QString text = tr("The client certificate's name, “%1”, is not an etcd user.").arg(user);
+        return m_request.profile.id.isNull() ? text + u' ' + tr("Sign in with --user.") : text;
+    }
     if (m_readable && m_readable->isEmpty())
         return tr("The user “%1” may not read any keys.").arg(user);
     if (m_readable && m_ranges.within(*m_readable).isEmpty())
@@ -467,13 +472,27 @@ QString VerbSource::failureText(const Error &error) const
         text += u' ' + hint;
     if (!m_request.profile.id.isNull())
         return text;
-    if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned)
+    if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned ||
+        error.tlsCause == TlsCause::BadSignature)
         text += u' ' + tr("Give its CA certificate with --cacert.");
     else if (error.tlsCause == TlsCause::ClientCertificateRequired)
         text += u' ' + tr("Give one with --cert and --key.");
     else if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.isSet())
         text += u' ' + tr("Sign in with --user.");
     return text;
+}
+
+void VerbSource::fail(const Error &error)
+{
+    const bool mayBeNoUser =
+        error.kind == ErrorKind::PermissionDenied && m_request.isOneKey && !m_settings.login.isSet();
+    m_rights = mayBeNoUser ? link().askRights(true) : Call<AccessRights>();
+    if (!m_rights.isActive())
+        return m_console.fail(failureText(error));
+    m_rights.then(this, [this, error](const Result<AccessRights> &rights) {
+        m_isNoUser = !rights && rights.error().kind == ErrorKind::NotFound;
+        m_console.fail(failureText(error));
+    });
 }
 
 void VerbSource::whenVerified(const std::function<void()> &proceed)

@@ -57,6 +57,9 @@ public:
     [[nodiscard]] QStringList omissions() const;
     /// Why a read has failed, in sentences.
     [[nodiscard]] QString failureText(const Error &error) const;
+    /// Ends the subcommand with failureText(). If a certificate was denied access, first asks whether its
+    /// name is a user.
+    void fail(const Error &error);
     /// Calls `proceed`. For a cluster, first lets the endpoints be compared.
     void whenVerified(const std::function<void()> &proceed);
     /// Calls `proceed` once omissions() knows whether the cluster has the v2 API too, or after three seconds.
@@ -92,6 +95,7 @@ private:
     KeyRanges m_ranges;
     std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
     bool m_isLimitedByRights = false;
+    bool m_isNoUser = false; // the cluster does not know the name in the client certificate
     qsizetype m_failedAttempts = 0;
     Call<SrvEndpoints> m_endpoints;
     Call<QString> m_secret;

@@ -48,11 +48,15 @@ enum class TlsCause {
     UnknownAuthority,
     SelfSigned,
     Revoked,
-    NotAccepted, ///< only one certificate is accepted, and the server has another
+    BadSignature, ///< an issuer of that name is trusted, but has not signed it
+    WrongUsage,   ///< it may not identify a server, or its issuer may not issue it
+    TooWeak,      ///< a key or a signature of its chain; with kind Local, the client's own
+    NotAccepted,  ///< only one certificate is accepted, and the server has another
 
     // The server says these. With TLS 1.3 they come only after the handshake.
     ClientCertificateRequired,
     ClientCertificateRefused,
+    ClientCertificateForServers, ///< refused, and its key usage does not allow clients
 
     NotTls, ///< the peer does not speak TLS
 

@@ -28,6 +28,14 @@ Cause causeOfTls(TlsCause cause)
         return Cause::ClientCertificateRequired;
     case TlsCause::ClientCertificateRefused:
         return Cause::ClientCertificateRefused;
+    case TlsCause::BadSignature:
+        return Cause::BadSignature;
+    case TlsCause::WrongUsage:
+        return Cause::WrongUsage;
+    case TlsCause::TooWeak:
+        return Cause::TooWeak;
+    case TlsCause::ClientCertificateForServers:
+        return Cause::ClientCertificateForServers;
     case TlsCause::NotTls:
         return Cause::NotTls;
     default:

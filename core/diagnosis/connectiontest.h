@@ -87,9 +87,13 @@ public:
         UnknownAuthority,
         SelfSigned,
         CertificateRevoked,
+        BadSignature,
+        WrongUsage,
+        TooWeak,
         CertificateNotAccepted, ///< not one of the accepted fingerprints
         ClientCertificateRequired,
         ClientCertificateRefused,
+        ClientCertificateForServers,
         PlainServer, ///< an https endpoint, but the port speaks plain HTTP: http may be right
         NotTls,      ///< an https endpoint, but the port speaks neither TLS nor HTTP
         TlsFailed,   ///< any other TLS error
@@ -114,6 +118,7 @@ public:
         TokenRefused,             ///< a given token is wrong or has expired
         AuthenticationDisabled,   ///< warning: the cluster needs no login, but a user and password are set
         LoginRequired,            ///< there is neither a user nor a certificate that names one
+        CertificateIsNoUser,      ///< the cluster needs a login, and the certificate's name gives no access
         CommonNameThroughGateway, ///< users named by certificates work only over gRPC
         RefusedByV2, ///< wrong user or password, or no permission to read the keys; v2 does not say which
 
@@ -143,10 +148,11 @@ public:
         bool isOlder = false;            ///< one of SessionSettings::olderEndpoints
         std::vector<StageResult> stages; ///< one for each Stage, in the same order
         QList<QHostAddress> addresses;
-        QList<QSslCertificate> chain; ///< as the server sent it, its own first; also when Tls failed
-        QString tlsProtocol;          ///< "TLS 1.3"
-        QString transport;            ///< "gRPC", "JSON gateway", or "HTTP" if only v2 was found or wanted
-        bool servesV2 = false;        ///< the v2 API answers, and was wanted
+        QList<QSslCertificate> chain;    ///< as the server sent it, its own first; also when Tls failed
+        QString tlsProtocol;             ///< "TLS 1.3"
+        QString transport;               ///< "gRPC", "JSON gateway", or "HTTP" if only v2 was found or wanted
+        bool servesV2 = false;           ///< the v2 API answers, and was wanted
+        bool asksForCertificate = false; ///< the server wants one, and none is set; also when Tls failed
         QByteArray serverVersion;
         QByteArray clusterVersion;
 

@@ -6,11 +6,13 @@
 #include "core/net/callpolicy.h"
 #include "core/net/systemproxies.h"
 #include "core/net/tlscause.h"
+#include "core/net/tlstrust.h"
 #include "core/net/unixendpoint.h"
 #include "core/rpc/gatewaychannel.h"
 #include "core/rpc/grpcchannel.h"
 #include "core/session/sessionnetwork.h"
 #include "core/v3/kineservices.h"
+#include "core/v3/v3access.h"
 
 #include <QHostInfo>
 #include <QJsonArray>
@@ -62,6 +64,7 @@ EndpointTest::~EndpointTest()
     dropSocket();
     m_probe.cancel();
     m_v2Call.cancel();
+    m_rights.cancel();
     m_v2.reset();
     m_listing.reset();
     m_changes.reset();
@@ -157,31 +160,17 @@ void EndpointTest::shakeHands()
     QSslConfiguration configuration = m_identity.configuration;
     configuration.setAllowedNextProtocols({QByteArrayLiteral("h2"), QByteArrayLiteral("http/1.1")});
     m_socket->setSslConfiguration(configuration);
-    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? certificateHostOf(m_result.endpoint)
-                                                                : m_identity.serverName);
-    connect(m_socket.get(), &QSslSocket::sslErrors, this, [this](const QList<QSslError> &errors) {
-        m_result.chain = m_socket->peerCertificateChain();
-        if (m_identity.accepts(m_socket->peerCertificate(), false)) {
-            m_socket->ignoreSslErrors();
-            return;
-        }
-        m_certificateError = Error{.kind = ErrorKind::Tls, .detail = textOf(errors)};
-        m_certificateError->tlsCause =
-            m_identity.acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
-    });
-    connect(m_socket.get(), &QSslSocket::encrypted, this, [this] {
-        m_result.chain = m_socket->peerCertificateChain();
-        m_result.tlsProtocol = protocolName(m_socket->sessionProtocol());
-        if (!m_identity.accepts(m_socket->peerCertificate(), true)) {
-            fail(Stage::Tls, Cause::CertificateNotAccepted,
-                 {.kind = ErrorKind::Tls,
-                  .detail = QString::fromLatin1(fingerprintOf(m_socket->peerCertificate()).toHex(':')),
-                  .tlsCause = TlsCause::NotAccepted});
-            return;
-        }
-        pass(Stage::Tls);
-        speak();
-    });
+    verifyServer(m_socket.get(), m_identity, certificateHostOf(m_result.endpoint), this,
+                 [this](const std::optional<Error> &refusal) {
+                     m_result.chain = m_socket->peerCertificateChain();
+                     if (refusal) {
+                         lookForCertificateRequest(*refusal);
+                         return;
+                     }
+                     m_result.tlsProtocol = protocolName(m_socket->sessionProtocol());
+                     pass(Stage::Tls);
+                     speak();
+                 });
     connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this] {
         if (at(Stage::Tls).state == State::Running)
             handshakeFailed();
@@ -191,12 +180,8 @@ void EndpointTest::shakeHands()
 
 void EndpointTest::handshakeFailed()
 {
-    if (m_certificateError) {
-        fail(Stage::Tls, causeOfError(*m_certificateError), *m_certificateError);
-        return;
-    }
     Error error{.kind = ErrorKind::Tls, .detail = m_socket->errorString()};
-    error.tlsCause = causeOfHandshake(error.detail, !m_identity.configuration.localCertificate().isNull());
+    error.tlsCause = causeOfHandshake(error.detail, m_identity.configuration.localCertificate());
     if (error.tlsCause == TlsCause::Other || error.tlsCause == TlsCause::NotTls)
         lookForPlainServer(error);
     else
@@ -246,7 +231,7 @@ void EndpointTest::speechFailed(const Error &error)
         fail(Stage::Http, Cause::Redirected, error);
     } else if (!isSecure() && (error.httpStatus == 0 || error.httpStatus == 400)) { // 400: this is HTTPS
         lookForTlsServer(error);
-    } else if (isSecure() && error.kind == ErrorKind::Network && wantedApi() == Profile::ApiChoice::V2) {
+    } else if (isSecure() && error.kind == ErrorKind::Network && error.silence == 0) {
         lookForLateRefusal(error);
     } else {
         lookForEtcd(error);
@@ -381,13 +366,35 @@ void EndpointTest::readFailed(const Error &error)
         skip(Stage::Read);
         fail(Stage::Authentication,
              m_settings.login.token.isEmpty() ? Cause::LoginRequired : Cause::TokenRefused, error);
-    } else if (error.kind == ErrorKind::PermissionDenied && m_settings.prefixes.isEmpty()) {
-        at(Stage::Read).error = error;
-        pass(Stage::Read, Cause::PermissionDenied);
-        skip(Stage::Watch);
-    } else {
+    } else if (error.kind != ErrorKind::PermissionDenied) {
         fail(Stage::Read, causeOfError(error), error);
+    } else if (const QString name = m_identity.configuration.localCertificate()
+                                        .subjectInfo(QSslCertificate::CommonName)
+                                        .value(0);
+               !name.isEmpty() && !m_settings.login.isSet()) {
+        // etcd denies a read in the same words whether the user lacks the right or does not exist.
+        m_rights = V3Access(m_cluster).rightsOf(name.toUtf8());
+        m_rights.then(this, [this, error, name](const Result<AccessRights> &rights) {
+            if (rights || rights.error().kind != ErrorKind::NotFound)
+                return readDenied(error);
+            Error noUser = rights.error();
+            noUser.kind = ErrorKind::Unauthenticated;
+            noUser.detail = name;
+            skip(Stage::Read);
+            fail(Stage::Authentication, Cause::CertificateIsNoUser, noUser);
+        });
+    } else {
+        readDenied(error);
     }
+}
+
+void EndpointTest::readDenied(const Error &error)
+{
+    if (!m_settings.prefixes.isEmpty())
+        return fail(Stage::Read, Cause::PermissionDenied, error);
+    at(Stage::Read).error = error;
+    pass(Stage::Read, Cause::PermissionDenied);
+    skip(Stage::Watch);
 }
 
 void EndpointTest::get(const QString &path, Next next)
@@ -467,6 +474,8 @@ void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
 {
     finish(stage, State::Failed, cause);
     at(stage).error = error;
+    if (cause == Cause::ClientCertificateRequired)
+        m_result.asksForCertificate = true;
     for (ConnectionTest::StageResult &later : m_result.stages) {
         if (later.state == State::Waiting)
             later.state = State::Skipped;

@@ -11,6 +11,7 @@
 #include "core/session/sessionpolicy.h"
 #include "core/session/socketgate.h"
 #include "core/session/v2finder.h"
+#include "core/store/accessrights.h"
 #include "core/v3/v3keystore.h"
 
 #include <QElapsedTimer>
@@ -65,6 +66,7 @@ private:
     void readOne();
     void listOne();
     void readFailed(const Error &error);
+    void readDenied(const Error &error);
     void watchOne();
 
     // Find out what is at the port instead.
@@ -73,6 +75,7 @@ private:
     void lookForEtcd(const Error &error);
     void lookForGrpc(Cause otherwise, const Error &error);
     void lookForLateRefusal(const Error &error);
+    void lookForCertificateRequest(const Error &refusal);
 
     [[nodiscard]] ConnectionTest::StageResult &at(Stage stage) { return m_result.stages[size_t(stage)]; }
     void begin(Stage stage);
@@ -103,7 +106,6 @@ private:
     std::shared_ptr<QSslSocket> m_socket; // may be released in its own slots
     QString m_place;                      // the host, or the address that answers if the host's first one
                                           // does not
-    std::optional<Error> m_certificateError;
     std::shared_ptr<Channel> m_channel;
     std::shared_ptr<ClusterChannel> m_cluster;
     std::unique_ptr<KeyStore> m_store;
@@ -113,6 +115,7 @@ private:
     std::unique_ptr<V2Finder> m_v2; // null unless v2 is wanted
     Call<v2::Response> m_v2Call;
     Call<void> m_proxyLookup;
+    Call<AccessRights> m_rights;
     bool m_speaksV2 = false;    // and not v3
     bool m_answersHttp = false; // to get(), with HTTP/1.1
     Call<std::shared_ptr<Channel>> m_probe;

@@ -4,6 +4,7 @@
 #include "core/diagnosis/connectioncause.h"
 #include "core/diagnosis/endpointtest.h"
 #include "core/net/tlscause.h"
+#include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
 
@@ -58,7 +59,7 @@ void EndpointTest::lookForTlsServer(const Error &error)
     };
     connect(m_socket.get(), &QSslSocket::encrypted, this, [decide] { decide(true); });
     connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
-        const TlsCause cause = causeOfHandshake(m_socket->errorString(), false);
+        const TlsCause cause = causeOfHandshake(m_socket->errorString(), QSslCertificate());
         decide(!m_socket->peerCertificate().isNull() || cause == TlsCause::ClientCertificateRequired);
     });
     m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()),
@@ -113,20 +114,13 @@ void EndpointTest::lookForLateRefusal(const Error &error)
 {
     makeSocket();
     m_socket->setSslConfiguration(m_identity.configuration);
-    m_socket->setPeerVerifyName(m_identity.serverName.isEmpty() ? certificateHostOf(m_result.endpoint)
-                                                                : m_identity.serverName);
     limit(Stage::Http);
-    connect(m_socket.get(), &QSslSocket::sslErrors, this, [this] {
-        if (m_identity.accepts(m_socket->peerCertificate(), false))
-            m_socket->ignoreSslErrors();
-    });
-    connect(m_socket.get(), &QSslSocket::encrypted, this,
-            [this] { m_socket->write("GET /version HTTP/1.0\r\n\r\n"); });
     const auto decide = [this, error](TlsCause cause) {
         if (at(Stage::Http).state != State::Running)
             return;
         m_limit.stop();
-        if (cause != TlsCause::ClientCertificateRequired && cause != TlsCause::ClientCertificateRefused) {
+        if (cause != TlsCause::ClientCertificateRequired && cause != TlsCause::ClientCertificateRefused &&
+            cause != TlsCause::ClientCertificateForServers) {
             lookForEtcd(error);
             return;
         }
@@ -135,12 +129,41 @@ void EndpointTest::lookForLateRefusal(const Error &error)
         skip(Stage::Http);
         fail(Stage::Tls, causeOfError(refusal), refusal);
     };
+    verifyServer(m_socket.get(), m_identity, certificateHostOf(m_result.endpoint), this,
+                 [this, decide](const std::optional<Error> &refusal) {
+                     if (refusal)
+                         decide(TlsCause::None);
+                     else
+                         m_socket->write("GET /version HTTP/1.0\r\n\r\n");
+                 });
     connect(m_socket.get(), &QIODevice::readyRead, this, [decide] { decide(TlsCause::None); });
     connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
-        decide(
-            causeOfHandshake(m_socket->errorString(), !m_identity.configuration.localCertificate().isNull()));
+        decide(causeOfHandshake(m_socket->errorString(), m_identity.configuration.localCertificate()));
     });
     m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()));
+}
+
+/// The server is not trusted, but the user should learn at once that it also wants a client certificate. With
+/// TLS 1.3 its alert follows the handshake. The server is sent nothing, so a content one stays silent.
+void EndpointTest::lookForCertificateRequest(const Error &refusal)
+{
+    const auto decide = [this, refusal] { fail(Stage::Tls, causeOfError(refusal), refusal); };
+    if (!m_identity.configuration.localCertificate().isNull() ||
+        m_socket->sessionProtocol() != QSsl::TlsV1_3) {
+        decide();
+        return;
+    }
+    m_socket->disconnect(this);
+    connect(m_socket.get(), &QIODevice::readyRead, this, decide);
+    connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
+        m_result.asksForCertificate = causeOfHandshake(m_socket->errorString(), QSslCertificate()) ==
+                                      TlsCause::ClientCertificateRequired;
+        decide();
+    });
+    // The alert takes one round trip, and the handshake has just taken at least one.
+    m_limit.disconnect(this);
+    connect(&m_limit, &QTimer::timeout, this, decide);
+    m_limit.start(int(2 * m_clock.elapsed()) + 300);
 }
 
 } // namespace etcdscope

@@ -70,6 +70,8 @@ etcdscope_room(
   tlspkcs12.cpp
   tlspkcs12.h
   tlssettings.h
+  tlstrust.cpp
+  tlstrust.h
   token.cpp
   token.h
   transport.h

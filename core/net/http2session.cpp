@@ -5,6 +5,7 @@
 #include "core/net/http2stream.h"
 #include "core/net/requestheaders.h"
 #include "core/net/tlscause.h"
+#include "core/net/tlstrust.h"
 #include "core/net/unixendpoint.h"
 
 #include <QSslCertificate>
@@ -48,12 +49,6 @@ QNetworkReply::NetworkError connectError(QAbstractSocket::SocketError error)
     default:
         return QNetworkReply::UnknownNetworkError;
     }
-}
-
-QString otherCertificateText(const QSslCertificate &certificate)
-{
-    return QStringLiteral("the server shows another certificate than the one that is accepted, SHA-256 %1")
-        .arg(QString::fromLatin1(fingerprintOf(certificate).toHex(':')));
 }
 
 } // namespace
@@ -145,25 +140,18 @@ void Http2Session::shakeHands(QSslSocket *socket)
     configuration.setAllowedNextProtocols({QByteArrayLiteral("h2")});
     socket->setSslConfiguration(configuration);
     // Certificates are checked against the host name, not against the address that was chosen.
-    socket->setPeerVerifyName(m_tls->serverName.isEmpty() ? certificateHostOf(m_origin) : m_tls->serverName);
-    connect(socket, &QSslSocket::sslErrors, this, [this, socket](const QList<QSslError> &errors) {
-        if (m_tls->accepts(socket->peerCertificate(), false)) {
-            socket->ignoreSslErrors();
-            return;
-        }
-        m_certificateProblems = textOf(errors);
-        m_tlsCause = m_tls->acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
-    });
-    connect(socket, &QSslSocket::encrypted, this, [this, socket] {
-        if (!m_tls->accepts(socket->peerCertificate(), true)) {
-            m_tlsCause = TlsCause::NotAccepted;
-            end(Failure::TlsFailed, otherCertificateText(socket->peerCertificate()));
-        } else if (socket->sslConfiguration().nextNegotiatedProtocol() == "h2") {
-            becomeReady();
-        } else {
-            end(Failure::NoHttp2, QStringLiteral("the server does not offer HTTP/2 (ALPN chose no h2)"));
-        }
-    });
+    verifyServer(socket, *m_tls, certificateHostOf(m_origin), this,
+                 [this, socket](const std::optional<Error> &refusal) {
+                     if (refusal) {
+                         m_tlsCause = refusal->tlsCause;
+                         end(Failure::TlsFailed, refusal->detail);
+                     } else if (socket->sslConfiguration().nextNegotiatedProtocol() == "h2") {
+                         becomeReady();
+                     } else {
+                         end(Failure::NoHttp2,
+                             QStringLiteral("the server does not offer HTTP/2 (ALPN chose no h2)"));
+                     }
+                 });
     socket->startClientEncryption();
 }
 
@@ -348,12 +336,14 @@ void Http2Session::receive()
     }
     if (!m_peerClosed || m_ended)
         return;
+    if (m_ready && !m_peerKnown && m_tls && isForServersOnly(m_tls->configuration.localCertificate()))
+        m_tlsCause = TlsCause::ClientCertificateForServers;
     if (!m_ready)
         end(Failure::ConnectFailed, m_closeText, connectError(m_closeError));
     else if (m_framing.goingAway())
         end(m_framing.peerWantsHttp1() ? Failure::NoHttp2 : Failure::ConnectionClosed, m_framing.errorText());
     else if (!m_peerKnown && qobject_cast<QSslSocket *>(m_socket.get())) // a reset can overtake the alert
-        end(Failure::ConnectionClosed,
+        end(m_tlsCause == TlsCause::None ? Failure::ConnectionClosed : Failure::TlsFailed,
             QStringLiteral("the server closed the connection after the TLS handshake; "
                            "perhaps it wants another client certificate"));
     else if (!m_peerKnown)
@@ -449,10 +439,9 @@ void Http2Session::socketFailed(QAbstractSocket::SocketError error)
     } else if (m_closeText.contains(QLatin1String("no application protocol"))) {
         end(Failure::NoHttp2, QStringLiteral("the server does not offer HTTP/2: %1").arg(m_closeText));
     } else {
-        if (m_certificateProblems.isEmpty())
-            m_tlsCause =
-                causeOfHandshake(m_closeText, m_tls && !m_tls->configuration.localCertificate().isNull());
-        end(Failure::TlsFailed, m_certificateProblems.isEmpty() ? m_closeText : m_certificateProblems);
+        m_tlsCause = causeOfHandshake(m_closeText,
+                                      m_tls ? m_tls->configuration.localCertificate() : QSslCertificate());
+        end(Failure::TlsFailed, m_closeText);
     }
 }
 

@@ -105,7 +105,6 @@ private:
     SilenceWatch m_silence;
     QByteArray m_input;
     QByteArray m_output;
-    QString m_certificateProblems;
     TlsCause m_tlsCause = TlsCause::None;
     bool m_ready = false;
     bool m_peerKnown = false;

@@ -10,10 +10,9 @@
 #include "core/net/operationtap.h"
 #include "core/net/pinnedconnection.h"
 #include "core/net/refusedreply.h"
-#include "core/net/tlscause.h"
+#include "core/net/tlstrust.h"
 #include "core/net/unixendpoint.h"
 
-#include <QSslError>
 #include <QTimer>
 
 #include <algorithm>
@@ -83,32 +82,6 @@ void endAfterLostConnections(QNetworkReply *reply)
     });
 }
 
-/// Both signals come before a byte of the request is sent on the connection.
-void verifyPeer(QNetworkReply *reply, const TlsIdentity &identity)
-{
-    QObject::connect(
-        reply, &QNetworkReply::sslErrors, reply, [reply, identity](const QList<QSslError> &errors) {
-            if (identity.accepts(reply->sslConfiguration().peerCertificate(), false)) {
-                // Of this certificate alone: without a list Qt ignores those of all connections to the
-                // host.
-                reply->ignoreSslErrors(errors);
-                return;
-            }
-            const TlsCause cause =
-                identity.acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
-            reply->setProperty(NetworkAccess::TlsCauseProperty, int(cause));
-            reply->setProperty(CertificateErrorsProperty, textOf(errors));
-        });
-    if (identity.acceptedFingerprints.isEmpty())
-        return;
-    QObject::connect(reply, &QNetworkReply::encrypted, reply, [reply, identity] {
-        if (identity.accepts(reply->sslConfiguration().peerCertificate(), true))
-            return;
-        reply->setProperty(NetworkAccess::TlsCauseProperty, int(TlsCause::NotAccepted));
-        reply->abort();
-    });
-}
-
 /// Qt's HTTP has one proxy for all hosts, unless a factory chooses.
 class ProxyChoice final : public QNetworkProxyFactory
 {
@@ -162,6 +135,7 @@ std::shared_ptr<CallPermit> NetworkAccess::permit() const
 void NetworkAccess::setTlsConfiguration(const QSslConfiguration &configuration)
 {
     setTlsIdentity({.configuration = configuration,
+                    .authorities = {},
                     .serverName = {},
                     .acceptedFingerprints = {},
                     .warnings = {},
@@ -386,7 +360,7 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
     if (body)
         body->setParent(reply);
     if (tls)
-        verifyPeer(reply, *tls);
+        verifyServer(reply, *tls);
     if (call.deadline > 0)
         endAfter(reply, call.deadline);
     if (!call.mutates && !call.isAutomatic) // a page of metrics is no bulk data

@@ -2,6 +2,7 @@
 #include "core/net/tlscause.h"
 
 #include "core/base/printable.h"
+#include "core/net/tlstrust.h"
 
 #include <QSslCertificate>
 #include <QStringList>
@@ -59,7 +60,7 @@ TlsCause causeOf(const QList<QSslError> &errors)
     return TlsCause::None;
 }
 
-TlsCause causeOfHandshake(const QString &words, bool showedCertificate)
+TlsCause causeOfHandshake(const QString &words, const QSslCertificate &own)
 {
     if (words.contains("alert certificate required"_L1))
         return TlsCause::ClientCertificateRequired;
@@ -68,8 +69,9 @@ TlsCause causeOfHandshake(const QString &words, bool showedCertificate)
           "alert certificate unknown"_L1, "alert certificate revoked"_L1, "alert unsupported certificate"_L1,
           "alert no certificate"_L1, "alert access denied"_L1, "alert decrypt error"_L1}) {
         if (words.contains(alert))
-            return showedCertificate ? TlsCause::ClientCertificateRefused
-                                     : TlsCause::ClientCertificateRequired;
+            return own.isNull()            ? TlsCause::ClientCertificateRequired
+                   : isForServersOnly(own) ? TlsCause::ClientCertificateForServers
+                                           : TlsCause::ClientCertificateRefused;
     }
     for (const QLatin1StringView sign : {"wrong version number"_L1, "packet length too long"_L1,
                                          "http request"_L1, "record layer failure"_L1}) {

@@ -14,8 +14,8 @@ struct TlsIdentity;
 [[nodiscard]] TlsCause causeOf(const QList<QSslError> &errors);
 
 /// Returns why a handshake failed. `words` is OpenSSL's error text; it includes the server's TLS alert, if
-/// there was one. `showedCertificate` says whether this program had a client certificate to send.
-[[nodiscard]] TlsCause causeOfHandshake(const QString &words, bool showedCertificate);
+/// there was one. `own` is the client certificate of this program; null = none.
+[[nodiscard]] TlsCause causeOfHandshake(const QString &words, const QSslCertificate &own);
 
 /// Describes all errors. For a wrong name, the text also lists the names in the certificate.
 [[nodiscard]] QString textOf(const QList<QSslError> &errors);
@@ -24,7 +24,7 @@ struct TlsIdentity;
 /// the first few are listed. Empty when there are none.
 [[nodiscard]] QString validNames(const QSslCertificate &certificate);
 
-/// A property of replies of Qt's HTTP: textOf() the errors in the server's certificate.
+/// A property of replies of Qt's HTTP: why the server's certificate was refused.
 inline constexpr char CertificateErrorsProperty[] = "etcdscope.certificateErrors";
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "core/net/tlsidentity.h"
 
 #include "core/net/tlsfiles.h"
+#include "core/net/tlstrust.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
@@ -22,6 +23,13 @@ std::optional<Error> loadClient(const TlsFiles &files, TlsIdentity &identity)
     const Result<TlsFiles::Client> client = files.client();
     if (!client)
         return client.error();
+    for (const QSslCertificate &one : client->chain) {
+        if (const QString weakness = weaknessOf(one); !weakness.isEmpty())
+            return Error{
+                .detail =
+                    QStringLiteral("%1: a certificate %2").arg(QDir::toNativeSeparators(path), weakness),
+                .tlsCause = TlsCause::TooWeak};
+    }
     const QSslCertificate &own = client->chain.front();
     identity.configuration.setLocalCertificateChain(client->chain);
     identity.configuration.setPrivateKey(client->key);
@@ -66,12 +74,6 @@ void prepareTls()
 #endif
 }
 
-bool TlsIdentity::accepts(const QSslCertificate &certificate, bool isFaultless) const
-{
-    return acceptedFingerprints.isEmpty() ? isFaultless
-                                          : acceptedFingerprints.contains(fingerprintOf(certificate));
-}
-
 Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase,
                                     const RemoteFileContents &remote)
 {
@@ -83,13 +85,12 @@ Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &
     if (!settings.authorityFile.isEmpty()) {
         if (const std::optional<Error> error = files.authority.lackOfCertificate())
             return *error;
-        identity.configuration.setCaCertificates(files.authority.certificates);
+        identity.authorities = files.authority.certificates;
         identity.forms.isAuthorityPem = files.authority.isPlainPem && files.authority.hasOnlyCertificates;
     }
-    // With an accepted certificate no authority is trusted, so that each connection asks about its
-    // certificate. Qt opens connections ahead of requests, and nobody is asked about a faultless one of
-    // those.
-    if (!identity.acceptedFingerprints.isEmpty())
+    // Qt gets no authority, so that each connection asks about its certificate. Qt opens connections ahead of
+    // requests, and nobody is asked about a faultless one of those.
+    if (!identity.authorities.isEmpty() || !identity.acceptedFingerprints.isEmpty())
         identity.configuration.setCaCertificates({});
     if (const std::optional<Error> error = loadClient(files, identity))
         return *error;

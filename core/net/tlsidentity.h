@@ -29,15 +29,14 @@ struct TlsIdentity
     };
 
     QSslConfiguration configuration = systemTlsConfiguration();
+    /// Those of the CA file; empty = the system's. See core/net/tlstrust.h for how they are used.
+    QList<QSslCertificate> authorities;
     QString serverName; ///< the name expected in the server's certificate; empty = the host
     /// SHA-256, 32 bytes each. If the list is not empty, exactly these certificates are accepted, whatever
     /// verification says.
     QByteArrayList acceptedFingerprints;
     std::vector<Warning> warnings;
     TlsFileForms forms;
-
-    /// Whether to trust a server that shows `certificate`. `isFaultless`: verification found no error.
-    [[nodiscard]] bool accepts(const QSslCertificate &certificate, bool isFaultless) const;
 };
 
 /// Reads the files named in `settings`. See TlsFile and TlsFiles for the forms that they may have. An error

@@ -4,7 +4,9 @@
 #include "core/net/tlsder.h"
 
 #include <QSslCertificate>
+#include <QSslSocket>
 
+#include <openssl/decoder.h>
 #include <openssl/err.h>
 #include <openssl/x509.h>
 
@@ -64,8 +66,7 @@ const char *unsupportedAlgorithm(QByteArrayView algorithm)
         QByteArrayView identifier;
         const char *name;
     };
-    static constexpr std::array known = {Known{"\x06\x03\x2b\x65\x70", "Ed25519"},
-                                         Known{"\x06\x03\x2b\x65\x71", "Ed448"},
+    static constexpr std::array known = {Known{"\x06\x03\x2b\x65\x71", "Ed448"},
                                          Known{"\x06\x03\x2b\x65\x6e", "X25519"},
                                          Known{"\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x0a", "RSA-PSS"}};
     for (const Known &entry : known) {
@@ -110,6 +111,22 @@ Error keyError(TlsCause cause, const QString &what)
     return {.detail = what, .tlsCause = cause};
 }
 
+/// Null if this is another type of key, or the passphrase is wrong.
+auto decodeEd25519(const QByteArray &key, const QByteArray &passphrase)
+{
+    EVP_PKEY *decoded = nullptr;
+    const auto decoder = owned<OSSL_DECODER_CTX_free>(OSSL_DECODER_CTX_new_for_pkey(
+        &decoded, nullptr, nullptr, "ED25519", EVP_PKEY_KEYPAIR, nullptr, nullptr));
+    const auto *bytes = reinterpret_cast<const uchar *>(key.constData());
+    auto size = size_t(key.size());
+    if (decoder && OSSL_DECODER_CTX_set_passphrase(decoder.get(),
+                                                   reinterpret_cast<const uchar *>(passphrase.constData()),
+                                                   size_t(passphrase.size())))
+        OSSL_DECODER_from_data(decoder.get(), &bytes, &size);
+    ERR_clear_error();
+    return owned<EVP_PKEY_free>(decoded);
+}
+
 } // namespace
 
 Result<QSslKey> readTlsKey(const QByteArray &key, const QByteArray &passphrase)
@@ -130,6 +147,14 @@ Result<QSslKey> readTlsKey(const QByteArray &key, const QByteArray &passphrase)
         if (!read.isNull())
             return read;
     }
+    if (auto ed25519 = decodeEd25519(key, passphrase)) {
+        // Qt cannot read such a key, but passes an opaque one on to its OpenSSL, which must be ours.
+        if (QSslSocket::activeBackend() == u"openssl" &&
+            QSslSocket::sslLibraryVersionNumber() == long(OpenSSL_version_num()))
+            return QSslKey(ed25519.release());
+        return keyError(TlsCause::UnsupportedKey,
+                        QStringLiteral("TLS here cannot use a key of type Ed25519"));
+    }
     if (shape.isEncrypted) {
         return keyError(
             TlsCause::WrongPassphrase,
@@ -141,12 +166,14 @@ Result<QSslKey> readTlsKey(const QByteArray &key, const QByteArray &passphrase)
 QList<QSslCertificate> certificatesOfKey(const QSslKey &key, const QList<QSslCertificate> &certificates)
 {
     QByteArray der = key.toDer();
-    const auto own = fromDer<d2i_AutoPrivateKey, EVP_PKEY_free>(der);
+    const auto decoded = fromDer<d2i_AutoPrivateKey, EVP_PKEY_free>(der);
+    const EVP_PKEY *const own =
+        key.algorithm() == QSsl::Opaque ? static_cast<EVP_PKEY *>(key.handle()) : decoded.get();
     der.fill('\0');
     QList<QSslCertificate> found;
     for (const QSslCertificate &certificate : certificates) {
         const auto read = fromDer<d2i_X509, X509_free>(certificate.toDer());
-        if (own && read && X509_check_private_key(read.get(), own.get()) == 1)
+        if (own && read && X509_check_private_key(read.get(), own) == 1)
             found += certificate;
     }
     ERR_clear_error();

@@ -4,6 +4,7 @@
 #include "core/net/http2reply.h"
 #include "core/net/networkaccess.h"
 #include "core/net/tlscause.h"
+#include "core/net/tlstrust.h"
 
 #include <QSslConfiguration>
 
@@ -73,8 +74,21 @@ TlsCause tlsCauseOf(const QNetworkReply &reply)
 {
     if (const QVariant cause = reply.property(NetworkAccess::TlsCauseProperty); cause.isValid())
         return TlsCause(cause.toInt());
-    return causeOfHandshake(reply.errorString(),
-                            !reply.request().sslConfiguration().localCertificate().isNull());
+    return causeOfHandshake(reply.errorString(), reply.request().sslConfiguration().localCertificate());
+}
+
+/// With TLS 1.3 a server refuses a client certificate after the handshake. Qt's HTTP calls that a network
+/// error, and often misses the alert. Returns None if the connection may have ended for another reason.
+TlsCause lateRefusalOf(const QNetworkReply &reply)
+{
+    if (!reply.property(HandshakeProperty).toBool())
+        return TlsCause::None;
+    if (const TlsCause cause = tlsCauseOf(reply); cause != TlsCause::Other && cause != TlsCause::NotTls)
+        return cause;
+    return reply.error() == QNetworkReply::RemoteHostClosedError &&
+                   isForServersOnly(reply.request().sslConfiguration().localCertificate())
+               ? TlsCause::ClientCertificateForServers
+               : TlsCause::None;
 }
 
 } // namespace
@@ -143,6 +157,10 @@ Error transportError(const QNetworkReply &reply)
         error.tlsCause = tlsCauseOf(reply);
         if (const QString errors = reply.property(CertificateErrorsProperty).toString(); !errors.isEmpty())
             error.detail = errors;
+    } else if (error.kind == ErrorKind::Network && error.httpStatus == 0) {
+        error.tlsCause = lateRefusalOf(reply);
+        if (error.tlsCause != TlsCause::None)
+            error.kind = ErrorKind::Tls;
     }
     if (error.httpStatus != 0) {
         error.fate = RequestFate::Answered;

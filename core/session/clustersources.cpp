@@ -5,6 +5,7 @@
 #include "core/base/chained.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/tlschain.h"
+#include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
@@ -48,11 +49,10 @@ std::vector<CertificateDate> datesOfChain(const QList<QSslCertificate> &chain, b
     return dates;
 }
 
-Handshake certificatesOf(const QSslConfiguration &tls)
+Handshake certificatesOf(const QSslConfiguration &tls, const QList<QSslCertificate> &given)
 {
     constexpr qsizetype maxListed = 8; // a longer file is a bundle of public authorities
     Handshake seen;
-    const QList<QSslCertificate> given = tls.caCertificates();
     const auto ofSystem = [] { // Qt loads them on demand, and then does not tell them
         static const QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
         return all;
@@ -82,7 +82,10 @@ void readHandshake(QNetworkReply &reply, const Promise<Handshake> &promise)
     if (tls.peerCertificate().isNull())
         return promise.finish(error.value_or(Error{.kind = ErrorKind::Protocol}));
     inBackground(
-        reply.manager(), [tls] { return certificatesOf(tls); },
+        reply.manager(),
+        [tls, given = reply.property(AuthoritiesProperty).value<QList<QSslCertificate>>()] {
+            return certificatesOf(tls, given);
+        },
         [promise](const Handshake &seen) { promise.finish(seen); });
 }
 

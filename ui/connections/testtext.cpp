@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/testtext.h"
 
+#include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
+#include "ui/connections/tlstext.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
 
@@ -47,6 +49,14 @@ TlsCause tlsCauseOf(Cause cause)
         return TlsCause::ClientCertificateRequired;
     case Cause::ClientCertificateRefused:
         return TlsCause::ClientCertificateRefused;
+    case Cause::BadSignature:
+        return TlsCause::BadSignature;
+    case Cause::WrongUsage:
+        return TlsCause::WrongUsage;
+    case Cause::TooWeak:
+        return TlsCause::TooWeak;
+    case Cause::ClientCertificateForServers:
+        return TlsCause::ClientCertificateForServers;
     case Cause::NotTls:
         return TlsCause::NotTls;
     default:
@@ -102,6 +112,8 @@ QString TestText::cause(Cause cause)
         return tr("Authentication is not enabled on this cluster. The user is ignored.");
     case Cause::LoginRequired:
         return tr("The cluster requires a user.");
+    case Cause::CertificateIsNoUser:
+        return tr("The client certificate's name is not an etcd user.");
     case Cause::CommonNameThroughGateway:
         return tr("Signing in by certificate only works over gRPC.");
     case Cause::PermissionDenied:
@@ -172,6 +184,8 @@ QString TestText::remedy(Cause cause)
         return tr("Remove the user, or turn on authentication in the cluster.");
     case Cause::LoginRequired:
         return tr("Enter a user and password, or use a client certificate whose common name is a user.");
+    case Cause::CertificateIsNoUser:
+        return tr("Sign in with a user and password, or choose the certificate of a user.");
     case Cause::CommonNameThroughGateway:
         return tr("Choose gRPC as the transport, or enter a user and password.");
     case Cause::PermissionDenied:
@@ -269,6 +283,12 @@ QString causeText(const ConnectionTest::StageResult &stage)
 {
     if (stage.tunnel)
         return tunnelSentence(*stage.tunnel);
+    if (stage.cause == Cause::CertificateIsNoUser && stage.error)
+        return TestText::tr("The client certificate's name, “%1”, is not an etcd user.")
+            .arg(certificateName(stage.error->detail));
+    if (stage.error && isOfCommonNameOnly(*stage.error))
+        return TestText::tr(
+            "The server's certificate has no subject alternative name, and its common name does not count.");
     const QString known = stage.cause == Cause::Redirected && stage.error ? errorSentence(*stage.error)
                                                                           : TestText::cause(stage.cause);
     if (!known.isEmpty())
@@ -285,6 +305,8 @@ QString remedyText(Cause cause)
 
 QString remedyText(const ConnectionTest::StageResult &stage)
 {
+    if (stage.error && isOfCommonNameOnly(*stage.error))
+        return errorRemedy(*stage.error);
     return stage.tunnel ? tunnelRemedy(*stage.tunnel) : remedyText(stage.cause);
 }
 
@@ -296,6 +318,8 @@ bool canAccept(Cause cause)
     case Cause::WrongName:
     case Cause::UnknownAuthority:
     case Cause::SelfSigned:
+    case Cause::BadSignature:
+    case Cause::WrongUsage:
     case Cause::CertificateNotAccepted:
         return true;
     default:

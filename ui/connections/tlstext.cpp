@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/net/tlsfiles.h"
+#include "core/net/tlstrust.h"
 #include "ui/text/textfaultsentence.h"
 
 #include <QCoreApplication>
@@ -104,6 +105,8 @@ public:
             return tr("%n-bit RSA key", nullptr, key.length());
         case QSsl::Ec:
             return tr("%n-bit EC key", nullptr, key.length());
+        case QSsl::Opaque:
+            return tr("Ed25519 key");
         default:
             return tr("Private key");
         }
@@ -168,9 +171,9 @@ FileFacts authorityFacts(const TlsFile &file)
     const auto root = std::ranges::find_if(file.certificates, &QSslCertificate::isSelfSigned);
     const QSslCertificate &shown = root != file.certificates.end() ? *root : file.certificates.first();
     if (root == file.certificates.end() && std::ranges::none_of(file.certificates, isAuthorityCertificate))
-        return {TlsText::tr("%1 is not a CA. Choose the certificate of its issuer, %2.")
-                    .arg(subjectText(shown), issuerText(shown)),
-                true};
+        return factsOf(file, shown,
+                       TlsText::tr("%1 is not a CA. Only a server with this very certificate is trusted.")
+                           .arg(subjectText(shown)));
     return factsOf(file, shown,
                    TlsText::tr("%1, valid until %2").arg(subjectText(shown), dateText(shown.expiryDate())));
 }
@@ -184,6 +187,12 @@ FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &
     if (!client && !isKeyLocked && std::ranges::all_of(file.certificates, isAuthorityCertificate))
         return {TlsText::tr("%1 is a CA. It probably belongs in the field above.").arg(subjectText(own)),
                 true};
+    if (isForServersOnly(own))
+        return {
+            TlsText::tr("%1 is valid only for servers. Choose a client certificate.").arg(subjectText(own)),
+            true};
+    if (!weaknessOf(own).isEmpty())
+        return {TlsText::tr("%1 has a key or signature that is too weak.").arg(subjectText(own)), true};
     return factsOf(file, own, certificateText(own));
 }
 

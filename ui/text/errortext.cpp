@@ -5,6 +5,7 @@
 #include "core/base/refusingalarm.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/net/clusteridentity.h"
+#include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
 #include "core/net/v2hazard.h"
 #include "core/store/maintenance.h"
@@ -67,6 +68,8 @@ public:
         case ErrorKind::ReadOnly:
             return tr("This session is read-only. Nothing was sent.");
         case ErrorKind::Local:
+            if (error.tlsCause == TlsCause::TooWeak)
+                return tr("The client certificate has a key or signature that is too weak.");
             return error.tlsCause == TlsCause::None ? tr("The request could not be sent.")
                                                     : tr("A certificate or a key cannot be used.");
         case ErrorKind::Unreadable:
@@ -118,6 +121,14 @@ public:
             return tr("The server requires a client certificate.");
         case TlsCause::ClientCertificateRefused:
             return tr("The server rejected the client certificate.");
+        case TlsCause::BadSignature:
+            return tr("The server's certificate is not signed by the chosen CA, although the names match.");
+        case TlsCause::WrongUsage:
+            return tr("The server's certificate, or its CA, may not be used to identify this server.");
+        case TlsCause::TooWeak:
+            return tr("The server's certificate, or its CA, has a key or signature that is too weak.");
+        case TlsCause::ClientCertificateForServers:
+            return tr("The client certificate is valid only for servers.");
         case TlsCause::NotTls:
             return tr("This port does not use TLS.");
         default:
@@ -148,6 +159,15 @@ public:
         case TlsCause::ClientCertificateRefused:
             return tr("Check that the cluster trusts its CA, and that its file includes any intermediate "
                       "certificates.");
+        case TlsCause::BadSignature:
+            return tr("Choose this cluster's current CA certificate. The CA may have been replaced.");
+        case TlsCause::WrongUsage:
+            return tr("Ask the cluster's administrator for a new certificate, or check its fingerprint and "
+                      "accept it.");
+        case TlsCause::TooWeak:
+            return tr("Ask for a new certificate with at least 2048-bit RSA, EC or Ed25519, and SHA-256.");
+        case TlsCause::ClientCertificateForServers:
+            return tr("Choose a certificate with the extended key usage clientAuth.");
         case TlsCause::NotTls:
             return tr("Check the port.");
         default:
@@ -215,6 +235,9 @@ QString errorSentence(const Error &error)
         summary = ErrorText::tr("This member is a learner. It serves no keys until it is promoted.");
     else if (refusingAlarm(error) == "CORRUPT")
         summary = ErrorText::tr("CORRUPT alarm: the cluster rejects all writes.");
+    else if (isOfCommonNameOnly(error))
+        summary = ErrorText::tr(
+            "The server's certificate has no subject alternative name, and its common name does not count.");
     else if (error.isRedirect())
         summary = ErrorText::tr("The server redirects to another address.");
     const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
@@ -263,7 +286,11 @@ QString errorRemedy(const Error &error)
     if (error.kind == ErrorKind::Timeout && !error.serverMessage.isEmpty()) // so the network works
         return ErrorText::tr("The member was reached, but could not finish. Check that a majority of the "
                              "members is running and not overloaded.");
-    const QString ofTls = error.kind == ErrorKind::Tls ? tlsRemedy(error.tlsCause) : QString();
+    if (isOfCommonNameOnly(error))
+        return tlsRemedy(TlsCause::WrongUsage);
+    const QString ofTls = error.kind == ErrorKind::Tls || error.tlsCause == TlsCause::TooWeak
+                              ? tlsRemedy(error.tlsCause)
+                              : QString();
     return ofTls.isEmpty() ? ErrorText::remedy(error.kind) : ofTls;
 }
 

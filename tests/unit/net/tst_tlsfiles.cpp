@@ -200,9 +200,7 @@ private slots:
                              "x509 -in root.pem -addreject serverAuth -out rejected.pem"}));
         for (const char *name : {"trust.p12", "chain.p7b", "chain.p7c"}) {
             const auto identity = loadTlsIdentity(settingsOf({}, {}, m_files.path(name)), u"changeit"_s);
-            QVERIFY2(identity && identity->configuration.caCertificates().size() == 2 &&
-                         !identity->forms.isAuthorityPem,
-                     name);
+            QVERIFY2(identity && identity->authorities.size() == 2 && !identity->forms.isAuthorityPem, name);
         }
         const QString store = m_files.path("trust.p12");
         QCOMPARE(TlsFiles(settingsOf({}, {}, store), {}).lockedFile(), store);

@@ -2,6 +2,7 @@
 #include "core/net/networkaccess.h"
 #include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
+#include "core/net/tlstrust.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 
@@ -33,7 +34,8 @@ public:
     };
 
     QString first;
-    QString others; ///< paths without the ending
+    QString others;                        ///< paths without the ending
+    QList<QList<QSslCertificate>> issuers; ///< sent after the first certificate, and after the other
     QList<Connection> connections;
     bool answersAtOnce = false;
 
@@ -54,7 +56,8 @@ protected:
         auto *socket = new QSslSocket(this);
         socket->setSocketDescriptor(descriptor);
         const QString &face = connections.isEmpty() ? first : others;
-        socket->setLocalCertificate(face + QStringLiteral(".pem"));
+        socket->setLocalCertificateChain(QSslCertificate::fromPath(face + QStringLiteral(".pem")) +
+                                         issuers.value(connections.isEmpty() ? 0 : 1));
         socket->setPrivateKey(face + QStringLiteral(".key"), QSsl::Ec);
         const qsizetype number = connections.size();
         connections.append(Connection{socket});
@@ -87,8 +90,10 @@ private slots:
     void derCertificates();
     void authorityOfOneConnectionStaysItsOwn();
     void onlyThePinnedCertificate();
+    void connectionOpenedAheadIsNoWayRound_data();
     void connectionOpenedAheadIsNoWayRound();
     void aWrongNameListsThoseOfTheCertificate();
+    void wildcardIsOneWholeLabel();
 
 private:
     [[nodiscard]] QString file(const char *name) const { return m_directory.filePath(QLatin1String(name)); }
@@ -106,9 +111,12 @@ private:
     }
     [[nodiscard]] TlsSettings client(const QString &key) const
     {
+        const bool isEd25519 = key.contains(QLatin1String("ed25519"));
         const bool isRsa = key.contains(QLatin1String("rsa"));
         return {.authorityFile = {},
-                .certificateFile = isRsa ? file("rsa.crt") : m_certificates->clientFile(),
+                .certificateFile = isRsa       ? file("rsa.crt")
+                                   : isEd25519 ? file("ed25519.crt")
+                                               : m_certificates->clientFile(),
                 .keyFile = key,
                 .serverName = {},
                 .acceptedFingerprints = {}};
@@ -145,8 +153,12 @@ void TestTlsIdentity::initTestCase()
           "rsa -in @rsa8.pem -traditional -out @rsa1.pem",
           "rsa -in @rsa8.pem -traditional -outform DER -out @rsa1.der",
           "pkcs8 -topk8 -passout pass:opens -in @rsa8.pem -outform DER -out @rsa8x.der",
-          "genpkey -algorithm ed25519 -out @ed25519.pem",
-          "genpkey -algorithm ed25519 -outform DER -out @ed25519.der",
+          "req -x509 -days 2 -subj /CN=e -newkey ed25519 -nodes -keyout @ed25519.pem -out @ed25519.crt",
+          "pkey -in @ed25519.pem -outform DER -out @ed25519.der",
+          "pkcs8 -topk8 -passout pass:opens -in @ed25519.pem -out @ed25519x.pem",
+          "pkcs8 -topk8 -passout pass:opens -in @ed25519.pem -outform DER -out @ed25519x.der",
+          "req -x509 -days 2 -subj /CN=w -newkey rsa:1024 -nodes -keyout @weak.pem -out @weak.crt",
+          "genpkey -algorithm ed448 -out @ed448.pem", "genpkey -algorithm ed448 -outform DER -out @ed448.der",
           "x509 -in @rsa.crt -outform DER -out @rsa-der.crt"})
         QVERIFY2(run(QString::fromLatin1(line)), line);
     write("empty.pem", {});
@@ -156,8 +168,9 @@ void TestTlsIdentity::initTestCase()
 void TestTlsIdentity::keyOfEveryForm_data()
 {
     QTest::addColumn<QString>("name");
-    for (const char *name : {"ec8.pem", "ec8.der", "ec8x.pem", "ec8x.der", "ec1.pem", "ec1.der", "ec1x.pem",
-                             "rsa8.pem", "rsa1.pem", "rsa1.der", "rsa8x.der"})
+    for (const char *name :
+         {"ec8.pem", "ec8.der", "ec8x.pem", "ec8x.der", "ec1.pem", "ec1.der", "ec1x.pem", "rsa8.pem",
+          "rsa1.pem", "rsa1.der", "rsa8x.der", "ed25519.pem", "ed25519.der", "ed25519x.pem", "ed25519x.der"})
         QTest::newRow(name) << QString::fromLatin1(name);
 }
 
@@ -173,7 +186,8 @@ void TestTlsIdentity::keyOfEveryForm()
 
 void TestTlsIdentity::passphrase()
 {
-    for (const char *name : {"ec8x.pem", "ec8x.der", "ec1x.pem", "rsa8x.der"}) {
+    for (const char *name :
+         {"ec8x.pem", "ec8x.der", "ec1x.pem", "rsa8x.der", "ed25519x.pem", "ed25519x.der"}) {
         const auto none = loadTlsIdentity(client(file(name)), {});
         QVERIFY(!none);
         QCOMPARE(none.error().tlsCause, TlsCause::KeyNeedsPassphrase);
@@ -212,9 +226,10 @@ void TestTlsIdentity::faultNamesFileAndCause_data()
     row("other key", none, own, m_certificates->serverKeyFile(), TlsCause::WrongKey,
         m_certificates->serverKeyFile());
     row("other key, RSA", none, file("rsa.crt"), file("ec8.pem"), TlsCause::WrongKey, file("ec8.pem"));
-    row("Ed25519", none, own, file("ed25519.pem"), TlsCause::UnsupportedKey, QStringLiteral("Ed25519"));
-    row("Ed25519 in DER", none, own, file("ed25519.der"), TlsCause::UnsupportedKey,
-        QStringLiteral("Ed25519"));
+    row("other key, Ed25519", none, own, file("ed25519.pem"), TlsCause::WrongKey, file("ed25519.pem"));
+    row("weak key", none, file("weak.crt"), file("weak.pem"), TlsCause::TooWeak, file("weak.crt"));
+    row("Ed448", none, own, file("ed448.pem"), TlsCause::UnsupportedKey, QStringLiteral("Ed448"));
+    row("Ed448 in DER", none, own, file("ed448.der"), TlsCause::UnsupportedKey, QStringLiteral("Ed448"));
 }
 
 void TestTlsIdentity::faultNamesFileAndCause()
@@ -261,7 +276,7 @@ void TestTlsIdentity::derCertificates()
                                            .acceptedFingerprints = {}},
                                           {});
     QVERIFY(identity);
-    QCOMPARE(identity->configuration.caCertificates().size(), 1);
+    QCOMPARE(identity->authorities.size(), 1);
     QCOMPARE(identity->serverName, QStringLiteral("other.name"));
 }
 
@@ -271,7 +286,7 @@ void TestTlsIdentity::authorityOfOneConnectionStaysItsOwn()
     settings.authorityFile = m_certificates->caFile();
     const Result<TlsIdentity> own = loadTlsIdentity(settings, {});
     QVERIFY(own);
-    const QList<QSslCertificate> authorities = own->configuration.caCertificates();
+    const QList<QSslCertificate> authorities = own->authorities;
     QCOMPARE(authorities, QSslCertificate::fromPath(m_certificates->caFile()));
 #ifdef Q_OS_WIN
     // Qt does this when Windows has fetched an intermediate certificate for that connection.
@@ -293,32 +308,52 @@ void TestTlsIdentity::onlyThePinnedCertificate()
     const auto own = QSslCertificate::fromPath(m_certificates->serverFile()).first();
     const auto other = QSslCertificate::fromPath(m_certificates->clientFile()).first();
     TlsIdentity identity;
-    QVERIFY(identity.accepts(own, true));
-    QVERIFY(!identity.accepts(own, false));
+    const auto accepts = [&identity](const QSslCertificate &shown, const QList<QSslError> &errors) {
+        return !refusalOfServer(identity, {shown}, QStringLiteral("localhost"), errors);
+    };
+    const QList<QSslError> faults{QSslError(QSslError::CertificateExpired)};
+    QVERIFY(accepts(own, {}));
+    QVERIFY(!accepts(own, faults));
     QCOMPARE(fingerprintOf(own).size(), 32);
     identity.acceptedFingerprints = {fingerprintOf(own)};
-    QVERIFY(identity.accepts(own, false));
-    QVERIFY(!identity.accepts(other, true));
+    QVERIFY(accepts(own, faults));
+    QVERIFY(!accepts(other, {}));
     identity.acceptedFingerprints << fingerprintOf(other);
-    QVERIFY(identity.accepts(own, false) && identity.accepts(other, false));
-    QVERIFY(!identity.accepts(QSslCertificate(), false));
+    QVERIFY(accepts(own, faults) && accepts(other, faults));
+    QVERIFY(!accepts(QSslCertificate(), faults));
 }
 
-/// Both certificates are without fault, one of them is the accepted one.
+void TestTlsIdentity::connectionOpenedAheadIsNoWayRound_data()
+{
+    QTest::addColumn<bool>("isPinned");
+    QTest::addColumn<bool>("isForeign");
+    QTest::newRow("a faultless certificate, but not the accepted one") << true << false;
+    QTest::newRow("the errors of the accepted certificate") << true << true;
+    QTest::newRow("the errors of a certificate of the CA") << false << true;
+}
+
 void TestTlsIdentity::connectionOpenedAheadIsNoWayRound()
 {
     const QStringList names{QStringLiteral("127.0.0.1")};
     TwoFaces server;
     server.first = m_certificates->issueServer(QStringLiteral("accepted"), names);
-    server.others = m_certificates->issueServer(QStringLiteral("other"), names);
+    QFETCH(const bool, isPinned);
+    QFETCH(const bool, isForeign);
+    TlsCertificates foreign;
+    server.others = (isForeign ? foreign : *m_certificates).issueServer(QStringLiteral("other"), names);
+    if (isForeign) { // Qt then blames the trusted CA for the unknown root of both chains
+        const auto trusted = QSslCertificate::fromPath(m_certificates->caFile());
+        server.issuers = {trusted, trusted + QSslCertificate::fromPath(foreign.caFile())};
+    }
     QVERIFY(!server.first.isEmpty() && !server.others.isEmpty() && server.listen(QHostAddress::LocalHost));
     const auto accepted = QSslCertificate::fromPath(server.first + QStringLiteral(".pem")).first();
-    const auto identity = loadTlsIdentity({.authorityFile = m_certificates->caFile(),
-                                           .certificateFile = {},
-                                           .keyFile = {},
-                                           .serverName = {},
-                                           .acceptedFingerprints = {fingerprintOf(accepted)}},
-                                          {});
+    const auto identity =
+        loadTlsIdentity({.authorityFile = m_certificates->caFile(),
+                         .certificateFile = {},
+                         .keyFile = {},
+                         .serverName = {},
+                         .acceptedFingerprints = QByteArrayList(isPinned ? 1 : 0, fingerprintOf(accepted))},
+                        {});
     QVERIFY(identity);
     NetworkAccess network;
     network.setTlsIdentity(*identity);
@@ -362,6 +397,23 @@ void TestTlsIdentity::aWrongNameListsThoseOfTheCertificate()
     const auto large = QSslCertificate::fromPath(path + QStringLiteral(".pem"));
     QCOMPARE(large.size(), 1);
     QVERIFY(validNames(large.first()).size() < 100);
+}
+
+/// The second identity has the system's authorities, with which Qt has found no error.
+void TestTlsIdentity::wildcardIsOneWholeLabel()
+{
+    const QString base = m_certificates->issueServer(
+        QStringLiteral("wild"), {QStringLiteral("*.shop"), QStringLiteral("db*.example.org")});
+    const auto sent = QSslCertificate::fromPath(base + QStringLiteral(".pem"));
+    TlsIdentity withFile;
+    withFile.authorities = QSslCertificate::fromPath(m_certificates->caFile());
+    for (const TlsIdentity &identity : {withFile, TlsIdentity()}) {
+        for (const char *name : {"db1.shop", "DB1.Shop.", "db_1.shop"})
+            QVERIFY2(!refusalOfServer(identity, sent, QLatin1String(name), {}), name);
+        for (const char *name : {"shop", "a.db1.shop", "db1.example.org", "wild"})
+            QCOMPARE(refusalOfServer(identity, sent, QLatin1String(name), {}).value_or(Error()).tlsCause,
+                     TlsCause::WrongName);
+    }
 }
 
 ETCDSCOPE_TEST_MAIN(TestTlsIdentity, QCoreApplication)
