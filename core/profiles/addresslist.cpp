@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/addresslist.h"
 
+#include "core/net/pathprefix.h"
+#include "core/net/unixendpoint.h"
 #include "core/profiles/pastedscript.h"
 
 #include <QRegularExpression>
@@ -53,6 +55,28 @@ QStringList listedAddresses(const QString &text)
         }
     }
     return addresses;
+}
+
+AddressesWithBasePath splitBasePath(const QStringList &addresses)
+{
+    // A password can contain a slash, so the path begins after the last @.
+    static const QRegularExpression url(uR"(^((\w+://)?+(?:.*@)?+[^/?#]+?(:\d*)?)(/[^?#]+)([?#].*)?$)"_s);
+    static const QRegularExpression ofEtcd(
+        uR"(/(v2|v3(alpha|beta)?|livez|readyz|debug/(pprof|vars))(/.*)?$|/(version|health|metrics)/?$)"_s);
+    AddressesWithBasePath split{addresses, {}};
+    std::optional<QString> common;
+    for (QString &address : split.addresses) {
+        const QRegularExpressionMatch parts = url.match(address);
+        const auto path = parsePathPrefix(parts.captured(4).remove(ofEtcd));
+        if (!parts.hasMatch() || isSocketAddress(address) || !path || (common && common != path))
+            continue;
+        common = path;
+        address = parts.captured(1);
+        if (parts.hasCaptured(2) && !parts.hasCaptured(3))
+            address += address.startsWith(u"https:", Qt::CaseInsensitive) ? u":443"_s : u":80"_s;
+    }
+    split.basePath = common.value_or(QString());
+    return split;
 }
 
 } // namespace etcdscope

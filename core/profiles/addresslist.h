@@ -15,4 +15,16 @@ namespace etcdscope {
 /// b.example" and "node1 node2" are lists, and "source env.sh" is not.
 [[nodiscard]] QStringList listedAddresses(const QString &text);
 
+struct AddressesWithBasePath
+{
+    QStringList addresses;
+    QString basePath; ///< as Profile::basePath
+};
+
+/// Takes the paths off addresses. What etcd itself serves is dropped, so "http://a:1/etcd/v2/keys/b?c" has
+/// the base path "/etcd", and "a:1/health" has none. A URL with a scheme and a path gets the port 80 or 443
+/// if it has none, as in a browser. An address stays as it is if its base path is invalid, or is not that of
+/// the others.
+[[nodiscard]] AddressesWithBasePath splitBasePath(const QStringList &addresses);
+
 } // namespace etcdscope

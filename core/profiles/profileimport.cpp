@@ -22,11 +22,14 @@ ProfileImport ProfileImport::fromText(const QString &text, PathRules rules)
     if (auto read = importFromEtcdkeeper(plain))
         return std::move(*read);
     GivenOptions given(rules);
-    if (const QStringList addresses = listedAddresses(plain); !addresses.isEmpty())
-        given.setAddresses(addresses);
+    const AddressesWithBasePath listed = splitBasePath(listedAddresses(plain));
+    if (!listed.addresses.isEmpty())
+        given.setAddresses(listed.addresses);
     else
         readCommands(plain, given);
-    return given.finish();
+    ProfileImport read = given.finish();
+    read.profile.basePath = listed.basePath;
+    return read;
 }
 
 ProfileImport ProfileImport::fromEnvironment(const QProcessEnvironment &environment)

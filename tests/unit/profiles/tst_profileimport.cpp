@@ -254,7 +254,8 @@ void TestProfileImport::notes_data()
     note("unknown shell variable", "etcdctl --endpoints=$ENDPOINTS get x", Kind::UnresolvedValue,
          "--endpoints", "");
     note("command's output", "ETCDCTL_USER=$(cat user)", Kind::UnresolvedValue, "ETCDCTL_USER", "");
-    note("path", "http://a:1/v2/keys", Kind::BadEndpoint, "http://a:1/v2/keys", "");
+    note("path", "etcdctl --endpoints http://a:1/v2/keys", Kind::BadEndpoint, "http://a:1/v2/keys", "");
+    note("two base paths", "http://a:1/x http://b:1/y", Kind::BadEndpoint, "http://b:1/y", "http://a:1");
     note("scheme", "etcdctl --endpoints=ftp://x,a:1", Kind::BadEndpoint, "ftp://x", "a:1");
     note("port", "a:99999 b:1", Kind::BadEndpoint, "a:99999", "b:1");
     note("mixed", "http://a:1 https://b:1", Kind::MixedSchemes, "", "http://a:1 https://b:1");

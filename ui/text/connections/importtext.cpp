@@ -22,6 +22,8 @@ QString foundText(const ProfileImport &read)
     QStringList parts;
     if (!read.profile.endpoints.isEmpty() || !read.profile.srv.domain.isEmpty())
         parts += profilePlace(read.profile);
+    if (!read.profile.basePath.isEmpty())
+        parts += ProfileImportText::tr("the base path %1").arg(read.profile.basePath);
     if (!read.profile.user.isEmpty())
         parts += ProfileImportText::tr("the user %1").arg(read.profile.user);
     if (read.password)
