@@ -4,7 +4,6 @@
 #include "core/base/onworker.h"
 #include "core/net/endpointset.h"
 #include "core/net/pathprefix.h"
-#include "core/profiles/addresslist.h"
 #include "core/profiles/profileimport.h"
 #include "core/text/textinput.h"
 #include "ui/text/connections/importtext.h"
@@ -12,6 +11,7 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPlainTextEdit>
@@ -47,6 +47,15 @@ public:
     }
 
 protected:
+    /// Enter is left to the form. Shift+Enter begins a line.
+    void keyPressEvent(QKeyEvent *event) override
+    {
+        if (event->matches(QKeySequence::InsertParagraphSeparator))
+            event->ignore();
+        else
+            QPlainTextEdit::keyPressEvent(event);
+    }
+
     void insertFromMimeData(const QMimeData *source) override
     {
         const QString text = pastedText(source->text());
@@ -128,7 +137,12 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_layout->addRow(QString(), m_versionPrefixNote);
     m_layout->addRow(tr("&Redirects:"), m_redirects);
 
-    connect(m_endpoints, &QPlainTextEdit::textChanged, this, &EndpointsGroup::edited);
+    connect(m_endpoints, &QPlainTextEdit::textChanged, this, [this] {
+        // A base path that the user has entered stays, until the path in the addresses changes.
+        if (const QString path = typed().basePath; path != std::exchange(m_proposedPath, path))
+            m_basePath->setText(path);
+        edited();
+    });
     for (const QLineEdit *field : {m_domain, m_service, m_basePath, m_versionPrefix})
         connect(field, &QLineEdit::textChanged, this, &EndpointsGroup::edited);
     for (const QComboBox *choice : {m_srvScheme, m_api, m_redirects})
@@ -157,7 +171,7 @@ void EndpointsGroup::present(const Profile &profile)
 
 void EndpointsGroup::apply(Profile &profile) const
 {
-    profile.endpoints = addresses();
+    profile.endpoints = typed().addresses;
     profile.srv.domain = m_domain->text().trimmed();
     profile.srv.serviceName = m_service->text().trimmed();
     profile.srv.scheme = SrvScheme(m_srvScheme->currentData().toInt());
@@ -172,7 +186,7 @@ QString EndpointsGroup::problem() const
 {
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         return wrong;
-    if (addresses().isEmpty() && m_domain->text().trimmed().isEmpty())
+    if (typed().addresses.isEmpty() && m_domain->text().trimmed().isEmpty())
         return tr("Enter an address, or an SRV domain under “DNS and API”.");
     for (const QLineEdit *field : {m_basePath, m_versionPrefix}) {
         if (const QString wrong = pathProblem(*field); !wrong.isEmpty())
@@ -183,7 +197,7 @@ QString EndpointsGroup::problem() const
 
 QWidget *EndpointsGroup::wrongFieldElsewhere() const
 {
-    const bool isMissing = addresses().isEmpty() && m_domain->text().trimmed().isEmpty();
+    const bool isMissing = typed().addresses.isEmpty() && m_domain->text().trimmed().isEmpty();
     return isMissing || !addressProblem().isEmpty() ? m_endpoints : nullptr;
 }
 
@@ -198,25 +212,25 @@ void EndpointsGroup::addAddressesTo(FormLayout &layout)
     layout.addRow(QString(), m_endpointsNote);
 }
 
-QStringList EndpointsGroup::addresses() const
+AddressesWithBasePath EndpointsGroup::typed() const
 {
     QStringList found;
     const QStringList lines = m_endpoints->toPlainText().split(QLatin1Char('\n'));
     for (const QString &line : lines)
         found += addressesInLine(line);
-    return found;
+    return splitBasePath(found);
 }
 
 QString EndpointsGroup::addressProblem() const
 {
     const QStringList lines = m_endpoints->toPlainText().split(QLatin1Char('\n'));
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        for (const QString &part : addressesInLine(lines[i])) {
+        for (const QString &part : splitBasePath(addressesInLine(lines[i])).addresses) {
             if (const auto url = EndpointSet::parseOne(part); !url)
                 return tr("Line %1: %2", "what is wrong there").arg(i + 1).arg(url.error().detail);
         }
     }
-    const QStringList all = addresses();
+    const QStringList all = typed().addresses;
     if (all.isEmpty())
         return {};
     const auto set = EndpointSet::parse(all);
@@ -238,9 +252,11 @@ void EndpointsGroup::check()
     m_endpointsNote->setToolTip({});
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         m_endpointsNote->complain(wrong);
+    else if (const QString path = m_basePath->text().trimmed(); !path.isEmpty())
+        m_endpointsNote->explain(tr("The base path is %1. You can change it under “DNS and API”.").arg(path));
     else
-        m_endpointsNote->explain(tr("One per line: host, host:port or URL. The default port is 2379. Any TLS "
-                                    "setting implies https://."));
+        m_endpointsNote->explain(tr("One per line (Shift+Enter): host, host:port or URL. The default port is "
+                                    "2379. Any TLS setting implies https://."));
     for (QWidget *field : {static_cast<QWidget *>(m_service), static_cast<QWidget *>(m_srvScheme)})
         field->setEnabled(!m_domain->text().trimmed().isEmpty());
     m_domainNote->explain(tr(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/profiles/addresslist.h"
 #include "ui/connections/formgroup.h"
 
 class QComboBox;
@@ -37,7 +38,7 @@ signals:
 
 private:
     [[nodiscard]] QString addressProblem() const;
-    [[nodiscard]] QStringList addresses() const;
+    [[nodiscard]] AddressesWithBasePath typed() const;
     [[nodiscard]] QString pathProblem(const QLineEdit &field) const;
     void takePasted(const ProfileImport &read);
     void check();
@@ -56,6 +57,7 @@ private:
     QLineEdit *m_versionPrefix;
     FieldNote *m_versionPrefixNote;
     QComboBox *m_redirects;
+    QString m_proposedPath; // the base path in the typed addresses
 };
 
 } // namespace etcdscope

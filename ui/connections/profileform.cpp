@@ -17,6 +17,7 @@
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
+#include <QLabel>
 #include <QListWidget>
 #include <QMessageBox>
 #include <QPushButton>
@@ -39,11 +40,13 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     , m_pages(new QStackedWidget(this))
     , m_general(new GeneralGroup(folders, purpose == Purpose::New, this))
     , m_endpoints(new EndpointsGroup(this))
+    , m_tls(new TlsGroup(this))
     , m_authentication(new AuthenticationGroup(
           purpose == Purpose::New,
           [this](FormLayout &layout) {
-              m_general->addNameTo(layout);
               m_endpoints->addAddressesTo(layout);
+              layout.addRow(QString(), m_tls);
+              layout.addWidget(m_tls, layout.rowCount() - 2, 0, 1, 2); // moves it over both columns
           },
           this))
 {
@@ -55,37 +58,53 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     m_pages->setObjectName(QStringLiteral("form.pages"));
     m_list->setSpacing(2);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto *const keys = new KeysGroup(this);
-    m_tls = new TlsGroup(this);
     for (FormGroup *group :
-         std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general, keys, m_tls,
+         std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general, new KeysGroup(this),
                                             new TunnelGroup(this), new NetworkGroup(this)})
         addGroup(group);
+    m_groups += m_tls;
+    connect(m_tls, &FormGroup::changed, this, &ProfileForm::groupChanged);
     m_list->setFixedWidth(m_list->sizeHintForColumn(0) + 36);
 
     auto *middle = new QHBoxLayout;
     middle->setSpacing(8);
     middle->addWidget(m_list);
-    middle->addWidget(m_pages, 1);
+    auto *const nameRow = new FormLayout; // below the pages, where it is always in sight
+    auto *const column = new QVBoxLayout;
+    column->addWidget(m_pages, 1);
+    column->addLayout(nameRow);
+    middle->addLayout(column, 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 12, 12, 12);
     layout->setSpacing(8);
     layout->addWidget(m_message);
     layout->addLayout(middle, 1);
+    m_general->addNameTo(*nameRow);
+    nameRow->setContentsMargins(m_authentication->layout()->contentsMargins());
+    m_tls->layout()->setContentsMargins(0, 8, 0, 8);
+    int labelWidth = 0;
+    for (const QLabel *label : m_authentication->findChildren<QLabel *>())
+        labelWidth = std::max(labelWidth, label->buddy() ? label->sizeHint().width() : 0);
+    for (QLayout *const rows : {m_authentication->layout(), m_tls->layout(), nameRow->layout()})
+        static_cast<FormLayout *>(rows)->setColumnMinimumWidth(0, labelWidth);
     buildButtons();
+    orderTabsByLayout(*this);
 
     connect(m_endpoints, &EndpointsGroup::addressesPasted, this,
             [this](const ProfileImport &read) { take(read.profile, read.password); });
     connect(m_list, &QListWidget::currentRowChanged, m_pages, &QStackedWidget::setCurrentIndex);
     m_list->setCurrentRow(0);
     const QSize room = screen()->availableSize() - QSize(32, 64);
-    int width = fontMetrics().averageCharWidth() * 116;
+    int width = fontMetrics().averageCharWidth() * 140;
     for (const FormGroup *group : std::as_const(m_groups)) // 56 = margins and a scroll bar
         width = std::max(width, m_list->width() + group->minimumSizeHint().width() + 56);
-    resize(QSize(width, fontMetrics().height() * 38).boundedTo(room));
+    resize(QSize(width, fontMetrics().height() * 48).boundedTo(room));
     present(profile);
     m_shown = this->profile();
-    m_general->focusName();
+    if (QWidget *const missingAddress = m_endpoints->wrongFieldElsewhere())
+        missingAddress->setFocus();
+    else
+        m_general->focusName();
 }
 
 void ProfileForm::addGroup(FormGroup *group)
@@ -114,16 +133,16 @@ void ProfileForm::buildButtons()
     QPushButton *cancel = button(tr("Cancel"), "form.cancel", tr("Cancel"));
     m_open = button(tr("Save and &Open"), "form.saveAndOpen", tr("Save and Open"));
     m_save = button(tr("&Save"), "form.save", tr("Save"));
-    m_save->setDefault(true);
-    setButtonRole(*m_save, ButtonRole::Main);
+    m_open->setDefault(true);
+    setButtonRole(*m_open, ButtonRole::Main);
     auto *row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(paste);
     row->addWidget(testing);
     row->addStretch(1);
     row->addWidget(cancel);
-    row->addWidget(m_open);
     row->addWidget(m_save);
+    row->addWidget(m_open);
     static_cast<QVBoxLayout *>(layout())->addLayout(row);
     placeCancel(*cancel);
     connect(paste, &QPushButton::clicked, this, &ProfileForm::importRequested);
@@ -131,7 +150,7 @@ void ProfileForm::buildButtons()
     connect(cancel, &QPushButton::clicked, this, &ProfileForm::reject);
     connect(m_open, &QPushButton::clicked, this, [this] { save(true); });
     connect(m_save, &QPushButton::clicked, this, [this] { save(false); });
-    new FormKeys(*this, [this] { save(false); });
+    new FormKeys(*this, [this] { save(!m_open->isHidden()); });
 }
 
 Profile ProfileForm::profile() const
@@ -198,6 +217,8 @@ void ProfileForm::takeSecrets(const ProfileSecrets &secrets)
 void ProfileForm::hideSaveAndOpen()
 {
     m_open->hide();
+    m_save->setDefault(true);
+    setButtonRole(*m_save, ButtonRole::Main);
 }
 
 void ProfileForm::setPinned(const QByteArrayList &fingerprints)
@@ -261,13 +282,13 @@ void ProfileForm::groupChanged()
     m_tls->setHasSshTunnel(unnamed.tunnel.kind == TunnelSettings::Kind::Ssh);
     m_general->setNamePlaceholder(profilePlace(unnamed));
     const QIcon sign = style()->standardIcon(QStyle::SP_MessageBoxWarning);
-    QStringList problems(m_groups.size()); // by page
+    QStringList problems(m_pages->count());
     for (int i = 0; i < m_groups.size(); ++i) {
         if (const QString problem = m_groups[i]->problem(); !problem.isEmpty())
-            problems[m_groups[i]->wrongFieldElsewhere() ? 0 : i] = problem;
+            problems[m_groups[i]->wrongFieldElsewhere() || m_groups[i] == m_tls ? 0 : i] = problem;
     }
     bool anyProblem = false;
-    for (int i = 0; i < m_groups.size(); ++i) {
+    for (int i = 0; i < problems.size(); ++i) {
         const QString &problem = problems.at(i);
         anyProblem = anyProblem || !problem.isEmpty();
         // What was not begun yet is not wrong yet.
@@ -288,7 +309,7 @@ bool ProfileForm::showFirstProblem()
     if (wrong == m_groups.end())
         return false;
     QWidget *const onFirstPage = (*wrong)->wrongFieldElsewhere();
-    m_list->setCurrentRow(onFirstPage ? 0 : int(wrong - m_groups.begin()));
+    m_list->setCurrentRow(onFirstPage || *wrong == m_tls ? 0 : int(wrong - m_groups.begin()));
     if (onFirstPage)
         onFirstPage->setFocus();
     else

@@ -20,7 +20,7 @@ class MessageBar;
 class TlsGroup;
 
 /// The form for one connection: a list of groups on the left, the fields of the current group on the right.
-/// The first page has all that most connections need: name, address and user.
+/// The first page has all that most connections need: address, TLS and login. Enter saves and opens.
 /// The form saves nothing itself; it emits saved() and closes. If the user closes it in another way after
 /// changing something, it asks first.
 class ProfileForm final : public QDialog
@@ -44,7 +44,7 @@ public:
     void take(const Profile &read, const std::optional<QString> &password);
     /// Fills the fields for these secrets, as if the user had typed them.
     void takeSecrets(const ProfileSecrets &secrets);
-    /// For a connection that is open already.
+    /// For a connection that is open already. Enter then only saves.
     void hideSaveAndOpen();
     void setPinned(const QByteArrayList &fingerprints);
     void setKeychainProblem(const QString &problem);
@@ -78,9 +78,9 @@ private:
     QStackedWidget *m_pages;
     GeneralGroup *m_general;
     EndpointsGroup *m_endpoints;
+    TlsGroup *m_tls;
     AuthenticationGroup *m_authentication;
-    TlsGroup *m_tls = nullptr;
-    QList<FormGroup *> m_groups;
+    QList<FormGroup *> m_groups; ///< by page, and then m_tls, which is part of the first
     QPushButton *m_save = nullptr;
     QPushButton *m_open = nullptr;
     bool m_triedToSave = false;

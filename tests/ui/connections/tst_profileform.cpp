@@ -31,7 +31,10 @@ class TestProfileForm : public QObject
 private slots:
     void init();
     void cleanup();
-    void itBeginsWithNameAddressAndUser();
+    void itBeginsWithAddressTlsAndLogin();
+    void enterSavesAndOpens();
+    void enterOnlySavesWhatIsOpenAlready();
+    void aPathInTheAddressBecomesTheBasePath();
     void whatIsTypedIsKept();
     void aWrongAddressIsNamedWithItsLine();
     void nothingIsSavedWithoutAnEndpoint();
@@ -100,15 +103,77 @@ void TestProfileForm::choose(const char *box, int data)
     emit combo->activated(index);
 }
 
-void TestProfileForm::itBeginsWithNameAddressAndUser()
+void TestProfileForm::itBeginsWithAddressTlsAndLogin()
 {
     const ProfileForm *form = create();
     QVERIFY(QTest::qWaitForWindowActive(form->windowHandle()));
-    for (const char *field : {"form.name", "form.endpoints", "form.method", "form.user"}) {
-        QCOMPARE(form->focusWidget()->objectName(), QLatin1String(field));
-        QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
+    QCOMPARE(form->focusWidget()->objectName(), QLatin1String("form.endpoints"));
+    int top = 0;
+    for (const char *name :
+         {"form.endpoints", "form.authority", "form.certificate", "form.key", "form.user", "form.name"}) {
+        const auto *const field = part<QWidget>(name);
+        for (int tabs = 0; tabs < 6 && !field->hasFocus(); ++tabs)
+            QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
+        const QPoint place = field->mapTo(form, QPoint());
+        QVERIFY2(field->hasFocus() && place.y() > top, name);
+        QCOMPARE(place.x(), part<QWidget>("form.endpoints")->mapTo(form, QPoint()).x());
+        top = place.y();
     }
     QVERIFY(!part<QWidget>("form.domain")->isVisible() && !part<QWidget>("form.folder")->isVisible());
+}
+
+void TestProfileForm::enterSavesAndOpens()
+{
+    for (const char *name : {"form.endpoints", "form.authority", "form.name"}) {
+        m_opened->clear();
+        const QPointer<ProfileForm> form = create();
+        auto *const addresses = part<QWidget>("form.endpoints");
+        QTest::keyClicks(addresses, QStringLiteral("127.0.0.1:1"));
+        QTest::keyClick(addresses, Qt::Key_Return, Qt::ShiftModifier);
+        QTest::keyClicks(addresses, QStringLiteral("127.0.0.1:2"));
+        QTest::keyClick(part<QWidget>(name), Qt::Key_Return);
+        QTRY_COMPARE(m_opened->size(), 1);
+        const auto settings = m_opened->at(0).at(0).value<SessionSettings>();
+        QCOMPARE(settings.endpoints.size(), 2);
+        QVERIFY(m_data->store.profile(settings.profile));
+        QTRY_VERIFY(!form);
+    }
+}
+
+void TestProfileForm::enterOnlySavesWhatIsOpenAlready()
+{
+    Profile profile;
+    profile.endpoints = {QStringLiteral("127.0.0.1:1")};
+    ProfileForm *const form = create(profile);
+    form->hideSaveAndOpen();
+    bool opens = true;
+    connect(form, &ProfileForm::saved, this,
+            [&opens](const Profile &, const ProfileSecrets &, bool open) { opens = open; });
+    QCOMPARE(form->focusWidget()->objectName(), QLatin1String("form.name"));
+    QTest::keyClick(form->focusWidget(), Qt::Key_Return);
+    QVERIFY(!opens);
+}
+
+void TestProfileForm::aPathInTheAddressBecomesTheBasePath()
+{
+    const ProfileForm *form = create();
+    auto *const field = part<QPlainTextEdit>("form.endpoints");
+    QTest::keyClicks(field, QStringLiteral("https://host/etcd/client/v2/keys/a"));
+    QCOMPARE(form->profile().endpoints, QStringList{QStringLiteral("https://host:443")});
+    QCOMPARE(form->profile().basePath, QStringLiteral("/etcd/client"));
+    QVERIFY(note("form.endpoints").contains(QStringLiteral("/etcd/client")));
+    part<QLineEdit>("form.basePath")->setText(QStringLiteral("/own"));
+    QTest::keyClicks(field, QStringLiteral(", https://other:443"));
+    QCOMPARE(form->profile().basePath, QStringLiteral("/own"));
+
+    for (const auto &[pasted, basePath] :
+         {std::pair{"http://a:1/version", ""}, {"http://a:1/etcd", "/etcd"}}) {
+        field->clear();
+        QApplication::clipboard()->setText(QLatin1String(pasted));
+        field->paste();
+        QCOMPARE(field->toPlainText(), QStringLiteral("http://a:1"));
+        QCOMPARE(form->profile().basePath, QLatin1String(basePath));
+    }
 }
 
 void TestProfileForm::whatIsTypedIsKept()
