@@ -106,6 +106,11 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     if (m_commandLine.size.isValid())
         m_window->resize(m_commandLine.size);
     connect(m_window.get(), &MainWindow::openRequested, this, &Application::openEndpoints);
+    connect(m_window.get(), &MainWindow::newConnectionRequested, this, [this] {
+        Profile profile;
+        profile.separator = m_dialogs->settings().separator;
+        m_profiles->connections.create(profile, m_window.get());
+    });
     connect(m_window.get(), &MainWindow::playgroundRequested, this, &Application::openPlayground);
     connect(m_window.get(), &MainWindow::playgroundCancelled, this, &Application::cancelPlayground);
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);

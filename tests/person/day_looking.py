@@ -9,7 +9,7 @@ def open_a_cluster_by_its_address(me):
     me.has("key", "1")
     me.closes_the_window()
     me.opens_the_start_page()
-    me.fills("Address", me.cluster.endpoint)
+    me.fills("Address or connection", me.cluster.endpoint)
     me.presses("Return")
     me.is_live()
     me.opens("key")

@@ -73,7 +73,7 @@ def three_tabs(me):
         os.mkdir(folder := os.path.join(me.cluster.folder, name))
         clusters.append(Cluster(folder, me.desk.log))
         me.presses("ctrl+o")
-        me.fills("Address", clusters[-1].endpoint)
+        me.fills("Address or connection", clusters[-1].endpoint)
         me.presses("Return")
         me.sees(f"*{clusters[-1].endpoint}*", "frame")
         me.is_live()

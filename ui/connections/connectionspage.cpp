@@ -7,7 +7,6 @@
 #include "ui/connections/profiletreemodel.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -34,7 +33,6 @@ ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, A
     , m_openTabs(openTabs)
     , m_connections(connections)
     , m_model(new ProfileTreeModel(this))
-    , m_search(new FilterField(this))
     , m_message(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_empty(new EmptyView(this))
@@ -42,28 +40,20 @@ ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, A
 {
     setObjectName(QStringLiteral("connections"));
     m_message->setObjectName(QStringLiteral("connections.message"));
-    m_search->setObjectName(QStringLiteral("connections.search"));
-    m_search->setAccessibleName(tr("Find a connection"));
-    m_search->setPlaceholderText(m_search->accessibleName());
-    m_search->setToolTip(tr("Search by name, folder, address, environment or user"));
+    m_empty->setContent(tr("Not in the list"), tr("To connect to a new address, type it and press Enter."),
+                        tr("&Show All"));
     buildActions(actions);
     buildLayout(actions);
 
-    connect(m_search, &QLineEdit::textChanged, this, &ConnectionsPage::filter);
-    connect(m_search, &QLineEdit::returnPressed, this, &ConnectionsPage::open);
-    connect(m_search, &FilterField::listRequested, m_tree, qOverload<>(&QWidget::setFocus));
     connect(m_tree, &ProfileTree::opened, this,
             [this](const QUuid &id) { m_connections.open(id, window()); });
     connect(m_tree, &ProfileTree::selectionMoved, this, &ConnectionsPage::selectionMoved);
     connect(m_tree, &ProfileTree::recentOpened, this, &ConnectionsPage::recentOpened);
     connect(m_tree, &ProfileTree::workOpened, this, &ConnectionsPage::workOpened);
-    connect(m_tree, &ProfileTree::typed, this, [this](const QString &text) {
-        m_search->setFocus();
-        m_search->setText(m_search->text() + text);
-    });
+    connect(m_tree, &ProfileTree::typed, this, &ConnectionsPage::searchRequested);
     connect(m_tree, &QWidget::customContextMenuRequested, this,
             [this](const QPoint &place) { showMenu(m_tree->viewport()->mapToGlobal(place)); });
-    connect(m_empty, &EmptyView::activated, m_search, &QLineEdit::clear);
+    connect(m_empty, &EmptyView::activated, this, &ConnectionsPage::showAllRequested);
     connect(
         m_model, &ProfileTreeModel::moveRequested, this,
         [this](const QList<QUuid> &profiles, const QList<QStringList> &folders, const QStringList &into,
@@ -104,9 +94,6 @@ ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, A
     });
     connect(m_tree, &ProfileTree::closedFoldersChanged, this, &ConnectionsPage::closedFoldersChanged);
     reload();
-    if (const QModelIndex first = m_model->bestMatch(); first.isValid())
-        m_tree->select(first);
-    m_tree->scrollToTop(); // with the folders around it
 }
 
 void ConnectionsPage::buildActions(ActionRegistry &actions)
@@ -138,22 +125,20 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     m_rename = add("rename", tr("Rena&me"), {QKeySequence(Qt::Key_F2)});
     m_clone = add("clone", tr("Dupli&cate"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
     m_delete = add("delete", tr("&Delete"), {QKeySequence(Qt::Key_Delete)});
-    section = MenuSection::NewConnection;
+    section = MenuSection::Open;
     m_create = add("create", tr("&New Connection…"), {QKeySequence(Qt::CTRL | Qt::Key_N)});
+    section = MenuSection::NewConnection;
     m_newFolder = add("newFolder", tr("New &Folder"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N)});
     section = MenuSection::MoveConnections;
     m_import = add("import", tr("&Import…"), {});
     m_export = add("export", tr("E&xport…"), {});
     ConnectionsPage *page = this;
-    connect(m_open, &QAction::triggered, page, &ConnectionsPage::open);
+    connect(m_open, &QAction::triggered, page, &ConnectionsPage::openSelected);
     connect(m_edit, &QAction::triggered, page, [this] { m_connections.edit(one(), window()); });
     connect(m_test, &QAction::triggered, page, [this] { m_connections.test(one(), window()); });
     connect(m_check, &QAction::triggered, page, [this] { emit checkRequested(one()); });
     connect(m_checkAll, &QAction::triggered, page, &ConnectionsPage::checkAllRequested);
-    connect(m_find, &QAction::triggered, page, [this] {
-        m_search->setFocus();
-        m_search->selectAll();
-    });
+    connect(m_find, &QAction::triggered, page, [this] { emit searchRequested({}); });
     connect(m_showWork, &QAction::triggered, page,
             [this] { emit workOpened(m_model->idAt(m_tree->currentIndex())); });
     connect(m_discardWork, &QAction::triggered, page, &ConnectionsPage::confirmDiscard);
@@ -184,7 +169,20 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
 
 void ConnectionsPage::focusFirst()
 {
-    (m_stack->currentWidget() == m_empty ? static_cast<QWidget *>(m_search) : m_tree)->setFocus();
+    QModelIndex first = m_model->index(0, 0);
+    if (!first.isValid())
+        return;
+    while (m_model->isHeading(first) && m_tree->indexBelow(first).isValid())
+        first = m_tree->indexBelow(first);
+    if (!m_tree->selectionModel()->hasSelection())
+        m_tree->select(first);
+    m_tree->setFocus();
+}
+
+QString ConnectionsPage::selectedTitle() const
+{
+    const QModelIndexList rows = m_tree->selectionModel()->selectedRows();
+    return rows.size() == 1 && !m_model->isHeading(rows.first()) ? rows.first().data().toString() : QString();
 }
 
 bool ConnectionsPage::isEmpty() const
@@ -195,11 +193,8 @@ bool ConnectionsPage::isEmpty() const
 
 void ConnectionsPage::setRecent(const QList<RecentItem> &items)
 {
-    const bool wasEmpty = isEmpty();
     m_model->setRecent(items);
     showContent();
-    if (const QModelIndex first = m_model->bestMatch(); wasEmpty && first.isValid())
-        m_tree->select(first);
 }
 
 void ConnectionsPage::setStatuses(const QHash<QString, RowStatus> &statuses)
@@ -230,13 +225,17 @@ void ConnectionsPage::reload()
     showContent();
 }
 
-void ConnectionsPage::filter(const QString &text)
+void ConnectionsPage::filter(const QString &text, const std::optional<QString> &host)
 {
-    m_model->setFilter(text);
-    m_empty->setContent(tr("No matches"), tr("No connection matches “%1”.").arg(text), tr("&Show All"));
+    m_tree->selectionModel()->clear();
+    m_model->setFilter(host.value_or(text));
     showContent();
-    if (m_model->isFiltered() && m_model->rowCount() > 0)
-        m_tree->select(m_model->bestMatch());
+    const QModelIndex best = m_model->isFiltered() ? m_model->bestMatch() : QModelIndex();
+    // A title with a port is no name, and its row may have settings that the typed address lacks.
+    const bool isNamed =
+        !text.contains(u':') && text.compare(best.data().toString(), Qt::CaseInsensitive) == 0;
+    if (best.isValid() && (!host || isNamed))
+        m_tree->select(best);
 }
 
 void ConnectionsPage::showContent()
@@ -280,12 +279,12 @@ void ConnectionsPage::selectionMoved()
     });
     ActionRegistry::setUnavailableIf(m_forget, {{recent.isEmpty(), tr("Select a recent address or file.")},
                                                 {keepsWork, tr("Save or discard the unsaved work first.")}});
+    emit selectionChanged();
 }
 
 void ConnectionsPage::showMenu(const QPoint &globalPlace)
 {
-    QList<QAction *> actions{m_open,  m_test,   m_check,  m_edit,     m_rename,
-                             m_clone, m_delete, m_create, m_newFolder};
+    QList<QAction *> actions{m_open, m_test, m_check, m_edit, m_rename, m_clone, m_delete, m_newFolder};
     if (!m_tree->selectedRecent().isEmpty())
         actions = {m_open, m_forget};
     if (m_showWork->isEnabled())
@@ -293,10 +292,12 @@ void ConnectionsPage::showMenu(const QPoint &globalPlace)
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     fillMenu(*menu, actions);
+    if (actions.contains(m_newFolder))
+        menu->insertAction(m_newFolder, m_create); // its section, in the File menu, would put it first
     menu->popup(globalPlace);
 }
 
-void ConnectionsPage::open()
+void ConnectionsPage::openSelected()
 {
     m_message->dismiss();
     m_tree->openSelected();
@@ -329,7 +330,7 @@ void ConnectionsPage::createFolder()
     QString name = tr("New folder");
     for (int number = 2; folders.contains(around + QStringList{name}); ++number)
         name = tr("New folder %1").arg(number);
-    m_search->clear();
+    emit showAllRequested();
     const QStringList made = around + QStringList{name};
     m_connections.store().addFolder(made);
     m_tree->editFolder(made);

@@ -9,6 +9,8 @@
 #include <QUuid>
 #include <QWidget>
 
+#include <optional>
+
 class QAction;
 class QLabel;
 class QStackedWidget;
@@ -18,14 +20,13 @@ namespace etcdscope {
 class ActionRegistry;
 class Connections;
 class EmptyView;
-class FilterField;
 class MessageBar;
 class OpenTabs;
 class ProfileTree;
 class ProfileTreeModel;
 
-/// The list of saved connections, clusters opened by address and recent files, with a search field. Typing
-/// searches, Enter opens. While it is empty, there are only links to create and to import a connection.
+/// The list of saved connections, clusters opened by address and recent files. The field that filters it is
+/// the owner's. While it is empty, there are only links to create and to import a connection.
 /// Rows are named by the ids of ProfileTreeModel::idAt().
 class ConnectionsPage final : public QWidget
 {
@@ -37,10 +38,20 @@ public:
     ConnectionsPage(OpenTabs &openTabs, Connections &connections, ActionRegistry &actions,
                     QWidget *parent = nullptr);
 
+    /// Shows the rows that match `text`, and selects the best. If `text` is an address, the rows that match
+    /// its `host` are shown. They may be other clusters, so a row is selected only if `text` is its name.
+    void filter(const QString &text, const std::optional<QString> &host = {});
+    /// Gives the focus to the list. Selects the first row if none is selected.
     void focusFirst();
+    /// Empty unless exactly one connection, address or file is selected.
+    [[nodiscard]] QString selectedTitle() const;
+    void openSelected();
     [[nodiscard]] bool isEmpty() const;
     /// The actions whose shortcuts should also work in the widgets around this page.
-    [[nodiscard]] QList<QAction *> outerActions() const { return {m_create, m_find, m_checkAll}; }
+    [[nodiscard]] QList<QAction *> outerActions() const
+    {
+        return {m_create, m_find, m_checkAll, m_test, m_edit, m_rename};
+    }
     void setRecent(const QList<RecentItem> &items);
     void setStatuses(const QHash<QString, RowStatus> &statuses);
     void showProblem(const QString &text, const QString &details = {});
@@ -54,6 +65,12 @@ signals:
     void closedFoldersChanged();
     /// isEmpty() may have changed.
     void contentChanged();
+    /// selectedTitle() may have changed.
+    void selectionChanged();
+    /// The user has typed this in the list. Empty = the user wants to type a new search.
+    void searchRequested(const QString &typed);
+    /// Call filter() with an empty text.
+    void showAllRequested();
     void checkAllRequested();
     /// The user wants this connection checked, even if that needs a password or a tunnel.
     void checkRequested(const QUuid &id);
@@ -72,10 +89,8 @@ private:
     void reload();
     void showContent();
     void confirmDiscard();
-    void filter(const QString &text);
     void selectionMoved();
     void showMenu(const QPoint &globalPlace);
-    void open();
     void createFolder();
     void confirmRemoval();
     void remove();
@@ -88,7 +103,6 @@ private:
     OpenTabs &m_openTabs;
     Connections &m_connections;
     ProfileTreeModel *m_model;
-    FilterField *m_search;
     MessageBar *m_message;
     QStackedWidget *m_stack;
     EmptyView *m_empty;

@@ -6,7 +6,6 @@
 #include "ui/connections/profiletree.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
@@ -116,8 +115,6 @@ QWidget *ConnectionsPage::buildHead()
     m_summary = new CutLabel(head);
     m_summary->setObjectName(QStringLiteral("connections.summary"));
     m_summary->setForegroundRole(QPalette::PlaceholderText);
-    m_search->showFindShortcut();
-    m_search->setMaximumWidth(fontMetrics().averageCharWidth() * 36);
     const QString prefix = QStringLiteral("connections.button.");
     QPushButton *const check = buttonOfAction(m_checkAll, prefix, head);
     check->setIcon(glyphIcon(Glyph::Refresh));
@@ -135,14 +132,9 @@ QWidget *ConnectionsPage::buildHead()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
     row->addWidget(title);
-    row->addWidget(m_summary, 3);
-    row->addWidget(m_search, 2);
-    QWidget *before = m_search;
-    for (QWidget *const button : std::initializer_list<QWidget *>{check, create, more}) {
+    row->addWidget(m_summary, 1);
+    for (QWidget *const button : std::initializer_list<QWidget *>{check, create, more})
         row->addWidget(button);
-        setTabOrder(before, button);
-        before = button;
-    }
     return head;
 }
 

@@ -45,8 +45,12 @@ bool isWithin(const QStringList &folder, const QStringList &parent)
 
 QStringList searchedTexts(const Profile &profile)
 {
-    return QStringList{profile.name, environmentLabel(profile.environment),
-                       environmentKindName(profile.environment.kind), profile.user, profile.srv.domain} +
+    return QStringList{profile.name,
+                       environmentLabel(profile.environment),
+                       environmentKindName(profile.environment.kind),
+                       profile.user,
+                       profilePlace(profile),
+                       profile.srv.domain} +
            profile.folder + profile.endpoints;
 }
 

@@ -8,7 +8,10 @@
 #include "core/net/unixendpoint.h"
 #include "core/profiles/addresslist.h"
 #include "core/text/textinput.h"
+#include "ui/connections/connectionspage.h"
 #include "ui/text/connections/importtext.h"
+#include "ui/text/connections/profiletext.h"
+#include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
@@ -16,7 +19,6 @@
 #include "ui/window/linkprompt.h"
 
 #include <QBoxLayout>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollArea>
@@ -46,9 +48,11 @@ bool hasUser(const QString &address)
     return address.contains(u'@') && !isSocketAddress(address);
 }
 
+/// Also addresses with a user or a path, which say more than endpoints do.
 bool isCommandText(const QString &text, const QStringList &addresses)
 {
-    return !EtcdLink::isLink(text) && (addresses.isEmpty() || std::ranges::any_of(addresses, hasUser));
+    return !EtcdLink::isLink(text) && (addresses.isEmpty() || std::ranges::any_of(addresses, hasUser) ||
+                                       splitBasePath(addresses).addresses != addresses);
 }
 
 /// Also where the parser drops it: in a link, or in an address beside --user.
@@ -62,16 +66,15 @@ QString passwordInAddress(const QString &text)
 
 ConnectCard::ConnectCard(QWidget *parent)
     : StartCard(Glyph::Plug, tr("Connect"), QStringLiteral("start.hint"), parent)
-    , m_field(new QLineEdit(this))
+    , m_field(new FilterField(this))
     , m_connect(new QPushButton(tr("Connect"), this))
 {
     m_field->setObjectName(QStringLiteral("start.endpoint"));
-    m_field->setAccessibleName(tr("Address"));
+    m_field->setAccessibleName(tr("Address or connection"));
     m_field->setPlaceholderText(QStringLiteral("127.0.0.1:2379"));
     m_field->setFont(monospaceFont());
     m_field->setMaxLength(ProfileImport::maxTextSize + 1); // a text that the field has cut is refused
-    m_field->setClearButtonEnabled(true);
-    m_field->setAcceptDrops(false); // the window opens a dropped file
+    m_field->setAcceptDrops(false);                        // the window opens a dropped file
     m_connect->setObjectName(QStringLiteral("start.open"));
     m_connect->setAccessibleName(tr("Connect"));
     controls().addWidget(m_field, 1);
@@ -83,9 +86,34 @@ ConnectCard::ConnectCard(QWidget *parent)
             open();
     };
     connect(m_field, &QLineEdit::textChanged, this, &ConnectCard::understand);
-    connect(m_field, &QLineEdit::returnPressed, this, submit);
+    connect(m_field, &QLineEdit::returnPressed, this, [this, submit] {
+        if (m_list && !m_list->selectedTitle().isEmpty())
+            m_list->openSelected();
+        else
+            submit();
+    });
     connect(m_connect, &QPushButton::clicked, this, submit);
     understand();
+}
+
+void ConnectCard::setList(ConnectionsPage *list)
+{
+    m_list = list;
+    connect(m_field, &FilterField::listRequested, list, &ConnectionsPage::focusFirst);
+    connect(list, &ConnectionsPage::selectionChanged, this, &ConnectCard::showNote);
+    connect(list, &ConnectionsPage::showAllRequested, m_field, &QLineEdit::clear);
+    connect(list, &ConnectionsPage::searchRequested, this, [this](const QString &typed) {
+        focusField();
+        if (!typed.isEmpty())
+            m_field->setText(m_field->text() + typed);
+    });
+    understand();
+}
+
+void ConnectCard::focusField()
+{
+    m_field->setFocus();
+    m_field->selectAll();
 }
 
 /// On a small screen, a long note pushes the field out of sight.
@@ -111,7 +139,8 @@ void ConnectCard::understand()
         return present(typed, listed, ProfileImport::fromText(typed));
     m_field->setEchoMode(QLineEdit::Password); // until it is known to have none
     m_submit = {};
-    m_connect->setEnabled(false);
+    m_note.clear();
+    filterList({}, {});
     m_parsing = onWorker(
         this, [typed] { return ProfileImport::fromText(typed); },
         [this, typed, listed](const ProfileImport &read) { present(typed, listed, read); });
@@ -129,8 +158,41 @@ void ConnectCard::present(const QString &typed, const QStringList &listed, const
         readCommand(read);
     else
         readAddresses(listed);
+    filterList(typed, listed);
+}
+
+/// Filtering changes the selection, and with it the note.
+void ConnectCard::filterList(const QString &typed, const QStringList &listed)
+{
+    static const QRegularExpression addressSign(QStringLiteral(R"([.:]|^localhost$)"));
+    static const QRegularExpression schemeOrPath(QStringLiteral(R"(^\w+://|/.*)"));
+    if (!m_list)
+        return showNote();
+    if (typed.isEmpty() || !m_password.isEmpty() || EtcdLink::isLink(typed) ||
+        (m_submit && isCommandText(typed, listed)))
+        m_list->filter({});
+    else if (listed.value(0).contains(addressSign))
+        m_list->filter(typed, listed.value(0).remove(schemeOrPath));
+    else
+        m_list->filter(typed);
+}
+
+void ConnectCard::showNote()
+{
+    const QString row = m_list ? m_list->selectedTitle() : QString();
+    const bool isEmpty = m_field->text().trimmed().isEmpty();
+    QString note = m_note;
+    if (!row.isEmpty())
+        note = tr("Enter opens “%1”.").arg(row);
+    else if (isEmpty && m_list && !m_list->isEmpty())
+        note = tr("Find a connection, type an address, or paste a link or an etcdctl line.");
+    else if (isEmpty)
+        note = tr("Type an address, or paste a link or an etcdctl line with its certificates and user.");
+    setNote(note, m_submit || !row.isEmpty() ? Tone::Muted : Tone::Error);
+    if (note != m_field->accessibleDescription()) // the list reports every few seconds
+        m_field->setAccessibleDescription(note);
     m_connect->setEnabled(bool(m_submit));
-    setButtonRole(*m_connect, typed.isEmpty() ? ButtonRole::Ordinary : ButtonRole::Main);
+    setButtonRole(*m_connect, isEmpty || !row.isEmpty() ? ButtonRole::Ordinary : ButtonRole::Main);
 }
 
 /// The text stays covered if an edit leaves the password in it, but no longer where a password stands.
@@ -150,7 +212,9 @@ void ConnectCard::readAddresses(const QStringList &texts)
         return refuse(m_password.isEmpty() ? tr("This address is not valid: %1").arg(endpoints.error().detail)
                                            : importNoteText({ProfileImport::Note::Kind::BadEndpoint}));
     }
-    offer(tr("Type an address, or paste a link or an etcdctl line with its certificates and user."),
+    Profile way;
+    way.endpoints = texts;
+    offer(tr("Enter connects to %1.").arg(profilePlace(way)),
           [this, endpoints = *endpoints, texts] { emit addressEntered(endpoints, olderEndpoints(texts)); });
 }
 
@@ -202,15 +266,13 @@ void ConnectCard::readCommand(ProfileImport read)
 void ConnectCard::offer(const QString &note, std::function<void()> submit)
 {
     m_submit = std::move(submit);
-    setNote(note);
-    m_field->setAccessibleDescription(note);
+    m_note = note;
 }
 
 void ConnectCard::refuse(const QString &why)
 {
     m_submit = {};
-    setNote(why, Tone::Error);
-    m_field->setAccessibleDescription(why);
+    m_note = why;
 }
 
 } // namespace etcdscope

@@ -7,18 +7,22 @@
 #include "ui/window/startcard.h"
 
 #include <QList>
+#include <QPointer>
 #include <QString>
 #include <QStringList>
 #include <QUrl>
 
 #include <functional>
 
-class QLineEdit;
 class QPushButton;
 
 namespace etcdscope {
 
-/// One field for addresses, a link or an etcdctl line. The note says what was understood. A text with a
+class ConnectionsPage;
+class FilterField;
+
+/// One field for a search in the list, addresses, a link or an etcdctl line. Enter opens the selected row if
+/// there is one, and else the text. The note says which. The button always opens the text. A text with a
 /// password is covered like a password. No command is run, and nobody is contacted.
 class ConnectCard final : public StartCard
 {
@@ -27,6 +31,11 @@ class ConnectCard final : public StartCard
 
 public:
     explicit ConnectCard(QWidget *parent);
+
+    /// The field filters this list from now on.
+    void setList(ConnectionsPage *list);
+    /// Gives the focus to the field, so that typing replaces its text.
+    void focusField();
 
 signals:
     /// For `older`, see SessionSettings::olderEndpoints.
@@ -48,9 +57,13 @@ private:
     void cover(const QString &text, const QString &password);
     void offer(const QString &note, std::function<void()> submit);
     void refuse(const QString &why);
+    void filterList(const QString &typed, const QStringList &listed);
+    void showNote();
 
-    QLineEdit *m_field;
+    FilterField *m_field;
     QPushButton *m_connect;
+    QPointer<ConnectionsPage> m_list;
+    QString m_note;                 // about the text
     std::function<void()> m_submit; // empty = the text cannot be opened
     QString m_password;             // that was seen in the text
     Call<void> m_parsing;

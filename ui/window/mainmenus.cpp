@@ -93,6 +93,8 @@ void MainWindow::addFileActions()
                             const QKeySequence &keys = {}) {
         return addWindowAction(id, text, tr("File"), section, keys);
     };
+    // The start page has its own action with this id, and with Ctrl+N, which makes a key in other tabs.
+    QAction *create = add("connections.create", tr("&New Connection…"), MenuSection::Open);
     QAction *open = add("file.open", tr("&Open Connection…"), MenuSection::Open, Qt::CTRL | Qt::Key_O);
     QAction *file =
         add("file.openFile", tr("Open &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
@@ -108,6 +110,7 @@ void MainWindow::addFileActions()
             [this](bool restores) { m_settings.setValue(restoreSetting, restores); });
     QAction *quit = add("file.quit", tr("&Quit"), MenuSection::Quit, Qt::CTRL | Qt::Key_Q);
     quit->setMenuRole(QAction::QuitRole);
+    connect(create, &QAction::triggered, this, &MainWindow::newConnectionRequested);
     connect(open, &QAction::triggered, this, &MainWindow::showStartPage);
     connect(file, &QAction::triggered, this, &MainWindow::fileRequested);
     connect(playground, &QAction::triggered, this, &MainWindow::requestPlayground);

@@ -485,7 +485,7 @@ void MainWindow::openAbout()
 QList<QAction *> MainWindow::reachableActions() const
 {
     QList<QAction *> found;
-    QSet<QByteArray> ids;
+    QHash<QByteArray, qsizetype> places; // in `found`, by id
     const QWidget *current = m_tabs->currentWidget();
     const auto *view = currentSession();
     const auto actions = m_actions.actions();
@@ -494,9 +494,13 @@ QList<QAction *> MainWindow::reachableActions() const
         const bool here = owner == this || (current && (owner == current || current->isAncestorOf(owner)));
         // Two key spaces have the same actions: those of the open one are meant. The log can be shown twice
         // with the same calls: either does.
-        if (here && (!view || view->isInFront(*owner)) && !ids.contains(ActionRegistry::idOf(action))) {
-            ids.insert(ActionRegistry::idOf(action));
+        if (!here || (view && !view->isInFront(*owner)))
+            continue;
+        if (const qsizetype place = places.value(ActionRegistry::idOf(action), -1); place < 0) {
+            places.insert(ActionRegistry::idOf(action), found.size());
             found.append(action);
+        } else if (found[place]->parent() == this) {
+            found[place] = action; // a tab's action takes the place of the window's
         }
     }
     std::ranges::stable_sort(found, {}, &ActionRegistry::sectionOf); // as in the menus

@@ -90,6 +90,7 @@ public:
 
 signals:
     void openRequested(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
+    void newConnectionRequested();
     void playgroundRequested();
     void playgroundCancelled();
     /// The user wants to choose a file to open.

@@ -148,6 +148,7 @@ void StartPage::setConnections(ConnectionsPage *connections)
 {
     m_connections = connections;
     m_column->insertWidget(m_column->count() - 1, connections);
+    m_connect->setList(connections);
     addActions(connections->outerActions());
     connect(connections, &ConnectionsPage::contentChanged, this, &StartPage::arrange);
     arrange();
@@ -184,10 +185,7 @@ void StartPage::resizeEvent(QResizeEvent *event)
 
 void StartPage::focusFirst()
 {
-    if (m_connections && !m_connections->isEmpty())
-        m_connections->focusFirst();
-    else
-        m_connect->setFocus();
+    m_connect->focusField();
 }
 
 void StartPage::setPlaygroundStarting(bool starting)

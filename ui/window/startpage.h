@@ -30,7 +30,7 @@ public:
     /// Takes ownership. While the list is empty, the page introduces the program.
     void setConnections(ConnectionsPage *connections);
 
-    /// Gives the focus to the connections, or else to the field for an address.
+    /// Gives the focus to the field, see ConnectCard.
     void focusFirst();
 
     /// Whether a playground is starting. Meanwhile the page offers to cancel it.

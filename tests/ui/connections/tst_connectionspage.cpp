@@ -135,13 +135,15 @@ void TestConnectionsPage::typingFindsAndEnterOpens()
         m_data->add(QStringLiteral("payments"), QStringLiteral("10.0.0.4"), {QStringLiteral("eu")});
     show();
     QVERIFY(tree()->hasFocus());
-    for (const char typed : {'p', 'a', 'y'})
-        QTest::keyClick(m_window->focusWidget(), typed);
+    const QSignalSpy typed(m_page, &ConnectionsPage::searchRequested);
+    QTest::keyClick(tree(), 'p');
+    QCOMPARE(typed.value(0).value(0).toString(), u"p"_s);
+    m_page->filter(u"pay"_s);
     QCOMPARE(model()->shownCount(), 1);
-    QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Return);
+    QTest::keyClick(tree(), Qt::Key_Return);
     QTRY_COMPARE(m_opened->size(), 1);
     QCOMPARE(m_opened->at(0).at(0).value<SessionSettings>().profile, wanted);
-    QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Escape);
+    m_page->filter({});
     QCOMPARE(model()->shownCount(), 2);
 }
 
@@ -150,13 +152,11 @@ void TestConnectionsPage::everyWordMustBeFoundSomewhere()
     m_data->add(QStringLiteral("one"), QStringLiteral("10.0.0.4"), {QStringLiteral("eu")});
     m_data->add(QStringLiteral("two"), QStringLiteral("10.0.0.5"), {QStringLiteral("eu")});
     show();
-    auto *search = part<QLineEdit>("connections.search");
-    search->setText(QStringLiteral("EU 0.0.5"));
+    m_page->filter(QStringLiteral("EU 0.0.5"));
     QCOMPARE(model()->shownCount(), 1);
     QCOMPARE(model()->bestMatch().data().toString(), QStringLiteral("two"));
-    search->setText(QStringLiteral("nowhere"));
+    m_page->filter(QStringLiteral("nowhere"));
     QVERIFY(m_window->findChild<EmptyView *>()->isVisible());
-    QVERIFY(search->isEnabled());
 }
 
 void TestConnectionsPage::twoHundredConnectionsAreSearched()
@@ -168,9 +168,9 @@ void TestConnectionsPage::twoHundredConnectionsAreSearched()
     qint64 slowest = 0;
     QElapsedTimer timer;
     const QString typed = QStringLiteral("cluster 17");
-    for (const QChar character : typed) {
+    for (qsizetype size = 1; size <= typed.size(); ++size) {
         timer.start();
-        QTest::keyClick(part<QLineEdit>("connections.search"), character.toLatin1());
+        m_page->filter(typed.left(size));
         tree()->grab();
         slowest = std::max(slowest, timer.elapsed());
     }
@@ -334,9 +334,9 @@ void TestConnectionsPage::closedFoldersStayClosedOverAChange()
     tree()->collapse(model()->indexOfFolder(folder));
     m_data->add(QStringLiteral("two"), QStringLiteral("b"), folder);
     QVERIFY(!tree()->isExpanded(model()->indexOfFolder(folder)));
-    part<QLineEdit>("connections.search")->setText(QStringLiteral("one"));
+    m_page->filter(QStringLiteral("one"));
     QVERIFY(tree()->isExpanded(model()->indexOfFolder(folder))); // what was found must be seen
-    part<QLineEdit>("connections.search")->clear();
+    m_page->filter({});
     QVERIFY(!tree()->isExpanded(model()->indexOfFolder(folder)));
 }
 
@@ -350,8 +350,8 @@ void TestConnectionsPage::closedFoldersAreToldOf()
     QCOMPARE(changed.size(), 1);
     const QStringList closed = m_page->closedFolders();
     QCOMPARE(closed.size(), 1);
-    part<QLineEdit>("connections.search")->setText(QStringLiteral("one"));
-    part<QLineEdit>("connections.search")->clear();
+    m_page->filter(QStringLiteral("one"));
+    m_page->filter({});
     QCOMPARE(changed.size(), 1); // a filter opens and closes nothing
     tree()->expand(model()->indexOfFolder(folder));
     QCOMPARE(changed.size(), 2);
@@ -489,8 +489,8 @@ void TestConnectionsPage::recentItemsOpenButCannotBeEdited()
                        {RecentItem::Kind::File, u"/b/monday.db"_s, u"monday.db"_s}});
     QCOMPARE(names(), QStringList({u"Recent addresses"_s, u"Recent files"_s}));
     const QSignalSpy opened(m_page, &ConnectionsPage::recentOpened);
-    part<QLineEdit>("connections.search")->setText(u"mon"_s);
-    QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Return);
+    m_page->filter(u"mon"_s);
+    m_page->openSelected();
     QCOMPARE(opened.value(0).value(0).toString(), u"/b/monday.db"_s);
     for (const char *action : {"edit", "rename", "delete"})
         QVERIFY2(!part<QAction>(action)->isEnabled(), action);

@@ -191,8 +191,8 @@ void TestMainWindow::menusFollowTheTab()
             found += one->isSeparator() ? QStringLiteral("-") : ActionRegistry::plainTextOf(one);
         return found.join(u'|');
     };
-    QCOMPARE(entries(0), QStringLiteral("Open Connection…|Open File…|Open Playground|-|Close Tab|"
-                                        "Restore Tabs at Startup|-|Quit"));
+    QCOMPARE(entries(0), QStringLiteral("New Connection…|Open Connection…|Open File…|Open Playground|-|"
+                                        "Close Tab|Restore Tabs at Startup|-|Quit"));
     QVERIFY(!menus[4]->isEnabled()); // there is no cluster
     addSession();
     QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"

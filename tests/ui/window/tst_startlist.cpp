@@ -16,12 +16,15 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QApplication>
 #include <QDialog>
 #include <QDir>
 #include <QDropEvent>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
+#include <QMenuBar>
 #include <QMimeData>
 #include <QTabWidget>
 #include <QTcpServer>
@@ -151,6 +154,24 @@ class TestStartList : public QObject
         QCoreApplication::sendEvent(m_run->window, &drops);
     }
 
+    /// Sends each key to where the focus is at that moment.
+    void type(const QString &text) const
+    {
+        for (const QChar character : text)
+            QTest::keyClick(QApplication::focusWidget(), character.toLatin1());
+    }
+
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) const
+    {
+        QTest::keyClick(QApplication::focusWidget(), key, modifiers);
+    }
+
+    [[nodiscard]] bool activate() const
+    {
+        m_run->window->activateWindow();
+        return QTest::qWaitForWindowActive(m_run->window);
+    }
+
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ProgramRun> m_run;
 
@@ -162,6 +183,99 @@ private slots:
     }
 
     void cleanup() { m_run.reset(); }
+
+    void enterOpensWhatTheNoteNames_data()
+    {
+        QTest::addColumn<QString>("note");
+        QTest::addColumn<QString>("opened"); // a name, or an address
+        QTest::addColumn<int>("shown");
+        const auto row = [](const char *typed, const char *note, const char *opened, int shown) {
+            QTest::newRow(typed) << QString::fromUtf8(note) << QString::fromUtf8(opened) << shown;
+        };
+        row("pay", "Enter opens “payments”.", "payments", 1);
+        row("ments 0.0.1", "Enter opens “payments”.", "payments", 1);
+        row("lab.eu", "Enter opens “lab.eu”.", "lab.eu", 1);
+        row("127.0.0.1:3", "Enter connects to 127.0.0.1:3.", "127.0.0.1:3", 0);
+        row("127.0.0.1:1", "Enter connects to 127.0.0.1:1.", "127.0.0.1:1", 1); // begins that of payments
+        row("http://127.0.0.1:12", "Enter connects to 127.0.0.1:12.", "127.0.0.1:12", 1);
+        row("127.0.0.1:3/etcd", "Found: 127.0.0.1:3, the base path /etcd", "127.0.0.1:3/etcd", 2);
+        row("etcdctl --endpoints 127.0.0.1:3", "Found: 127.0.0.1:3", "127.0.0.1:3", 2);
+    }
+
+    void enterOpensWhatTheNoteNames()
+    {
+        QFETCH(QString, note);
+        QFETCH(QString, opened);
+        QFETCH(int, shown);
+        save({at(u"payments"_s, 12), at(u"lab.eu"_s, 2)});
+        start({u"--profile"_s, u"lab.eu"_s});
+        START_SOON(view() && activate());
+        press(Qt::Key_O, Qt::ControlModifier);
+        QVERIFY(!m_run->connections()->selectionModel()->hasSelection());
+        type(QString::fromLatin1(QTest::currentDataTag()));
+        QCOMPARE(part<QLabel>("start.hint")->text(), note);
+        QCOMPARE(rows().size(), shown);
+        press(Qt::Key_Return);
+        START_SOON(view());
+        const SessionSettings &settings = view()->session().settings();
+        QCOMPARE(settings.profile.isNull() ? settings.endpoints.current().authority() + settings.basePath
+                                           : settings.name,
+                 opened);
+    }
+
+    void theKeyboardMovesBetweenFieldAndList()
+    {
+        save({at(u"payments"_s, 12), at(u"lab"_s, 2)});
+        start();
+        QVERIFY(activate());
+        auto *const field = part<QLineEdit>("start.endpoint");
+        const auto note = [this] { return part<QLabel>("start.hint")->text(); };
+        type(u"127.0.0.1:2"_s);
+        press(Qt::Key_Down);
+        QVERIFY(m_run->connections()->hasFocus());
+        QCOMPARE(note(), u"Enter opens “lab”."_s);
+        press(Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(field->selectedText(), u"127.0.0.1:2"_s);
+        press(Qt::Key_Escape);
+        QVERIFY(rows().size() == 2 && note().startsWith(u"Find a connection"));
+        press(Qt::Key_Down);
+        type(u"la"_s);
+        QVERIFY(field->hasFocus() && field->text() == u"la" && rows().size() == 1);
+
+        // The address of a row's name is not that row.
+        field->setText(u"https://lab"_s);
+        QVERIFY2(note().startsWith(u"Enter connects to lab:2379"), qPrintable(note()));
+        field->setText(u"lab"_s);
+        press(Qt::Key_F4);
+        QVERIFY(part<QDialog>("form"));
+    }
+
+    void newConnectionIsInTheFileMenuAndThePaletteOfEveryTab()
+    {
+        save({at(u"lab"_s, 2)});
+        start({u"--profile"_s, u"lab"_s});
+        START_SOON(view());
+        for (const bool isOnStartPage : {false, true}) {
+            if (isOnStartPage)
+                m_run->window->showStartPage();
+            QAction *const entry = m_run->window->menuBar()->actions().at(0)->menu()->actions().at(0);
+            QCOMPARE(entry->text(), u"&New Connection…"_s);
+            QCOMPARE(entry->shortcut().toString(), isOnStartPage ? u"Ctrl+N"_s : QString());
+            entry->trigger();
+            QVERIFY(part<QDialog>("form"));
+            part<QDialog>("form")->reject();
+
+            QVERIFY(activate());
+            press(Qt::Key_K, Qt::ControlModifier);
+            type(u"new conn"_s);
+            press(Qt::Key_Return);
+            START_SOON(part<QDialog>("form"));
+            QTest::keyClicks(part("form.endpoints"), u"127.0.0.1:3"_s);
+            const qsizetype before = m_run->window->sessions().size();
+            QTest::keyClick(part("form.endpoints"), Qt::Key_Return);
+            START_SOON(m_run->window->sessions().size() == before + 1);
+        }
+    }
 
     void checkAllWaitsForNobodyAndAsksNothing()
     {
@@ -302,6 +416,7 @@ private slots:
         putOnStage(view()->session().firstLink()->keys(), {Write::create("/c", "staged")});
         m_run->window->showStartPage();
         START_SOON(lists(u"1 staged change"_s));
+        select(u"careful"_s);
         trigger("discardWork");
         part<QAbstractButton>("connections.discard")->click();
         QVERIFY(said().startsWith(u"This work is open in a tab"));

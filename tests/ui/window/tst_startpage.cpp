@@ -30,6 +30,8 @@ private slots:
     void emptyFieldOpensTheAddressItShows();
     void severalMembersAreOneCluster();
     void theOlderPortIsTriedWhereNoneWasTyped();
+    void aPathIsTheBasePathUnlessEtcdServesIt_data();
+    void aPathIsTheBasePathUnlessEtcdServesIt();
     void aLinkIsDescribedAndHandedOn();
     void anEtcdctlLineIsUnderstood();
     void aLongNoteLeavesTheFieldInSight();
@@ -104,6 +106,43 @@ void TestStartPage::theOlderPortIsTriedWhereNoneWasTyped()
     QCOMPARE(m_opened->size(), 1);
     QCOMPARE(m_opened->at(0).at(0).value<EndpointSet>().size(), 2);
     QCOMPARE(m_opened->at(0).at(1).value<QList<QUrl>>(), QList<QUrl>{QUrl(QStringLiteral("http://a:4001"))});
+}
+
+void TestStartPage::aPathIsTheBasePathUnlessEtcdServesIt_data()
+{
+    QTest::addColumn<QString>("endpoint");
+    QTest::addColumn<QString>("basePath");
+    const auto row = [](const char *typed, const char *endpoint, const char *basePath) {
+        QTest::newRow(typed) << QString::fromLatin1(endpoint) << QString::fromLatin1(basePath);
+    };
+    row("https://host/etcd/client", "https://host:443", "/etcd/client");
+    row("http://[::1]/etcd/", "http://[::1]:80", "/etcd");
+    row("host/etcd", "http://host:2379", "/etcd");
+    row("http://a:1/etcd, http://b:1/etcd", "http://a:1", "/etcd");
+    row("http://ann:p/w@a:1/etcd", "http://a:1", "/etcd");
+    row("http://a:1/etcd/v2/keys/app/version?recursive=true", "http://a:1", "/etcd");
+    row("http://a:1/health/etcd/version", "http://a:1", "/health/etcd");
+    row("http://a:1/v2x", "http://a:1", "/v2x");
+    for (const char *own :
+         {"a:1/v2/keys/b", "a:1/version", "http://a:1/health?serializable=true", "a:1/v3", "a:1/v3/kv/range",
+          "a:1/v3beta/watch", "a:1/metrics", "a:1/readyz/linearizable_read"})
+        row(own, "http://a:1", "");
+}
+
+void TestStartPage::aPathIsTheBasePathUnlessEtcdServesIt()
+{
+    QFETCH(QString, endpoint);
+    QFETCH(QString, basePath);
+    Profile way;
+    connect(m_page.get(), &StartPage::commandRequested, this,
+            [&way](const ProfileImport &read) { way = read.profile; });
+    m_field->setText(QString::fromLatin1(QTest::currentDataTag()));
+    const QString note = part<QLabel>("start.hint")->text();
+    QVERIFY2(note.contains(u"base path "_s + basePath) == !basePath.isEmpty(), qPrintable(note));
+    QTest::keyClick(m_field, Qt::Key_Return);
+    QCOMPARE(way.basePath, basePath);
+    QVERIFY(!way.endpoints.isEmpty());
+    QCOMPARE(EndpointSet::parse(way.endpoints)->current(), QUrl(endpoint));
 }
 
 void TestStartPage::aLinkIsDescribedAndHandedOn()
@@ -200,7 +239,7 @@ void TestStartPage::wrongAddressIsExplainedInPlace_data()
     QTest::addColumn<QString>("typed");
     QTest::newRow("scheme") << QStringLiteral("ftp://a");
     QTest::newRow("port") << QStringLiteral("a:99999");
-    QTest::newRow("path") << QStringLiteral("http://a/b");
+    QTest::newRow("path") << QStringLiteral("http://a/../b");
     QTest::newRow("mixed") << QStringLiteral("http://a,https://b");
 }
 
@@ -272,6 +311,8 @@ void TestStartPage::connectionsTakeTheSpaceAndTheKeyboard()
     QTRY_VERIFY(list->isVisible() && list->height() > m_page->height() / 2);
     QVERIFY(m_field->isVisible() && !part<QWidget>("connections.link.create")->isVisible());
     m_page->focusFirst();
+    QVERIFY(m_field->hasFocus());
+    QTest::keyClick(m_field, Qt::Key_Down);
     QVERIFY(list->hasFocus());
 }
 
