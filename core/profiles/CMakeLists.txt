@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   addresslist.cpp
   addresslist.h
+  certificatesearch.cpp
+  certificatesearch.h
   commandreader.cpp
   commandreader.h
   environment.h

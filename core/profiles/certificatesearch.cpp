@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/certificatesearch.h"
+
+#include "core/base/filepaths.h"
+#include "core/net/tlschain.h"
+#include "core/net/tlsder.h"
+#include "core/net/tlsfile.h"
+#include "core/net/tlskey.h"
+
+#include <QDateTime>
+#include <QDirIterator>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <openssl/x509v3.h>
+
+namespace etcdscope {
+
+namespace {
+
+using FoundClient = CertificateSearch::Client;
+
+/// False if there are too many entries. `seen` counts them.
+bool listFolder(const QString &folder, const QString &top, int levels, int &seen, QStringList &files)
+{
+    for (QDirIterator entries(folder, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot); entries.hasNext();) {
+        const QFileInfo entry = entries.nextFileInfo();
+        if (++seen > CertificateSearch::maxFiles)
+            return false;
+        if (!isPathInside(entry.canonicalFilePath(), top))
+            continue;
+        if (entry.isFile())
+            files += entry.filePath();
+        else if (entry.isDir() && levels > 0 && !listFolder(entry.filePath(), top, levels - 1, seen, files))
+            return false;
+    }
+    return true;
+}
+
+std::optional<QStringList> filesAmong(const QStringList &paths)
+{
+    constexpr int levels = 2;
+    QStringList files;
+    int seen = 0;
+    for (const QString &path : paths) {
+        const QFileInfo named(path);
+        if (++seen > CertificateSearch::maxFiles ||
+            (named.isDir() && !listFolder(path, named.canonicalFilePath(), levels, seen, files)))
+            return std::nullopt;
+        if (named.isFile())
+            files += path;
+    }
+    files.sort();
+    files.removeDuplicates();
+    return files;
+}
+
+struct CertificateRoles
+{
+    bool isAuthority = false;
+    bool isForClients = false;
+    bool isForServers = false;
+};
+
+CertificateRoles rolesOf(const QSslCertificate &certificate)
+{
+    const auto decoded = fromDer<d2i_X509, X509_free>(certificate.toDer());
+    if (!decoded)
+        return {};
+    const uint32_t usage = X509_get_extended_key_usage(decoded.get());
+    return {.isAuthority = X509_check_ca(decoded.get()) != 0,
+            .isForClients = (usage & (XKU_SSL_CLIENT | XKU_ANYEKU)) != 0,
+            .isForServers = (usage & (XKU_SSL_SERVER | XKU_ANYEKU)) != 0};
+}
+
+bool isAuthorityCertificate(const QSslCertificate &certificate)
+{
+    return rolesOf(certificate).isAuthority;
+}
+
+/// "client" for client.crt, client.key and client-key.pem, with the folder.
+QString pairNameOf(const QString &path)
+{
+    static const QRegularExpression ending(QStringLiteral("([-_.](key|cert|crt))?\\.\\w+$"));
+    return QString(path).remove(ending);
+}
+
+/// Narrows `items` to those that are preferred, if there are any.
+template<class T, class Test> void prefer(QList<T> &items, const Test &isPreferred)
+{
+    if (std::ranges::any_of(std::as_const(items), isPreferred))
+        items.removeIf([&isPreferred](const T &item) { return !isPreferred(item); });
+}
+
+/// The first of `authorities` that has signed the chain.
+QString issuerFileOf(const QList<QSslCertificate> &chain, const QList<TlsFile> &authorities)
+{
+    for (const TlsFile &file : authorities) {
+        for (const QSslCertificate &link : chainOf(chain.value(0), chain, file.certificates)) {
+            if (file.certificates.contains(link))
+                return file.path;
+        }
+    }
+    return {};
+}
+
+/// The public half of an encrypted key is not known, so its name has to match instead.
+QString keyFileOf(const QSslCertificate &certificate, const TlsFile &own, const QList<TlsFile> &files)
+{
+    QList<TlsFile> holders = files;
+    holders.removeIf([&](const TlsFile &file) {
+        if (file.isLocked() && !file.isPkcs12)
+            return pairNameOf(file.path) != pairNameOf(own.path);
+        return std::ranges::all_of(file.keys, [&certificate](const QSslKey &key) {
+            return certificatesOfKey(key, {certificate}).isEmpty();
+        });
+    });
+    prefer(holders, [&own](const TlsFile &file) { return pairNameOf(file.path) == pairNameOf(own.path); });
+    return holders.value(0).path;
+}
+
+QList<FoundClient> clientsAmong(const QList<TlsFile> &files, const QList<TlsFile> &authorities)
+{
+    QList<FoundClient> clients;
+    for (const TlsFile &file : files) {
+        if (file.isPkcs12 && file.isLocked() && file.certificates.isEmpty())
+            clients += FoundClient{.certificateFile = file.path, .keyFile = file.path};
+        const auto own = std::ranges::find_if_not(file.certificates, isAuthorityCertificate);
+        if (own == file.certificates.end() ||
+            std::ranges::count(std::as_const(clients), *own, &FoundClient::certificate) > 0)
+            continue;
+        const auto isOfAuthority = [&own](const TlsFile &authority) {
+            return authority.certificates.first().publicKey() == own->publicKey() &&
+                   !own->publicKey().isNull();
+        };
+        const CertificateRoles roles = rolesOf(*own);
+        clients += FoundClient{.certificateFile = file.path,
+                               .keyFile = std::ranges::any_of(authorities, isOfAuthority)
+                                              ? QString()
+                                              : keyFileOf(*own, file, files),
+                               .authorityFile = issuerFileOf(QList{*own} + file.certificates, authorities),
+                               .certificate = *own,
+                               .isForClientsOnly = roles.isForClients && !roles.isForServers};
+    }
+    return clients;
+}
+
+} // namespace
+
+CertificateSearch CertificateSearch::in(const QStringList &paths, const QList<QSslCertificate> &serverChain)
+{
+    constexpr qint64 largest = qint64(256) * 1024; // bytes; a folder may hold a snapshot too
+    const std::optional<QStringList> names = filesAmong(paths);
+    if (!names)
+        return {.hasTooManyFiles = true};
+    QList<TlsFile> files;
+    QList<TlsFile> authorities;
+    for (const QString &name : *names) {
+        if (!paths.contains(name) && QFileInfo(name).size() > largest)
+            continue;
+        const TlsFile file = readTlsFile(name, {});
+        const bool isAuthority =
+            !file.certificates.isEmpty() && std::ranges::all_of(file.certificates, isAuthorityCertificate);
+        // A file with a CA and a key has that CA's key.
+        if (!isAuthority || (file.keys.isEmpty() && !file.keyError))
+            (isAuthority ? authorities : files) += file;
+    }
+
+    CertificateSearch found{.authorityFile = issuerFileOf(serverChain, authorities),
+                            .clients = clientsAmong(files, authorities)};
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const auto preferKnown = [&found](const auto &isPreferred) {
+        prefer(found.clients,
+               [&](const FoundClient &one) { return one.certificate.isNull() || isPreferred(one); });
+    };
+    found.clients.removeIf([&serverChain](const FoundClient &one) {
+        return one.keyFile.isEmpty() && one.certificate == serverChain.value(0);
+    });
+    prefer(found.clients, [](const FoundClient &one) { return !one.keyFile.isEmpty(); });
+    preferKnown([](const FoundClient &one) { return rolesOf(one.certificate).isForClients; });
+    if (!found.authorityFile.isEmpty())
+        preferKnown([&found](const FoundClient &one) { return one.authorityFile == found.authorityFile; });
+    preferKnown([&now](const FoundClient &one) { return one.certificate.expiryDate() > now; });
+    preferKnown([&serverChain](const FoundClient &one) { return one.certificate != serverChain.value(0); });
+    std::ranges::stable_sort(found.clients, std::greater(), &FoundClient::isForClientsOnly);
+
+    if (found.authorityFile.isEmpty() && authorities.size() == 1)
+        found.authorityFile = authorities.first().path;
+    if (!found.authorityFile.isEmpty()) {
+        for (FoundClient &client : found.clients)
+            client.authorityFile = found.authorityFile;
+    }
+    return found;
+}
+
+} // namespace etcdscope
