@@ -81,6 +81,15 @@ std::optional<Profile> ProfileServices::productionAt(const SessionSettings &sett
     return std::nullopt;
 }
 
+void ProfileServices::heedProduction(SessionSettings &settings) const
+{
+    if (const auto production = productionAt(settings)) {
+        settings.environment = production->environment;
+        settings.readOnly = settings.readOnly || production->readOnly;
+        settings.keepWork = settings.keepWork && production->keepWork;
+    }
+}
+
 QList<QUuid> ProfileServices::opened() const
 {
     QList<QUuid> ids;

@@ -27,6 +27,8 @@ struct ProfileServices
     /// Returns the production connection that has one of the endpoints in `settings`; std::nullopt when there
     /// is none. Connections whose endpoints come only from DNS are not found.
     [[nodiscard]] std::optional<Profile> productionAt(const SessionSettings &settings) const;
+    /// Gives the settings the environment and the limits of that connection, if there is one.
+    void heedProduction(SessionSettings &settings) const;
 
     ProfileStore store;
     KeychainSecretStore keychain;

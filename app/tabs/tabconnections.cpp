@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/tabconnections.h"
 
+#include "app/connections/profileservices.h"
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
+#include "ui/connections/connectattempt.h"
 #include "ui/connections/connections.h"
 #include "ui/connections/profileform.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/window/connectingpage.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -48,15 +51,27 @@ ProfileSecrets knownSecrets(const SessionSettings &settings, const Profile &now,
     return known;
 }
 
+/// `saved` with those settings of the connecting page that differ between `before` and `after`.
+Profile withChanges(Profile saved, const Profile &before, const Profile &after)
+{
+    const auto take = [&](auto... fields) {
+        ((saved.*fields = before.*fields == after.*fields ? saved.*fields : after.*fields), ...);
+    };
+    take(&Profile::endpoints, &Profile::basePath, &Profile::tls, &Profile::tunnel, &Profile::user,
+         &Profile::usesToken, &Profile::api, &Profile::transport);
+    return saved;
+}
+
 } // namespace
 
-TabConnections::TabConnections(MainWindow &window, Connections &connections)
+TabConnections::TabConnections(MainWindow &window, ProfileServices &profiles)
     : m_window(window)
-    , m_connections(connections)
+    , m_profiles(profiles)
+    , m_connections(profiles.connections)
 {
-    connect(&connections.store(), &ProfileStore::profileChanged, this,
+    connect(&m_connections.store(), &ProfileStore::profileChanged, this,
             [this](const QUuid &id) { note(id, {}); });
-    connect(&connections, &Connections::changed, this,
+    connect(&m_connections, &Connections::changed, this,
             [this](const QUuid &id, const ProfileSecrets &typed, bool opens) {
                 note(id, {typed, opens, true});
             });
@@ -79,15 +94,19 @@ void TabConnections::treatAsProduction(SessionView *view)
     careful.environment.kind = Environment::Kind::Production;
     careful.readOnly = true;
     careful.keepWork = false;
-    if (!store.replace(careful)) {
-        Profile openedWith = inUse;
-        openedWith.id = store.add(careful);
-        emit addressSaved(view);
-        attach(view, openedWith);
-        view->setKept(true);
-        note(openedWith.id, {}); // if the user keeps this tab open, it offers to open again
+    if (store.replace(careful)) {
+        openAnew(view, {});
+        return;
     }
-    openAnew(view, {});
+    careful.id = QUuid::createUuid();
+    m_connections.save(careful, {},
+                       [this, view = QPointer(view)](const Profile &saved, const ProfileSecrets &) {
+                           if (!view)
+                               return;
+                           link(view, saved.id);
+                           note(saved.id, {}); // if the user keeps this tab open, it offers to open again
+                           openAnew(view, {});
+                       });
 }
 
 QUuid TabConnections::idOf(SessionView *view) const
@@ -98,21 +117,84 @@ QUuid TabConnections::idOf(SessionView *view) const
 
 void TabConnections::save(SessionView *view)
 {
-    const Profile inUse = profileOf(view->session().settings());
-    ProfileForm *const form = m_connections.create(inUse, &m_window);
-    form->takeSecrets(knownSecrets(view->session().settings(), inUse, {}));
+    const bool isEditing = !view->session().firstLink() || view->connecting().attempt().isLockedOut();
+    const Profile shown = isEditing ? view->connecting().profile() : profileOf(view->session().settings());
+    ProfileForm *const form = m_connections.create(
+        shown, &m_window, [this, view = QPointer(view)](const Profile &saved, const ProfileSecrets &typed) {
+            if (!view)
+                return;
+            link(view, saved.id);
+            view->offerToOpenAgain(profileTitle(saved)); // in case the user cancels a question for a password
+            openAnew(view, typed);
+        });
+    form->takeSecrets(knownSecrets(view->session().settings(), shown,
+                                   isEditing ? view->connecting().typedSecrets() : ProfileSecrets()));
     form->hideSaveAndOpen();
-    connect(form, &ProfileForm::saved, view,
-            [this, view, inUse](const Profile &saved, const ProfileSecrets &typed) {
-                Profile openedWith = inUse;
-                openedWith.id = saved.id;
-                emit addressSaved(view);
-                attach(view, openedWith);
-                view->setKept(true);
-                view->offerToOpenAgain(
-                    profileTitle(saved)); // in case the user cancels a question for a password
-                openAnew(view, typed);
-            });
+}
+
+void TabConnections::edit(SessionView *view)
+{
+    const auto saved = m_connections.store().profile(idOf(view));
+    if (!saved)
+        return save(view);
+    ProfileForm *const form = m_connections.edit(saved->id, &m_window);
+    const Profile typed =
+        withChanges(*saved, profileOf(view->session().settings()), view->connecting().profile());
+    if (typed != *saved)
+        form->take(typed, {});
+    form->takeSecrets(view->connecting().typedSecrets());
+}
+
+void TabConnections::adopt(SessionView *view, SessionSettings settings, bool saves)
+{
+    const auto saved = m_connections.store().profile(idOf(view));
+    if (!saved && !saves)
+        return connectWith(view, settings);
+    if (!saved)
+        m_profiles.heedProduction(settings);
+    Profile profile = profileOf(settings);
+    ProfileSecrets secrets = view->connecting().typedSecrets();
+    if (saved) {
+        profile = withChanges(*saved, profileOf(view->session().settings()), profile);
+        attach(view, profile); // this tab need not be told of the change
+    } else {
+        profile.id = QUuid::createUuid();
+        secrets = knownSecrets(settings, profile, {});
+    }
+    settings.profile = profile.id;
+    m_connections.save(profile, secrets,
+                       [this, view = QPointer(view), settings](const Profile &kept, const ProfileSecrets &) {
+                           if (view && idOf(view) != kept.id)
+                               link(view, kept.id);
+                           if (view)
+                               connectWith(view, settings);
+                       });
+}
+
+void TabConnections::connectWith(SessionView *view, const SessionSettings &settings)
+{
+    Session &session = view->session();
+    SessionSettings signedIn = session.settings();
+    signedIn.login = settings.login;
+    if (profileOf(signedIn) != profileOf(settings) || signedIn.profile != settings.profile) {
+        emit replacementReady(view, settings);
+        return;
+    }
+    if (session.firstLink() && !view->connecting().attempt().isLockedOut())
+        return;
+    view->setLogin(settings.login);
+    session.setKeyPassphrase(settings.keyPassphrase);
+    session.setProxyPassword(settings.proxyPassword);
+    session.open();
+}
+
+void TabConnections::link(SessionView *view, const QUuid &id)
+{
+    Profile openedWith = profileOf(view->session().settings());
+    openedWith.id = id;
+    emit addressSaved(view);
+    attach(view, openedWith);
+    view->setKept(true);
 }
 
 void TabConnections::attach(SessionView *view, const Profile &openedWith)
@@ -128,8 +210,11 @@ void TabConnections::attach(SessionView *view, const Profile &openedWith)
 void TabConnections::answer(SessionView *view)
 {
     const auto settings = [view]() -> const SessionSettings & { return view->session().settings(); };
-    connect(view, &SessionView::diagnosisRequested, this,
-            [this, view, settings] { m_connections.diagnose(idOf(view), settings(), &m_window); });
+    ConnectingPage &page = view->connecting();
+    page.setConnections(m_connections);
+    connect(&page, &ConnectingPage::settingsRequested, this, [this, view] { edit(view); });
+    connect(&page, &ConnectingPage::worked, this,
+            [this, view](const SessionSettings &tried, bool saves) { adopt(view, tried, saves); });
     connect(view, &SessionView::loginRequested, this, [this, view, settings] {
         m_connections.askPassword(settings(), &m_window,
                                   [view = QPointer<SessionView>(view)](const Login &login) {
@@ -137,15 +222,6 @@ void TabConnections::answer(SessionView *view)
                                           view->setLogin(login);
                                   });
     });
-    connect(view, &SessionView::secretRequested, this, [this, view, settings](SecretKind kind) {
-        m_connections.askSecret(kind, settings(), &m_window,
-                                [view = QPointer<SessionView>(view), kind](const QString &secret) {
-                                    if (view)
-                                        view->setSecret(kind, secret);
-                                });
-    });
-    connect(view, &SessionView::editRequested, this,
-            [this, view] { m_connections.edit(idOf(view), &m_window); });
     connect(view, &SessionView::keepRequested, this, [this, view] { save(view); });
 }
 
@@ -179,7 +255,8 @@ void TabConnections::look()
         if (opensTheSame(inUse, *now) && isEmpty(change->typed))
             continue;
         const bool isStopped = view->session().state() == Session::State::Closed;
-        if (view->session().firstLink() || (isStopped && !change->isOurs))
+        const bool isUp = view->session().firstLink() && !view->connecting().attempt().isLockedOut();
+        if (isUp || (isStopped && !change->isOurs))
             view->offerToOpenAgain(view->session().settings().profile.isNull() ? profileTitle(*now)
                                                                                : QString());
         else if (!change->opens)

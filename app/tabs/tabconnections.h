@@ -12,6 +12,7 @@ namespace etcdscope {
 class Connections;
 class MainWindow;
 class SessionView;
+struct ProfileServices;
 struct SessionSettings;
 
 /// Connects the tabs with the saved connections from which they were opened. It answers the requests of a
@@ -26,7 +27,7 @@ class TabConnections final : public QObject
 
 public:
     /// Both are borrowed and must outlive this object.
-    TabConnections(MainWindow &window, Connections &connections);
+    TabConnections(MainWindow &window, ProfileServices &profiles);
 
     /// Call this for every session that is shown.
     void follow(SessionView *view);
@@ -52,6 +53,13 @@ private:
     void attach(SessionView *view, const Profile &openedWith);
     /// Shows the form for a tab that was opened by address, and then opens the saved connection in its place.
     void save(SessionView *view);
+    void edit(SessionView *view);
+    /// Takes over the settings with which the connecting page has reached the cluster.
+    void adopt(SessionView *view, SessionSettings settings, bool saves);
+    /// Changes the secrets of the tab's session if that is enough, and otherwise replaces it.
+    void connectWith(SessionView *view, const SessionSettings &settings);
+    /// Makes the saved connection `id` that of a tab that was opened by address.
+    void link(SessionView *view, const QUuid &id);
     /// The saved connection of the tab; null = it has none.
     [[nodiscard]] QUuid idOf(SessionView *view) const;
     void note(const QUuid &id, const Change &change);
@@ -59,6 +67,7 @@ private:
     void openAnew(SessionView *view, const ProfileSecrets &typed);
 
     MainWindow &m_window;
+    ProfileServices &m_profiles;
     Connections &m_connections;
     QHash<const QObject *, Profile> m_openedWith; // by view
     QHash<QUuid, Change> m_changes;               // still to be handled

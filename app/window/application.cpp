@@ -27,6 +27,7 @@
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
+#include "ui/connections/connectattempt.h"
 #include "ui/connections/connectionfinder.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/keys/keysworkspace.h"
@@ -37,6 +38,7 @@
 #include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/widgets/palette.h"
+#include "ui/window/connectingpage.h"
 #include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
@@ -99,7 +101,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(&m_profiles->connections, &Connections::sessionRequested, this,
             [this](const SessionSettings &requested) { openSettings(requested, Prompting::Allowed); });
     connect(&m_profiles->connections, &Connections::problemFound, this, &Application::tellOfConnections);
-    m_tabs = std::make_unique<TabConnections>(*m_window, m_profiles->connections);
+    m_tabs = std::make_unique<TabConnections>(*m_window, *m_profiles);
     connect(m_tabs.get(), &TabConnections::replacementReady, this, &Application::replaceSession);
     connect(m_dialogs.get(), &ProgramDialogs::settingsChanged, this, &Application::applyStorageSettings);
     connect(&m_profiles->store, &ProfileStore::profileChanged, this, &Application::applyStorageSettings);
@@ -251,15 +253,9 @@ void Application::openUnsaved(const Profile &way, const std::optional<QString> &
     });
 }
 
-/// Whichever way one comes to production, it is treated as such.
 SessionView *Application::openByAddress(SessionSettings settings, Prompting prompting)
 {
     const auto production = m_profiles->productionAt(settings);
-    if (production) {
-        settings.environment = production->environment;
-        settings.readOnly = settings.readOnly || production->readOnly;
-        settings.keepWork = settings.keepWork && production->keepWork;
-    }
     SessionView *view = showSession(makeSession(std::move(settings), prompting));
     m_startList->follow(*view);
     if (production)
@@ -376,8 +372,8 @@ void Application::openSettings(const SessionSettings &settings, Prompting prompt
     const auto views = m_window->sessions();
     const auto failing = std::ranges::find_if(views, [&](SessionView *view) {
         const Session &session = view->session();
-        return !session.firstLink() && !settings.profile.isNull() &&
-               session.settings().profile == settings.profile;
+        return (!session.firstLink() || view->connecting().attempt().isLockedOut()) &&
+               !settings.profile.isNull() && session.settings().profile == settings.profile;
     });
     SessionView *const replaced = isAwaited || failing == views.end() ? nullptr : *failing;
     SessionView *view = showSession(makeSession(settings, prompting), replaced);
@@ -403,6 +399,8 @@ void Application::replaceSession(SessionView *view, const SessionSettings &setti
         const QJsonObject states = view->workspaceStates(); // with the watches
         SessionView *const again = showSession(makeSession(settings), view);
         again->restoreWorkspaces(states);
+        if (settings.profile.isNull())
+            m_startList->rememberAddress(again->session());
         m_startList->follow(*again);
     });
 }
@@ -563,6 +561,8 @@ void Application::failErrand(const QString &text, const QString &details)
 
 std::unique_ptr<Session> Application::makeSession(SessionSettings settings, Prompting prompting) const
 {
+    if (settings.profile.isNull())
+        m_profiles->heedProduction(settings);
     settings.keepWork = settings.keepWork && m_dialogs->settings().keepWork;
     auto session = std::make_unique<Session>(std::move(settings));
     if (session->tunnel() && !m_commandLine.runsAnErrand()) {

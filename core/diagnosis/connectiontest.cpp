@@ -67,10 +67,11 @@ void ConnectionTest::start()
     Q_ASSERT(!m_running && m_tests.empty());
     m_running = true;
     m_identity = std::make_unique<TlsIdentity>();
-    const bool waitsForFiles = m_settings.tls.isOnSshHost && m_settings.tunnel.isSet();
-    if (!waitsForFiles && !loadIdentity({}))
+    const bool needsTunnel = m_settings.tunnel.isSet() && !m_borrowedTunnel;
+    const bool waitsForFiles = m_settings.tls.isOnSshHost && needsTunnel;
+    if (!waitsForFiles && !loadIdentity(m_borrowedTunnel ? m_borrowedTunnel->files() : RemoteFileContents()))
         return cancel();
-    if (m_settings.tunnel.isSet())
+    if (needsTunnel)
         startTunnel();
     else
         startTests(false);
@@ -92,15 +93,28 @@ bool ConnectionTest::loadIdentity(const RemoteFileContents &remote)
     return true;
 }
 
-void ConnectionTest::startTunnel()
+void ConnectionTest::useTunnel(const Tunnel &running)
 {
-    m_tunnel = makeTunnel(m_settings);
-    const QNetworkProxy gate = m_tunnel->proxy();
+    m_borrowedTunnel = &running;
+    goThrough(running);
+    for (EndpointResult &result : m_results)
+        result.stages[size_t(Stage::Tunnel)].state = State::Passed;
+}
+
+void ConnectionTest::goThrough(const Tunnel &tunnel)
+{
+    const QNetworkProxy gate = tunnel.proxy();
     m_settings.proxy = {.kind = ProxySettings::Kind::Socks5,
                         .host = gate.hostName(),
                         .port = gate.port(),
                         .user = gate.user()};
     m_settings.proxyPassword = gate.password();
+}
+
+void ConnectionTest::startTunnel()
+{
+    m_tunnel = makeTunnel(m_settings);
+    goThrough(*m_tunnel);
     for (EndpointResult &result : m_results)
         result.stages[size_t(Stage::Tunnel)].state = State::Running;
     connect(m_tunnel.get(), &Tunnel::stateChanged, this, &ConnectionTest::followTunnel);
@@ -140,7 +154,7 @@ void ConnectionTest::followTunnel()
 /// as a connection that is refused or closed.
 void ConnectionTest::blameTunnel(EndpointResult &result) const
 {
-    std::optional<TunnelFailure> failure = m_tunnelFailure;
+    std::optional<TunnelFailure> failure = m_borrowedTunnel ? m_borrowedTunnel->failure() : m_tunnelFailure;
     const bool isKubectl = m_settings.tunnel.kind == TunnelSettings::Kind::Kubectl;
     if (!failure && isKubectl && &result != m_results.data())
         failure = {.kind = m_settings.tunnel.kind, .cause = TunnelFailure::Cause::NotForwarded};

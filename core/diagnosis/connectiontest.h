@@ -10,6 +10,7 @@
 #include <QHostAddress>
 #include <QList>
 #include <QObject>
+#include <QPointer>
 #include <QSslCertificate>
 #include <QTimer>
 #include <QUrl>
@@ -176,6 +177,8 @@ public:
 
     /// Lets the ssh of the tunnel ask questions. Call this before start().
     void setSshAnswerer(std::shared_ptr<SshAnswerer> answerer) { m_answerer = std::move(answerer); }
+    /// Goes through this tunnel, which must be Up, instead of starting another. Call this before start().
+    void useTunnel(const Tunnel &running);
     void start();
     /// Stops the test at once. Running stages become Skipped. finished() is emitted from the event loop.
     void cancel();
@@ -203,6 +206,7 @@ private:
     /// False, with settingsError(), if a file cannot be used.
     [[nodiscard]] bool loadIdentity(const RemoteFileContents &remote);
     void startTunnel();
+    void goThrough(const Tunnel &tunnel);
     void followTunnel();
     void blameTunnel(EndpointResult &result) const;
     void startTests(bool older);
@@ -214,6 +218,7 @@ private:
     std::vector<EndpointResult> m_results;
     std::unique_ptr<TlsIdentity> m_identity;
     std::unique_ptr<Tunnel> m_tunnel; // only while running
+    QPointer<const Tunnel> m_borrowedTunnel;
     std::shared_ptr<SshAnswerer> m_answerer;
     QElapsedTimer m_tunnelClock;
     std::optional<TunnelFailure> m_tunnelFailure;

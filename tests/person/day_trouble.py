@@ -162,7 +162,7 @@ def sign_in_lose_the_server_and_go_on(me):
 
 def sign_in_where_the_keys_would_be(me):
     me.has("key", "1")
-    me.has_to_sign_in(from_the_bar=False)
+    me.has_to_sign_in(at_once=False)
     me.sees("*root*", "label")
     me.compares()
     me.closes_the_window()

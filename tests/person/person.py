@@ -83,15 +83,18 @@ class Person:
         wait_until(lambda: self.window.process.poll() is not None, "the window does not close")
         self.window = None
 
-    def has_to_sign_in(self, from_the_bar=True):
-        """Somebody switches authentication on; the window is opened anew and signs in with a dialog."""
+    def has_to_sign_in(self, at_once=True):
+        """Somebody switches authentication on; the window is opened anew and signs in."""
         self.closes_the_window()
         self.cluster.forbid_strangers()
         self.opens_the_window(live=False)
-        if not from_the_bar:
-            self.clicks("Close", "button")
+        self.sees("*requires a user name*")
+        if at_once:
+            self.clicks("Save this connection")
+        else:
+            self.clicks("Continue Without Signing In")
             self.sees_not("*requires a user name*")
-        self.clicks("Sign In…")
+            self.clicks("Sign In…")
         self.fills("User", "root")
         self.fills("Password", "secret")
         self.presses("Return")

@@ -3,6 +3,14 @@ etcdscope_room(
   SOURCES
   authenticationgroup.cpp
   authenticationgroup.h
+  certificatefields.cpp
+  certificatefields.h
+  connectadvice.cpp
+  connectadvice.h
+  connectattempt.cpp
+  connectattempt.h
+  connectform.cpp
+  connectform.h
   connectionfinder.cpp
   connectionfinder.h
   connections.cpp
@@ -36,16 +44,20 @@ etcdscope_room(
   profiletreemodel.h
   rowstatus.cpp
   rowstatus.h
-  secretinquiry.cpp
-  secretinquiry.h
   secretdialog.cpp
   secretdialog.h
+  secretinquiry.cpp
+  secretinquiry.h
   sshdialog.cpp
   sshdialog.h
   sshinquiry.cpp
   sshinquiry.h
+  stagelist.cpp
+  stagelist.h
   testdialog.cpp
   testdialog.h
+  testreport.cpp
+  testreport.h
   testtext.cpp
   testtext.h
   tlsgroup.cpp

@@ -158,17 +158,17 @@ void Connections::prepareQuietly(const Profile &profile,
     inquiry->start();
 }
 
-ProfileForm *Connections::create(const Profile &filled, QWidget *window)
+ProfileForm *Connections::create(const Profile &filled, QWidget *window, const WithSecrets &saved)
 {
     Profile profile = filled;
     profile.id = QUuid::createUuid(); // before it is kept: secrets are kept by it
-    return showForm(profile, true, window);
+    return showForm(profile, true, window, saved);
 }
 
-void Connections::edit(const QUuid &id, QWidget *window)
+ProfileForm *Connections::edit(const QUuid &id, QWidget *window)
 {
-    if (const auto profile = m_store.profile(id))
-        showForm(*profile, false, window);
+    const auto profile = m_store.profile(id);
+    return profile ? showForm(*profile, false, window) : nullptr;
 }
 
 void Connections::test(const QUuid &id, QWidget *window)
@@ -177,15 +177,18 @@ void Connections::test(const QUuid &id, QWidget *window)
         testProfile(*profile, {}, window, nullptr);
 }
 
-ProfileForm *Connections::showForm(const Profile &profile, bool isNew, QWidget *window)
+ProfileForm *Connections::showForm(const Profile &profile, bool isNew, QWidget *window,
+                                   const WithSecrets &done)
 {
     auto *form = new ProfileForm(profile, isNew ? ProfileForm::Purpose::New : ProfileForm::Purpose::Edit,
                                  m_store.folders(), window);
     connect(form, &ProfileForm::saved, this,
-            [this, isNew, window = QPointer<QWidget>(window)](const Profile &saved,
-                                                              const ProfileSecrets &secrets, bool open) {
+            [this, isNew, done, window = QPointer<QWidget>(window)](
+                const Profile &saved, const ProfileSecrets &secrets, bool open) {
                 forgetForOthers(saved, secrets, [=, this] {
                     keep(saved, secrets, [=, this] {
+                        if (done)
+                            done(saved, secrets);
                         if (open && window)
                             prepare(saved.id, secrets, window, [this](const SessionSettings &settings) {
                                 emit sessionRequested(settings);
@@ -335,11 +338,6 @@ void Connections::testProfile(const Profile &profile, const ProfileSecrets &type
                                 showTest(settings, asked, window, form);
                         });
             });
-}
-
-void Connections::diagnose(const QUuid &id, const SessionSettings &settings, QWidget *window)
-{
-    showTest(settings, m_store.profile(id).value_or(profileOf(settings)), window, nullptr);
 }
 
 void Connections::showTest(const SessionSettings &settings, const Profile &profile, QWidget *window,

@@ -5,10 +5,12 @@
 #include "core/profiles/profilestore.h"
 #include "core/profiles/secretkeeper.h"
 #include "core/profiles/secretremoval.h"
+#include "core/profiles/sshanswerstore.h"
 #include "core/session/session.h"
 #include "ui/connections/formgroup.h"
 #include "ui/connections/secretdialog.h"
 
+#include <QHash>
 #include <functional>
 #include <vector>
 
@@ -29,6 +31,8 @@ class Connections final : public QObject
     Q_DISABLE_COPY_MOVE(Connections)
 
 public:
+    using WithSecrets = std::function<void(const Profile &, const ProfileSecrets &)>;
+
     /// Everything is borrowed and must outlive this object. SecretRemoval uses `settings`. If `resolver` is
     /// null, the system's name servers are asked. The destructor makes the last removal final.
     Connections(ProfileStore &store, SecretKeeper &secrets, QSettings *settings = nullptr,
@@ -59,20 +63,21 @@ public:
     /// tunnel. Calls one of the two functions. `refuse` gets the reason, to follow "Not checked: ".
     void prepareQuietly(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
                         const std::function<void(const QString &)> &refuse);
-    /// Shows the form for a new connection, with the values of `filled`.
-    ProfileForm *create(const Profile &filled, QWidget *window);
-    void edit(const QUuid &id, QWidget *window);
+    /// Shows the form for a new connection, with the values of `filled`. `saved` is called when the
+    /// connection and its secrets are stored.
+    ProfileForm *create(const Profile &filled, QWidget *window, const WithSecrets &saved = {});
+    /// Null when there is no such connection.
+    ProfileForm *edit(const QUuid &id, QWidget *window);
+    /// Saves a new or changed connection without a form. A new one keeps its secrets in the keychain if there
+    /// is one. `saved` is called as for create().
+    void save(const Profile &profile, const ProfileSecrets &secrets, const WithSecrets &saved);
     void test(const QUuid &id, QWidget *window);
-    /// Tests why a session with these settings cannot be opened. `id` is null if the session has no saved
-    /// connection.
-    void diagnose(const QUuid &id, const SessionSettings &settings, QWidget *window);
+    /// The login of the environment if the session may be offered it, and a sentence that says so.
+    [[nodiscard]] std::pair<Login, QString> offeredLogin(const SessionSettings &settings) const;
     /// Asks for the user and password of a session, or for a token, for example because the cluster refused
     /// them. Calls `entered` once, or never if the user cancels.
     void askPassword(const SessionSettings &settings, QWidget *window,
                      const std::function<void(const Login &)> &entered);
-    /// The same for another secret that the session needs to reach the cluster.
-    void askSecret(SecretKind kind, const SessionSettings &settings, QWidget *window,
-                   const std::function<void(const QString &)> &entered);
     /// Makes what answers the questions of ssh for one session or test, over `window`. Answers can be kept
     /// where the connection keeps its passwords, and in memory for a session without a saved connection.
     /// For `first` and `isAttended`, see SshInquiry::restrictPrompts().
@@ -107,10 +112,9 @@ signals:
 
 private:
     using Answered = std::function<void(const SecretDialog &)>;
-    using WithSecrets = std::function<void(const Profile &, const ProfileSecrets &)>;
 
     void tellOfOthers(const QList<QUuid> &contested);
-    ProfileForm *showForm(const Profile &profile, bool isNew, QWidget *window);
+    ProfileForm *showForm(const Profile &profile, bool isNew, QWidget *window, const WithSecrets &done = {});
     /// Deletes the saved password and token if the changed connection would send them to another address, so
     /// that the user is asked. Then calls `proceed`.
     void forgetForOthers(const Profile &changed, const ProfileSecrets &secrets,
@@ -118,6 +122,8 @@ private:
     /// Saves a connection with its secrets. Calls `proceed` when its other secrets have been moved to their
     /// new place.
     void keep(const Profile &profile, const ProfileSecrets &secrets, const std::function<void()> &proceed);
+    void keepSshAnswers(SecretStore &secrets, const QUuid &id, const SshAnswerStore::Changes &changes,
+                        const std::function<void()> &proceed);
     void keepTyped(const Profile &profile, const ProfileSecrets &secrets);
     /// Stores the secrets that the user has just typed, and the place that the user chose for them. Nothing
     /// else of the connection is saved.
@@ -149,6 +155,8 @@ private:
     QList<QStringList> m_removedFolders;
     std::vector<Call<SecretKeeper::Kept>> m_keeping;
     std::vector<Call<std::monostate>> m_keychainCalls;
+    /// The remembered answers with which ssh has logged in for sessions without a saved connection, by host.
+    QHash<QString, SshAnswerStore::Changes> m_sshLogins;
     SecretRemoval m_removal;
     DnsSrvResolver m_systemResolver;
     SrvResolver &m_resolver;

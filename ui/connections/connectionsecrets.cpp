@@ -84,11 +84,49 @@ void Connections::keep(const Profile &profile, const ProfileSecrets &secrets,
         });
         m_keeping.push_back(std::move(call));
         emit kept(profile.id);
-    } else {
-        keepTyped(profile, secrets);
-        emit kept(profile.id);
-        proceed();
+        return;
     }
+    keepTyped(profile, secrets);
+    emit kept(profile.id);
+    const bool isNewTunnel = !before || before->tunnel != profile.tunnel;
+    const SshAnswerStore::Changes answers = m_sshLogins.value(profile.tunnel.farEnd());
+    if (!isNewTunnel || answers.isEmpty() || profile.secretKeeping == Profile::SecretKeeping::AskEachTime)
+        return proceed();
+    const bool usesKeychain = profile.secretKeeping == Profile::SecretKeeping::Keychain;
+    keepSshAnswers(usesKeychain ? m_secrets.keychain() : m_secrets.thisRun(), profile.id, answers, proceed);
+}
+
+void Connections::save(const Profile &profile, const ProfileSecrets &secrets, const WithSecrets &saved)
+{
+    const auto store = [=, this](const Profile &whole) {
+        forgetForOthers(whole, secrets, [=, this] { keep(whole, secrets, [=] { saved(whole, secrets); }); });
+    };
+    if (m_store.profile(profile.id))
+        return store(profile);
+    lookForKeychain(profile, this, [whole = profile, store](const QString &problem) mutable {
+        whole.secretKeeping =
+            problem.isEmpty() ? Profile::SecretKeeping::Keychain : Profile::SecretKeeping::ThisRun;
+        store(whole);
+    });
+}
+
+void Connections::keepSshAnswers(SecretStore &secrets, const QUuid &id,
+                                 const SshAnswerStore::Changes &changes, const std::function<void()> &proceed)
+{
+    std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
+    auto *const store = new SshAnswerStore(secrets, id, this);
+    auto call = store->change(changes);
+    call.then(this, [this, store, proceed](const Result<std::monostate> &changed) {
+        store->deleteLater();
+        if (!changed)
+            emit problemFound(
+                hasCredentialManager
+                    ? tr("The SSH password or passphrase could not be saved in the Credential Manager.")
+                    : tr("The SSH password or passphrase could not be saved in the keychain."),
+                changed.error().toString());
+        proceed();
+    });
+    m_keychainCalls.push_back(std::move(call));
 }
 
 void Connections::keepTyped(const Profile &profile, const ProfileSecrets &secrets)
@@ -145,6 +183,21 @@ void Connections::inquire(const Profile &profile, const ProfileSecrets &typed, S
     inquiry->start();
 }
 
+std::pair<Login, QString> Connections::offeredLogin(const SessionSettings &settings) const
+{
+    const auto saved = m_store.profile(settings.profile);
+    if (!settings.login.user.isEmpty() || (saved ? saved->isFromOthers : settings.isFromOthers))
+        return {};
+    if (const Login known = m_secrets.environmentLogin();
+        !known.user.isEmpty() && settings.login.token.isEmpty())
+        return {known, tr("The user and password come from ETCDCTL_USER and ETCDCTL_PASSWORD. They are "
+                          "only sent to the cluster above.")};
+    if (m_secrets.environmentToken() == settings.login.token)
+        return {};
+    return {{.user = {}, .password = {}, .token = m_secrets.environmentToken()},
+            tr("The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above.")};
+}
+
 void Connections::askPassword(const SessionSettings &settings, QWidget *window,
                               const std::function<void(const Login &)> &entered)
 {
@@ -154,16 +207,13 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
     SecretDialog::Question question{.purpose = SecretDialog::Purpose::SignIn,
                                     .kinds = {SecretKind::Password, SecretKind::Token},
                                     .asksUser = true};
-    const bool isNew = profile.user.isEmpty() && !profile.isFromOthers;
-    const Login known = isNew && !profile.usesToken ? m_secrets.environmentLogin() : Login();
-    if (isNew && known.user.isEmpty() && m_secrets.environmentToken() != settings.login.token)
-        question.offeredToken = m_secrets.environmentToken();
-    if (!known.user.isEmpty())
-        question.remark = tr("The user and password come from ETCDCTL_USER and ETCDCTL_PASSWORD. They are "
-                             "only sent to the cluster above.");
+    const auto [offered, note] = offeredLogin(settings);
+    question.offeredToken = offered.token;
+    if (!offered.user.isEmpty())
+        question.remark = note;
     ask(
         profile, question, window,
-        [known, user = profile.user](SecretDialog &sheet) {
+        [known = offered, user = profile.user](SecretDialog &sheet) {
             sheet.setUser(user.isEmpty() ? known.user : user);
             if (!known.user.isEmpty())
                 sheet.setSecret(SecretKind::Password, known.password);
@@ -182,21 +232,6 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
                 keep(*kept, typed, [] {});
             }
             entered(login);
-        });
-}
-
-void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QWidget *window,
-                            const std::function<void(const QString &)> &entered)
-{
-    ask(
-        m_store.profile(settings.profile).value_or(profileOf(settings)),
-        {.purpose = SecretDialog::Purpose::Open, .kinds = {kind}}, window, [](SecretDialog &) {},
-        [this, kind, id = settings.profile, entered](const SecretDialog &sheet) {
-            const QString secret = sheet.secret(kind);
-            ProfileSecrets typed;
-            placeOf(typed, kind) = secret;
-            keepAnswer(id, typed, sheet.keeping());
-            entered(secret);
         });
 }
 
@@ -223,23 +258,15 @@ std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &set
     // The keychain may take longer than a connection test lives.
     connect(inquiry.get(), &SshInquiry::changesWanted, this,
             [this, id, secrets, keeping, currentKeeping](const SshAnswerStore::Changes &changes) {
-                if (currentKeeping() != keeping)
-                    return;
-                std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
-                auto *const store = new SshAnswerStore(*secrets, id, this);
-                auto call = store->change(changes);
-                call.then(this, [this, store](const Result<std::monostate> &changed) {
-                    store->deleteLater();
-                    if (!changed)
-                        emit problemFound(
-                            hasCredentialManager
-                                ? tr("The SSH password or passphrase could not be saved in the Credential "
-                                     "Manager.")
-                                : tr("The SSH password or passphrase could not be saved in the keychain."),
-                            changed.error().toString());
-                });
-                m_keychainCalls.push_back(std::move(call));
+                if (currentKeeping() == keeping)
+                    keepSshAnswers(*secrets, id, changes, [] {});
             });
+    if (id.isNull()) {
+        connect(inquiry.get(), &SshInquiry::loggedIn, this,
+                [this, host = settings.tunnel.farEnd()](const SshAnswerStore::Changes &remembered) {
+                    m_sshLogins.insert(host, remembered);
+                });
+    }
     return inquiry;
 }
 

@@ -49,7 +49,7 @@ Call<QString> SshInquiry::answer(const SshQuestion &question, bool mayAskUser)
                                 if (!saved || !*saved || question.isRepeated ||
                                     m_refused.contains(question.id))
                                     return ask(question, mayAskUser, bool(saved));
-                                m_sent.insert(question.id);
+                                m_sent.insert(question.id, *saved);
                                 return answered(Result<QString>(**saved));
                             });
 }
@@ -94,8 +94,11 @@ Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool
 void SshInquiry::finish(bool isLoggedIn)
 {
     m_prompting = Prompting::Allowed;
-    m_sent.clear();
+    SshAnswerStore::Changes remembered = std::exchange(m_sent, {});
     const SshAnswerStore::Changes changes = std::exchange(m_changes, {});
+    remembered.insert(changes);
+    if (isLoggedIn)
+        emit loggedIn(remembered);
     if (!isLoggedIn || changes.isEmpty())
         return;
     for (const auto &[id, answer] : changes.asKeyValueRange())

@@ -43,6 +43,8 @@ public:
 signals:
     /// The saved answers should be changed like this.
     void changesWanted(const etcdscope::SshAnswerStore::Changes &changes);
+    /// ssh has logged in. `remembered` are those of its answers that are saved, or are about to be.
+    void loggedIn(const etcdscope::SshAnswerStore::Changes &remembered);
 
 private:
     [[nodiscard]] Call<QString> ask(const SshQuestion &question, bool mayAskUser, bool canSave);
@@ -53,7 +55,7 @@ private:
     const QPointer<QWidget> m_window;
     Prompting m_prompting = Prompting::Allowed; // for the present ssh
     std::function<bool()> m_isAttended;
-    QSet<QString> m_sent;              // ids whose saved answer this ssh has got last
+    SshAnswerStore::Changes m_sent;    // the saved answers that this ssh has got
     QSet<QString> m_refused;           // ids whose saved answer is wrong
     SshAnswerStore::Changes m_changes; // wait for the login
 };

@@ -4,6 +4,7 @@
 #include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
 #include "core/net/unixendpoint.h"
+#include "ui/connections/testreport.h"
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
 #include "ui/text/errortext.h"
@@ -18,7 +19,6 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QLocale>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
 #include <QTreeWidget>
@@ -33,39 +33,6 @@ using State = ConnectionTest::State;
 namespace {
 
 enum Column { NameColumn, StateColumn, TimeColumn, FindingColumn };
-
-StatusDot::State dotOf(State state)
-{
-    switch (state) {
-    case State::Running:
-        return StatusDot::State::Working;
-    case State::Passed:
-        return StatusDot::State::Live;
-    case State::Warned:
-        return StatusDot::State::Stale;
-    case State::Failed:
-        return StatusDot::State::Error;
-    case State::Waiting:
-    case State::Skipped:
-        break;
-    }
-    return StatusDot::State::Idle;
-}
-
-QString nameOf(const ConnectionTest::EndpointResult &result)
-{
-    return result.isOlder ? TestDialog::tr("%1 (port of etcd 0.4, for the v2 API)", "an endpoint")
-                                .arg(endpointText(result.endpoint))
-                          : endpointText(result.endpoint);
-}
-
-QString timeText(qint64 microseconds)
-{
-    if (microseconds <= 0)
-        return {};
-    return TestDialog::tr("%1 ms").arg(
-        QLocale().toString(double(microseconds) / 1000, 'f', microseconds < 9'950 ? 1 : 0));
-}
 
 } // namespace
 
@@ -158,7 +125,7 @@ void TestDialog::begin()
     m_tree->clear();
     m_rows.clear();
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        auto *row = new QTreeWidgetItem(m_tree, {nameOf(result)});
+        auto *row = new QTreeWidgetItem(m_tree, {testedEndpointName(result)});
         row->setFirstColumnSpanned(true);
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
             new QTreeWidgetItem(row, {stageName(TestStage(stage))});
@@ -181,7 +148,7 @@ void TestDialog::refresh()
 {
     const auto &results = m_test->results();
     for (size_t i = 0; i < results.size() && i < m_rows.size(); ++i) {
-        m_rows[i]->setText(NameColumn, nameOf(results[i]));
+        m_rows[i]->setText(NameColumn, testedEndpointName(results[i]));
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
             showStage(m_rows[i]->child(stage), results[i], TestStage(stage));
     }
@@ -193,7 +160,7 @@ void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointR
     const ConnectionTest::StageResult &now = result.stage(stage);
     row->setIcon(StateColumn, StatusDot::icon(dotOf(now.state), *this));
     row->setText(StateColumn, stateText(now.state));
-    row->setText(TimeColumn, timeText(now.microseconds));
+    row->setText(TimeColumn, stageTimeText(now.microseconds));
     row->setTextAlignment(TimeColumn, Qt::AlignRight | Qt::AlignVCenter);
     const bool troubled = now.state == State::Failed || now.state == State::Warned;
     QStringList words;
@@ -318,73 +285,23 @@ const ConnectionTest::EndpointResult *TestDialog::acceptable() const
     return nullptr;
 }
 
-/// Of the accepted certificates those that a member may still have. One that was replaced is only known to be
-/// when all members have shown theirs.
-QByteArrayList TestDialog::stillShown() const
-{
-    QByteArrayList shown;
-    for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        if (!result.chain.isEmpty())
-            shown << fingerprintOf(result.chain.first());
-        else if (!result.isOlder)
-            return m_settings.tls.acceptedFingerprints;
-    }
-    QByteArrayList accepted = m_settings.tls.acceptedFingerprints;
-    accepted.removeIf([&shown](const QByteArray &fingerprint) { return !shown.contains(fingerprint); });
-    return accepted;
-}
-
 void TestDialog::askToAccept()
 {
     const ConnectionTest::EndpointResult *result = acceptable();
     if (!result)
         return;
-    const QByteArray fingerprint = fingerprintOf(result->chain.first());
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Accept Certificate"),
-                                tr("Accept this certificate for %1?").arg(endpointText(result->endpoint)),
-                                QMessageBox::NoButton, this);
-    box->setObjectName(QStringLiteral("test.question"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    // The names last: whoever made the certificate chose them, and may have written a fingerprint there.
-    setPlainText(
-        *box, box->text(),
-        tr("SHA-256: %1\n\nCheck this fingerprint with the cluster's administrator. Otherwise an attacker "
-           "could read and change everything.\n\n%2\n\nThe certificate claims, without proof: %3")
-            .arg(fingerprintText(fingerprint), causeText(result->stage(TestStage::Tls)),
-                 certificateText(result->chain.first())));
-    QPushButton *accepts = box->addButton(tr("&Accept"), QMessageBox::DestructiveRole);
-    accepts->setObjectName(QStringLiteral("test.accepts"));
-    QPushButton *refuses = box->addButton(tr("&Do Not Accept"), QMessageBox::RejectRole);
-    box->setDefaultButton(refuses);
-    box->setEscapeButton(refuses);
-    connect(accepts, &QPushButton::clicked, this, [this, fingerprint] {
-        m_settings.tls.acceptedFingerprints = stillShown() << fingerprint;
-        emit acceptRequested(m_settings.tls.acceptedFingerprints);
-        begin();
-    });
-    box->open();
+    showServerCertificate(*m_test, *result, m_settings.tls.acceptedFingerprints, this,
+                          [this](const QByteArrayList &fingerprints) {
+                              m_settings.tls.acceptedFingerprints = fingerprints;
+                              emit acceptRequested(fingerprints);
+                              begin();
+                          });
 }
 
 void TestDialog::copyReport()
 {
-    QStringList lines{m_title, m_message->text()};
-    for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        lines += nameOf(result);
-        for (int i = 0; i < ConnectionTest::stageCount; ++i) {
-            if (TestStage(i) == TestStage::Tunnel && !m_settings.tunnel.isSet())
-                continue;
-            const ConnectionTest::StageResult &stage = result.stage(TestStage(i));
-            QStringList parts{QStringLiteral("  ") + stageName(TestStage(i)), stateText(stage.state),
-                              timeText(stage.microseconds)};
-            parts += stage.cause == ConnectionTest::Cause::None ? findingText(result, TestStage(i))
-                                                                : causeText(stage);
-            if (stage.error)
-                parts += stage.error->toString();
-            parts.removeAll(QString());
-            lines += parts.join(QLatin1Char('\t'));
-        }
-    }
-    QApplication::clipboard()->setText(lines.join(QLatin1Char('\n')) + QLatin1Char('\n'));
+    QApplication::clipboard()->setText(
+        QStringList{m_title, m_message->text(), testReport(*m_test), QString()}.join(QLatin1Char('\n')));
 }
 
 } // namespace etcdscope

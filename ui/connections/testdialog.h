@@ -53,7 +53,6 @@ private:
     void finished();
     [[nodiscard]] const ConnectionTest::StageResult *firstWarning() const;
     [[nodiscard]] const ConnectionTest::EndpointResult *acceptable() const;
-    [[nodiscard]] QByteArrayList stillShown() const;
     void askToAccept();
     void copyReport();
 

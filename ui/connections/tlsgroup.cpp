@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/tlsgroup.h"
 
-#include "core/base/background.h"
+#include "ui/connections/certificatefields.h"
 #include "ui/connections/tlstext.h"
-#include "ui/widgets/filefield.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -21,10 +20,6 @@
 
 namespace etcdscope {
 
-namespace {
-constexpr int typingPause = 200; // milliseconds until files are looked at
-} // namespace
-
 TlsGroup::TlsGroup(QWidget *parent)
     : FormGroup(parent)
     , m_onSshHost(named(new QCheckBox(tr("&Files are on the SSH server"), this), "form.filesOnSshHost",
@@ -36,13 +31,6 @@ TlsGroup::TlsGroup(QWidget *parent)
     , m_useKnown(
           named(new QPushButton(tr("&Use These Files"), this), "form.useKnownFiles", tr("Use These Files")))
     , m_knownNote(new FieldNote(m_useKnown))
-    , m_authority(new FileField("form.authority", tr("CA certificate"), this))
-    , m_authorityNote(new FieldNote(m_authority->line()))
-    , m_certificate(new FileField("form.certificate", tr("Client certificate"), this))
-    , m_certificateNote(new FieldNote(m_certificate->line()))
-    , m_key(new FileField("form.key", tr("Client key"), this))
-    , m_keyNote(new FieldNote(m_key->line()))
-    , m_passphrase(named(new QLineEdit(this), "form.passphrase", tr("Passphrase")))
     , m_serverName(named(new QLineEdit(this), "form.serverName", tr("Server name")))
     , m_serverNameNote(new FieldNote(m_serverName))
     , m_pin(named(new QLineEdit(this), "form.pin", tr("Accepted certificates")))
@@ -50,11 +38,6 @@ TlsGroup::TlsGroup(QWidget *parent)
     , m_pinNote(new FieldNote(m_pin))
 {
     m_unpin->setAccessibleDescription(tr("No longer accept these certificates"));
-    m_authority->line()->setPlaceholderText(tr("System certificates"));
-    m_certificate->line()->setPlaceholderText(tr("None"));
-    m_key->line()->setPlaceholderText(tr("None"));
-    m_passphrase->setEchoMode(QLineEdit::Password);
-    m_passphrase->setPlaceholderText(tr("Saved, or prompt when needed"));
     m_serverName->setPlaceholderText(tr("Same as the endpoint's host"));
     m_serverNameNote->explain(tr("TLS settings only apply to https:// endpoints."));
     m_pin->setReadOnly(true);
@@ -65,12 +48,6 @@ TlsGroup::TlsGroup(QWidget *parent)
     pinRow->addWidget(m_pin, 1);
     pinRow->addWidget(m_unpin);
     auto *layout = new FormLayout(this);
-    const auto addFile = [layout, this](const QString &label, FileField *field, FieldNote *note) {
-        auto *text = plainLabel(label, this);
-        text->setBuddy(field->line());
-        layout->addRow(text, field);
-        layout->addRow(QString(), note);
-    };
     m_useKnown->setAutoDefault(false);
     m_useKnown->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_useKnown->hide();
@@ -85,10 +62,8 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(tr("Defa&ult paths:"), m_installer);
     layout->addRow(QString(), m_knownNote);
     layout->addRow(QString(), m_useKnown);
-    addFile(tr("C&A certificate:"), m_authority, m_authorityNote);
-    addFile(tr("Client c&ertificate:"), m_certificate, m_certificateNote);
-    addFile(tr("Client &key:"), m_key, m_keyNote);
-    layout->addRow(tr("&Passphrase:"), m_passphrase);
+    m_files = new CertificateFields(*layout, "form");
+    m_files->takeDropsOn(*this);
     layout->addRow(tr("Server &name:"), m_serverName);
     layout->addRow(QString(), m_serverNameNote);
     auto *pinLabel = new QLabel(tr("Accepted certificates:"), this);
@@ -96,22 +71,21 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(pinLabel, pinRow);
     layout->addRow(QString(), m_pinNote);
 
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(typingPause);
-    connect(&m_rest, &QTimer::timeout, this, &TlsGroup::showFacts);
-    for (FileField *field : {m_authority, m_certificate, m_key})
-        connect(field, &FileField::changed, this, &TlsGroup::edited);
-    for (const QLineEdit *field : {m_passphrase, m_serverName})
-        connect(field, &QLineEdit::textChanged, this, &TlsGroup::edited);
-    connect(m_onSshHost, &QCheckBox::toggled, this, [this] {
+    connect(m_files, &CertificateFields::changed, this, &TlsGroup::changed);
+    connect(m_files, &CertificateFields::settled, this, [this] {
+        showPlace();
+        offerKnownFiles();
+    });
+    connect(m_serverName, &QLineEdit::textChanged, this, &TlsGroup::changed);
+    connect(m_onSshHost, &QCheckBox::toggled, this, [this](bool isRemote) {
         m_sudo->setChecked(false);
-        showFacts();
+        m_files->setRemote(isRemote);
         emit changed();
     });
     connect(m_sudo, &QCheckBox::toggled, this, &TlsGroup::changed);
     connect(m_installer, &QComboBox::activated, this, [this](int index) {
         if (index > 0)
-            showPaths(KnownCertificates::onNodes().at(index - 1).files);
+            m_files->setFiles(KnownCertificates::onNodes().at(index - 1).files);
     });
     connect(m_useKnown, &QPushButton::clicked, this, &TlsGroup::useKnownFiles);
     connect(m_unpin, &QPushButton::clicked, this, [this] {
@@ -133,40 +107,19 @@ void TlsGroup::present(const Profile &profile)
     const QSignalBlocker quiet(this);
     m_onSshHost->setChecked(profile.tls.isOnSshHost);
     m_sudo->setChecked(profile.tls.usesSudo);
-    showPaths(profile.tls);
+    m_files->setFiles(profile.tls);
     m_serverName->setText(profile.tls.serverName);
     m_fingerprints = profile.tls.acceptedFingerprints;
     showPin();
-    showFacts();
 }
 
 void TlsGroup::apply(Profile &profile) const
 {
-    profile.tls = {.authorityFile = pathIn(m_authority),
-                   .certificateFile = pathIn(m_certificate),
-                   .keyFile = pathIn(m_key),
-                   .serverName = m_serverName->text().trimmed(),
-                   .acceptedFingerprints = m_fingerprints};
+    profile.tls = m_files->files();
+    profile.tls.serverName = m_serverName->text().trimmed();
+    profile.tls.acceptedFingerprints = m_fingerprints;
     profile.tls.isOnSshHost = m_onSshHost->isChecked() && !profile.tls.files().isEmpty();
     profile.tls.usesSudo = profile.tls.isOnSshHost && m_sudo->isChecked();
-}
-
-/// A path on the SSH server follows neither the home folder nor the separators of this computer.
-QString TlsGroup::pathIn(FileField *field) const
-{
-    return m_onSshHost->isChecked() ? field->line()->text().trimmed() : field->path();
-}
-
-void TlsGroup::showPaths(const TlsSettings &files)
-{
-    for (const auto &[field, path] : {std::pair{m_authority, files.authorityFile},
-                                      {m_certificate, files.certificateFile},
-                                      {m_key, files.keyFile}}) {
-        if (m_onSshHost->isChecked())
-            field->line()->setText(path);
-        else
-            field->setPath(path);
-    }
 }
 
 QString TlsGroup::problem() const
@@ -198,30 +151,28 @@ void TlsGroup::showPlace()
                                  : QString());
     m_installer->setVisible(isRemote);
     const QList<KnownCertificates> usual = KnownCertificates::onNodes();
-    const QStringList paths{pathIn(m_authority), pathIn(m_certificate), pathIn(m_key)};
+    const QStringList paths = m_files->files().files();
     const auto same =
         std::ranges::find(usual, paths, [](const KnownCertificates &known) { return known.files.files(); });
     m_installer->setCurrentIndex(same == usual.end() ? 0 : int(same - usual.begin()) + 1);
-    for (FileField *field : {m_authority, m_certificate, m_key})
-        field->findChild<QToolButton *>(QString(), Qt::FindDirectChildrenOnly)->setEnabled(!isRemote);
 }
 
 void TlsGroup::applySecrets(ProfileSecrets &secrets) const
 {
-    if (m_passphrase->isEnabled() && !m_passphrase->text().isEmpty())
-        secrets.passphrase = m_passphrase->text();
+    if (const std::optional<QString> typed = m_files->passphrase())
+        secrets.passphrase = typed;
 }
 
 void TlsGroup::takeSecrets(const ProfileSecrets &secrets)
 {
     if (secrets.passphrase)
-        m_passphrase->setText(*secrets.passphrase);
+        m_files->setPassphrase(*secrets.passphrase);
 }
 
 void TlsGroup::focusFirst()
 {
     if (problem().isEmpty())
-        m_authority->line()->setFocus();
+        m_files->focusFirst();
     else
         m_onSshHost->setFocus();
 }
@@ -243,9 +194,10 @@ void TlsGroup::showPin()
 
 void TlsGroup::offerKnownFiles()
 {
-    const QString authority = m_authority->path();
+    const TlsSettings typed = m_files->files();
+    const QString &authority = typed.authorityFile;
     const bool isComplete =
-        !authority.isEmpty() && !m_certificate->path().isEmpty() && !m_key->path().isEmpty();
+        !authority.isEmpty() && !typed.certificateFile.isEmpty() && !typed.keyFile.isEmpty();
     QList<KnownCertificates> found;
     if (!isComplete && !m_onSshHost->isChecked())
         found = authority.isEmpty() ? KnownCertificates::installed()
@@ -267,51 +219,8 @@ void TlsGroup::offerKnownFiles()
 
 void TlsGroup::useKnownFiles()
 {
-    showPaths(m_known->files);
     focusFirst(); // the button is about to go
-    showFacts();
-    emit changed();
-}
-
-void TlsGroup::edited()
-{
-    m_rest.start();
-    emit changed();
-}
-
-void TlsGroup::showFacts()
-{
-    m_rest.stop();
-    showPlace();
-    offerKnownFiles();
-    Profile typed;
-    apply(typed);
-    if (!typed.tls.certificateFile.isEmpty() || !typed.tls.keyFile.isEmpty())
-        m_passphrase->setEnabled(true);
-    const quint64 reading = ++m_readings;
-    if (typed.tls.authorityFile.isEmpty() && typed.tls.certificateFile.isEmpty() &&
-        typed.tls.keyFile.isEmpty())
-        return showNotes({});
-    inBackground(
-        this, [tls = typed.tls, passphrase = m_passphrase->text()] { return tlsFacts(tls, passphrase); },
-        [this, reading](const TlsFacts &all) {
-            if (reading == m_readings)
-                showNotes(all);
-        });
-}
-
-void TlsGroup::showNotes(const TlsFacts &all)
-{
-    m_passphrase->setEnabled(all.mayNeedPassphrase);
-    const auto show = [](FieldNote *note, const FileFacts &facts) {
-        if (facts.isProblem)
-            note->complain(facts.text);
-        else
-            note->explain(facts.text);
-    };
-    show(m_authorityNote, all.authority);
-    show(m_certificateNote, all.certificate);
-    show(m_keyNote, all.key);
+    m_files->setFiles(TlsSettings(m_known->files));
 }
 
 } // namespace etcdscope

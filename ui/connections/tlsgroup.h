@@ -4,8 +4,6 @@
 #include "core/profiles/knowncertificates.h"
 #include "ui/connections/formgroup.h"
 
-#include <QTimer>
-
 class QCheckBox;
 class QComboBox;
 class QLineEdit;
@@ -13,8 +11,7 @@ class QPushButton;
 
 namespace etcdscope {
 
-class FileField;
-struct TlsFacts;
+class CertificateFields;
 
 /// Certificate files, and which certificates are accepted from the server.
 class TlsGroup final : public FormGroup
@@ -36,16 +33,10 @@ public:
     void setHasSshTunnel(bool hasTunnel);
 
 private:
-    [[nodiscard]] QString pathIn(FileField *field) const;
-    void showPaths(const TlsSettings &files);
     void showPlace();
     void showPin();
     void offerKnownFiles();
     void useKnownFiles();
-    void edited();
-    /// Describes the files. A worker reads them, because a passphrase is made to be slow to try.
-    void showFacts();
-    void showNotes(const TlsFacts &all);
 
     QCheckBox *m_onSshHost;
     FieldNote *m_placeNote;
@@ -56,21 +47,13 @@ private:
     QPushButton *m_useKnown;
     FieldNote *m_knownNote;
     std::optional<KnownCertificates> m_known;
-    FileField *m_authority;
-    FieldNote *m_authorityNote;
-    FileField *m_certificate;
-    FieldNote *m_certificateNote;
-    FileField *m_key;
-    FieldNote *m_keyNote;
-    QLineEdit *m_passphrase;
+    CertificateFields *m_files = nullptr;
     QLineEdit *m_serverName;
     FieldNote *m_serverNameNote;
     QLineEdit *m_pin;
     QPushButton *m_unpin;
     FieldNote *m_pinNote;
     QByteArrayList m_fingerprints;
-    quint64 m_readings = 0;
-    QTimer m_rest; // delays reading the files until the user stops typing
 };
 
 } // namespace etcdscope

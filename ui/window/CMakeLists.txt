@@ -85,6 +85,7 @@ etcdscope_room(
   tunnel
   profiles
   session
+  diagnosis
   models
   values
   preferences

@@ -1,134 +1,313 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/connectingpage.h"
 
-#include "core/net/transporterror.h"
+#include "core/net/unixendpoint.h"
+#include "core/profiles/secretkeeper.h"
+#include "core/session/profilesettings.h"
 #include "core/session/session.h"
-#include "core/tunnel/tunnel.h"
+#include "ui/connections/certificatefields.h"
+#include "ui/connections/connectattempt.h"
+#include "ui/connections/connections.h"
+#include "ui/connections/stagelist.h"
+#include "ui/connections/testreport.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/formkeys.h"
 
-#include <QBoxLayout>
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
 #include <QPushButton>
+#include <QVBoxLayout>
 
 namespace etcdscope {
 
-namespace {
-
-/// Which secret the way to the cluster does not take.
-std::optional<SecretKind> refusedSecret(const Session &session)
-{
-    const std::optional<Error> &error = session.lastError();
-    if (!error)
-        return std::nullopt;
-    if (error->tlsCause == TlsCause::KeyNeedsPassphrase || error->tlsCause == TlsCause::WrongPassphrase)
-        return SecretKind::KeyPassphrase;
-    if (isOfProxyLogin(*error) && !session.settings().proxy.user.isEmpty())
-        return SecretKind::ProxyPassword;
-    return std::nullopt;
-}
-
-} // namespace
-
-ConnectingPage::ConnectingPage(QWidget *parent)
+ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
     : QWidget(parent)
-    , m_view(new EmptyView(this))
-    , m_cancel(new QPushButton(tr("&Stop"), this))
-    , m_diagnose(new QPushButton(tr("&Diagnose…"), this))
-    , m_edit(new QPushButton(tr("&Edit Connection…"), this))
-    , m_secret(new QPushButton(this))
-    , m_recover(new QPushButton(tr("Recover from Lost Quorum…"), this))
+    , m_session(session)
+    , m_attempt(new ConnectAttempt(session, this))
+    , m_title(makeSentences(QStringLiteral("connect.title"), this))
+    , m_stages(new StageList(this))
+    , m_trouble(new QWidget(this))
+    , m_cause(makeSentences(QStringLiteral("connect.cause"), this))
+    , m_remedy(makeSentences(QStringLiteral("connect.remedy"), this))
+    , m_formPlace(new QVBoxLayout)
+    , m_problem(makeSentences(QStringLiteral("connect.problem"), this))
+    , m_details(makeSentences(QStringLiteral("connect.detailsText"), this))
+    , m_save(named(new QCheckBox(this), "connect.save", {}))
+    , m_savedNote(plainLabel(tr("Changes are saved when they work."), this))
+    , m_stop(named(new QPushButton(tr("&Stop"), this), "session.cancel", tr("&Stop")))
+    , m_settings(named(new QPushButton(tr("A&ll Settings…"), this), "session.edit", tr("A&ll Settings…")))
+    , m_connect(named(new QPushButton(this), "connect.connect", {}))
 {
     setObjectName(QStringLiteral("session.connecting"));
-    m_cancel->setObjectName(QStringLiteral("session.cancel"));
-    m_cancel->setAccessibleName(tr("Stop"));
-    connect(m_view, &EmptyView::activated, this, &ConnectingPage::retryRequested);
-    connect(m_cancel, &QPushButton::clicked, this, &ConnectingPage::cancelRequested);
+    makeBold(m_title);
+    makeBold(m_cause);
+    makeBold(m_problem);
+    m_remedy->setForegroundRole(QPalette::PlaceholderText);
+    m_details->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_save->setChecked(!session.settings().isFromOthers);
+    setButtonRole(*m_connect, ButtonRole::Main);
+    for (QWidget *later : std::initializer_list<QWidget *>{m_trouble, m_problem, m_details})
+        later->hide();
 
-    m_diagnose->setObjectName(QStringLiteral("session.diagnose"));
-    m_diagnose->setAccessibleName(tr("Diagnose…"));
-    m_edit->setObjectName(QStringLiteral("session.edit"));
-    m_edit->setAccessibleName(tr("Edit Connection…"));
-    connect(m_diagnose, &QPushButton::clicked, this, &ConnectingPage::diagnosisRequested);
-    connect(m_edit, &QPushButton::clicked, this, &ConnectingPage::editRequested);
-    m_recover->setObjectName(QStringLiteral("session.recoverQuorum"));
-    connect(m_recover, &QPushButton::clicked, this, &ConnectingPage::recoveryRequested);
-    m_secret->setObjectName(QStringLiteral("session.enterSecret"));
-    connect(m_secret, &QPushButton::clicked, this, [this] {
-        if (m_wanted)
-            emit secretRequested(*m_wanted);
+    auto *const rule = new QWidget(this);
+    rule->setFixedHeight(1);
+    rule->setAutoFillBackground(true);
+    rule->setBackgroundRole(QPalette::Midlight);
+    auto *const trouble = new QVBoxLayout(m_trouble);
+    trouble->setContentsMargins(0, 4, 0, 0);
+    trouble->setSpacing(8);
+    m_trouble->setMinimumHeight(1); // otherwise its notes would ask for the height that they have when narrow
+    trouble->addWidget(rule);
+    trouble->addWidget(m_cause);
+    trouble->addWidget(m_remedy);
+    trouble->addLayout(m_formPlace);
+    trouble->addWidget(m_problem);
+    trouble->addLayout(makeLinks());
+    trouble->addWidget(m_details);
+
+    auto *const card = new Card(this);
+    card->add(m_title);
+    card->add(m_stages);
+    card->add(m_trouble);
+    card->buttons().insertWidget(0, m_save);
+    card->buttons().insertWidget(0, m_savedNote);
+    for (QPushButton *button : {m_stop, m_settings, m_connect})
+        card->buttons().addWidget(button);
+    constexpr int cardDigits = 94;
+    card->setColumns(2);
+    card->setMaximumWidth(cardDigits * fontMetrics().horizontalAdvance(u'0'));
+    auto *const layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 3 * fontMetrics().height(), 0, 0);
+    layout->addStretch(0);
+    layout->addWidget(card, 1);
+    layout->addStretch(0);
+
+    connect(m_attempt, &ConnectAttempt::changed, this, &ConnectingPage::showState);
+    connect(m_attempt, &ConnectAttempt::failed, this, &ConnectingPage::showFailure);
+    connect(m_attempt, &ConnectAttempt::worked, this, [this] {
+        emit worked(SessionSettings(m_attempt->tried()), !m_save->isHidden() && m_save->isChecked());
     });
-
-    m_view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    auto *layout = new QVBoxLayout(this);
-    layout->addStretch(2);
-    layout->addWidget(m_view);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addStretch(1);
-    for (QPushButton *button : {m_secret, m_cancel, m_diagnose, m_edit, m_recover})
-        buttons->addWidget(button);
-    buttons->addStretch(1);
-    layout->addLayout(buttons);
-    layout->addStretch(3);
+    connect(m_stop, &QPushButton::clicked, this, [this] {
+        m_attempt->stop();
+        m_connect->setFocus();
+    });
+    connect(m_settings, &QPushButton::clicked, this, &ConnectingPage::settingsRequested);
+    connect(m_connect, &QPushButton::clicked, this, &ConnectingPage::submit);
+    new FormKeys(*this, [this] { submit(); });
+    showState();
 }
 
-void ConnectingPage::showState(const Session &session)
+QLayout *ConnectingPage::makeLinks()
 {
-    const QString endpoint = endpointVia(session);
-    const QString hint = session.lastError() ? lostQuorumHint(*session.lastError()) : QString();
-    m_recover->setVisible(!hint.isEmpty());
-    const auto why = [&session, &hint]() -> QString {
-        if (!hint.isEmpty())
-            return connectingFailureText(session) + u' ' + hint;
-        return session.lastError() ? connectingFailureText(session) : tr("No attempt yet.");
+    auto *const row = new QHBoxLayout;
+    const auto add = [this, row](const char *name, const QString &text, const auto &act) {
+        QPushButton *const link = named(new QPushButton(text, m_trouble), name, text);
+        setButtonRole(*link, ButtonRole::Link);
+        row->addWidget(link);
+        connect(link, &QPushButton::clicked, this, act);
+        return link;
     };
-    const bool isTunnelStarting = session.tunnel() && session.tunnel()->state() == Tunnel::State::Starting;
-    switch (session.state()) {
-    case Session::State::Connecting:
-        m_view->setContent(tr("Connecting to %1").arg(endpoint),
-                           session.lastError() ? tr("The last attempt failed. %1").arg(why())
-                           : isTunnelStarting  ? tr("Starting the tunnel…")
-                                               : tr("Detecting the API…"));
-        break;
-    case Session::State::Retrying:
-        m_view->setContent(tr("Not connected to %1").arg(endpoint), why(), tr("Re&try"));
-        break;
-    case Session::State::Closed:
-        m_view->setContent(tr("Disconnected"), tr("The connection to %1 is closed.").arg(endpoint),
-                           tr("&Connect"));
-        break;
-    case Session::State::Open:
-        break;
+    m_tunnel = add("connect.useTunnel", tr("Use a Tunnel"), [this] {
+        m_form->ask({ConnectForm::Part::Tunnel, ConnectForm::Part::Address});
+        orderTabsByLayout(*this);
+        m_form->focusFirst();
+        m_tunnel->hide();
+    });
+    m_certificate = add("connect.showCertificate", tr("Show Certificate"), &ConnectingPage::showCertificate);
+    m_continue =
+        add("connect.continue", tr("Continue Without Signing In"), [this] { m_attempt->letIn(true); });
+    m_recover =
+        add("session.recoverQuorum", tr("Recover from Lost Quorum…"), &ConnectingPage::recoveryRequested);
+    add("connect.details", tr("Details"), [this](bool isShown) {
+        m_details->setVisible(isShown);
+    })->setCheckable(true);
+    add("connect.log", tr("Log"), &ConnectingPage::logRequested);
+    row->addStretch(1);
+    return row;
+}
+
+void ConnectingPage::makeForm()
+{
+    m_form = new ConnectForm(profileOf(m_session.settings()), *this);
+    m_formPlace->addWidget(m_form);
+    connect(m_form, &ConnectForm::edited, this, [this] {
+        m_isEdited = true;
+        m_attempt->setAutomatic(false);
+        m_problem->hide();
+        showState();
+    });
+}
+
+void ConnectingPage::setConnections(Connections &connections)
+{
+    m_connections = &connections;
+    m_attempt->setAnswerer(
+        [this](const SessionSettings &settings) { return m_connections->sshAnswerer(settings, window()); });
+}
+
+void ConnectingPage::setSaved(bool isSaved)
+{
+    m_isSaved = isSaved;
+    showState();
+}
+
+Profile ConnectingPage::profile() const
+{
+    return m_form ? m_form->profile() : profileOf(m_session.settings());
+}
+
+ProfileSecrets ConnectingPage::typedSecrets() const
+{
+    return m_form ? m_form->secrets() : ProfileSecrets();
+}
+
+void ConnectingPage::showState()
+{
+    const bool isTrying = m_attempt->isTesting() || m_session.state() == Session::State::Connecting ||
+                          m_session.state() == Session::State::Retrying;
+    const SessionSettings &tried = m_attempt->tried();
+    const QString place = addressVia(endpointText(m_attempt->result().endpoint), tried.tunnel);
+    m_title->setText(
+        (isTrying || m_attempt->isLockedOut() ? tr("Connecting to %1") : tr("Not connected to %1"))
+            .arg(place));
+    m_stages->showResult(m_attempt->result(), tried.tunnel.isSet());
+    m_details->setText(m_attempt->details());
+
+    const ProfileSecrets typed = typedSecrets();
+    const bool hasSecret =
+        typed.password || typed.token || typed.passphrase || typed.proxyPassword || tried.login.isSet();
+    const bool canSave = m_form && m_connections && !tried.isTemporary;
+    m_save->setText(hasSecret ? tr("Sa&ve this connection and its password") : tr("Sa&ve this connection"));
+    m_save->setVisible(canSave && !m_isSaved);
+    m_savedNote->setVisible(canSave && m_isSaved);
+    m_settings->setVisible(canSave);
+    m_connect->setText(offersFix() ? m_advice.fixText : tr("&Connect"));
+    m_connect->setVisible(m_form || !isTrying);
+    if (!isTrying && m_stop->hasFocus())
+        m_connect->setFocus();
+    m_stop->setVisible(isTrying);
+    m_certificate->setVisible(m_attempt->test() && !m_attempt->result().chain.isEmpty() &&
+                              m_attempt->result().failedStage() == ConnectionTest::Stage::Tls);
+    m_continue->setVisible(m_attempt->isLockedOut());
+}
+
+void ConnectingPage::showFailure(bool isAsked)
+{
+    const ConnectionTest::EndpointResult &result = m_attempt->result();
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    if (!m_form)
+        makeForm();
+    m_advice = adviceFor(result, m_attempt->tried());
+    m_cause->setText(m_advice.cause);
+    m_remedy->setText(m_advice.remedy);
+    m_remedy->setVisible(!m_advice.remedy.isEmpty());
+    announce(*m_cause, m_advice.cause);
+
+    QList<ConnectForm::Part> parts = m_advice.parts;
+    if (m_advice.mayNeedTunnel && m_attempt->tried().tunnel.isSet())
+        parts += ConnectForm::Part::Tunnel;
+    if (m_isEdited && !isAsked) // a late verdict takes no field from under the user's hands
+        parts += m_form->asked();
+    const bool movesFocus = hadFocus && (isAsked || (!m_isEdited && parts != m_form->asked()));
+    m_form->certificates().setServerChain(result.chain);
+    m_form->ask(parts);
+    if (m_connections && parts.contains(ConnectForm::Part::Login)) {
+        const auto [login, note] = m_connections->offeredLogin(m_attempt->tried());
+        m_form->offerLogin(login, note);
     }
-    m_cancel->setVisible(session.state() != Session::State::Closed);
-    m_diagnose->setVisible(session.lastError().has_value());
-    m_edit->setVisible(m_editable && session.lastError());
-    offerSecret(refusedSecret(session));
+    const auto failed = result.failedStage().value_or(ConnectionTest::Stage::Tcp);
+    m_tunnel->setVisible(m_advice.mayNeedTunnel && !parts.contains(ConnectForm::Part::Tunnel));
+    m_recover->setVisible(m_session.lastError() && failed > ConnectionTest::Stage::Tunnel &&
+                          !lostQuorumHint(*m_session.lastError()).isEmpty());
+    m_trouble->show();
+    showState();
+    orderTabsByLayout(*this);
+    if (movesFocus)
+        focusFirst();
 }
 
-void ConnectingPage::offerSecret(std::optional<SecretKind> wanted)
+void ConnectingPage::showCertificate()
 {
-    m_secret->setVisible(wanted.has_value());
-    if (wanted == m_wanted)
-        return;
-    m_wanted = wanted;
-    const bool isPassphrase = wanted == SecretKind::KeyPassphrase;
-    m_secret->setText(isPassphrase ? tr("Enter &Passphrase…") : tr("Enter &Proxy Password…"));
-    m_secret->setAccessibleName(isPassphrase ? tr("Enter Passphrase…") : tr("Enter Proxy Password…"));
+    showServerCertificate(*m_attempt->test(), m_attempt->result(),
+                          m_attempt->tried().tls.acceptedFingerprints, this,
+                          [this](const QByteArrayList &fingerprints) {
+                              Profile accepting = m_form->profile();
+                              accepting.tls.acceptedFingerprints = fingerprints;
+                              m_form->setProfile(accepting);
+                              submit();
+                          });
 }
 
-void ConnectingPage::setEditable(bool editable)
+/// An address that the user has changed since is not the one that the fix was for.
+bool ConnectingPage::offersFix() const
 {
-    m_editable = editable;
+    return m_advice.fix && profile().endpoints == profileOf(m_attempt->tried()).endpoints;
+}
+
+void ConnectingPage::submit()
+{
+    const Profile before = profileOf(m_attempt->tried());
+    Profile wanted = profile();
+    if (offersFix()) {
+        m_advice.fix(wanted);
+        m_form->setProfile(wanted);
+    }
+    if (m_form && SecretKeeper::isForOthers(wanted, before))
+        m_form->forgetLoginSecrets();
+    QString problem = m_form ? m_form->problem() : QString();
+    if (problem.isEmpty()) {
+        if (const Result<void> started = m_attempt->start(wanted, typedSecrets()); !started) {
+            problem = tr("The address or base path is not valid.");
+            m_details->setText(started.error().detail);
+        }
+    }
+    m_problem->setText(problem);
+    m_problem->setVisible(!problem.isEmpty());
+    announce(*m_problem, problem);
 }
 
 void ConnectingPage::focusFirst()
 {
-    if (m_cancel->isVisible())
-        m_cancel->setFocus();
+    if (m_form && !m_form->asked().isEmpty())
+        m_form->focusFirst();
     else
-        m_view->setFocus();
+        (m_connect->isHidden() ? m_stop : m_connect)->setFocus();
+}
+
+void ConnectingPage::showEvent(QShowEvent *event)
+{
+    m_attempt->setAutomatic(!m_isEdited);
+    QWidget::showEvent(event);
+}
+
+void ConnectingPage::hideEvent(QHideEvent *event)
+{
+    m_attempt->setAutomatic(false);
+    QWidget::hideEvent(event);
+}
+
+void ConnectingPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) {
+        QWidget::keyPressEvent(event);
+        return;
+    }
+    // Not Stop: it has the focus at first, and Enter may still be held down from the start page.
+    auto *const button = qobject_cast<QAbstractButton *>(focusWidget());
+    if (event->isAutoRepeat() || button == m_stop)
+        return;
+    if (button && !qobject_cast<QCheckBox *>(button))
+        button->click();
+    else
+        submit();
 }
 
 } // namespace etcdscope

@@ -1,56 +1,89 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/secretstore.h"
+#include "ui/connections/connectadvice.h"
 
 #include <QWidget>
 
-#include <optional>
-
+class QCheckBox;
+class QLabel;
 class QPushButton;
+class QVBoxLayout;
 
 namespace etcdscope {
 
-class EmptyView;
-class Session;
+class ConnectAttempt;
+class Connections;
+class StageList;
 
-/// Shown until a session is open: what the session is trying, why it has failed, and what may help.
+/// Shown until a session has keys to show: the stages of connecting, why one has failed, and the fields for
+/// what it needs. The page saves nothing itself.
 class ConnectingPage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ConnectingPage)
 
 public:
-    explicit ConnectingPage(QWidget *parent = nullptr);
+    /// `session` is borrowed and must outlive the page.
+    ConnectingPage(Session &session, QWidget *parent);
 
-    void showState(const Session &session);
+    [[nodiscard]] ConnectAttempt &attempt() { return *m_attempt; }
+    /// Answers the questions of ssh, and offers the login of the environment. Borrowed.
+    void setConnections(Connections &connections);
+    /// Whether the session belongs to a saved connection; false by default.
+    void setSaved(bool isSaved);
+    /// The session's settings with what the user has entered here.
+    [[nodiscard]] Profile profile() const;
+    [[nodiscard]] ProfileSecrets typedSecrets() const;
     void focusFirst();
-    /// Whether the user can edit a saved connection for this session; false by default.
-    void setEditable(bool editable);
 
 signals:
-    void retryRequested();
-    void cancelRequested();
-    /// The user wants to know why the connection fails: start a ConnectionTest.
-    void diagnosisRequested();
+    /// The settings work. `saves`: the user wants a new saved connection for them.
+    void worked(const etcdscope::SessionSettings &settings, bool saves);
+    /// The user wants the whole form of the connection.
+    void settingsRequested();
+    void logRequested();
     /// The user wants the guide for a lost quorum.
     void recoveryRequested();
-    /// Only emitted if the session was opened from a saved connection.
-    void editRequested();
-    /// The user wants to enter a secret of this kind, because the present one does not work.
-    void secretRequested(etcdscope::SecretKind kind);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void offerSecret(std::optional<SecretKind> wanted);
+    [[nodiscard]] QLayout *makeLinks();
+    void makeForm();
+    void showState();
+    void showFailure(bool isAsked);
+    void showCertificate();
+    [[nodiscard]] bool offersFix() const;
+    void submit();
 
-    EmptyView *m_view;
-    QPushButton *m_cancel;
-    QPushButton *m_diagnose;
-    QPushButton *m_edit;
-    QPushButton *m_secret;
-    QPushButton *m_recover;
-    std::optional<SecretKind> m_wanted;
-    bool m_editable = false;
+    Session &m_session;
+    ConnectAttempt *m_attempt;
+    Connections *m_connections = nullptr;
+    ConnectAdvice m_advice;
+    QLabel *m_title;
+    StageList *m_stages;
+    QWidget *m_trouble; // everything below the stages
+    QLabel *m_cause;
+    QLabel *m_remedy;
+    QVBoxLayout *m_formPlace;
+    ConnectForm *m_form = nullptr; // made at the first failure
+    QLabel *m_problem;
+    QPushButton *m_tunnel = nullptr;
+    QPushButton *m_certificate = nullptr;
+    QPushButton *m_continue = nullptr;
+    QPushButton *m_recover = nullptr;
+    QLabel *m_details;
+    QCheckBox *m_save;
+    QLabel *m_savedNote;
+    QPushButton *m_stop;
+    QPushButton *m_settings;
+    QPushButton *m_connect;
+    bool m_isSaved = false;
+    bool m_isEdited = false;
 };
 
 } // namespace etcdscope

@@ -6,11 +6,12 @@
 #include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
+#include "ui/connections/connectattempt.h"
 #include "ui/connections/tlstext.h"
-#include "ui/connections/tokentext.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/window/connectingpage.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/recoverybars.h"
 #include "ui/window/sessionview.h"
@@ -19,6 +20,7 @@
 #include "ui/workspace/alertingworkspace.h"
 
 #include <QDir>
+#include <QStackedWidget>
 
 #include <utility>
 
@@ -47,38 +49,36 @@ void SessionView::showProblem(const QString &text, const QString &details)
     m_messages->show(topic::problem, {.severity = Severity::Critical, .text = text, .details = details});
 }
 
+void SessionView::followLockout()
+{
+    m_messages->dismiss(topic::login);
+    const QWidget *const before = m_stack->currentWidget();
+    const bool hadFocus = before->isAncestorOf(window()->focusWidget());
+    setCurrent(m_current);
+    if (hadFocus && m_stack->currentWidget() != before)
+        focusFirst();
+}
+
 void SessionView::showRefusedLogin(const Error &error)
 {
-    const QString user = m_session->settings().login.user;
-    const QString &token = m_session->settings().login.token;
-    QString text;
-    if (!token.isEmpty() && error.v2Code != 0)
-        text = tr("The v2 API does not accept tokens. Sign in with a user name and password.");
-    else if (!token.isEmpty())
-        text = tr("%1 Sign in with a new one.", "why a token is refused").arg(refusedTokenText(token));
-    else if (user.isEmpty())
-        text = tr("The cluster requires a user name and password.");
-    else if (error.v2Code != 0) // this API has one answer to a wrong password and to a missing right
-        text = tr("The cluster rejects the user “%1”. Either the user name or password is wrong, or the user "
-                  "may not read these keys. Sign in again, or limit the connection to prefixes this user may "
-                  "read.")
-                   .arg(user);
-    else
-        text = tr("The user name or password is wrong. The cluster rejects the user “%1”.").arg(user);
-    m_messages->show(topic::login,
-                     {.severity = user.isEmpty() && token.isEmpty() ? Severity::Warning : Severity::Critical,
-                      .text = text,
-                      .details = error.toString(),
-                      .buttons = {{.text = tr("Sign In…"),
-                                   .objectName = QStringLiteral("session.enterPassword"),
-                                   .clicked = [this] { emit loginRequested(); }}}});
     scheduleUpdate();
+    if (m_connecting->attempt().takeRefusal(error))
+        return;
+    const ConnectAdvice advice = adviceFor(resultOfError(*m_session, error), m_session->settings());
+    m_messages->show(topic::login, {.severity = m_session->settings().login.isSet() ? Severity::Critical
+                                                                                    : Severity::Warning,
+                                    .text = advice.cause,
+                                    .details = error.toString(),
+                                    .buttons = {{.text = tr("Sign In…"),
+                                                 .objectName = QStringLiteral("session.enterPassword"),
+                                                 .clicked = [this] { emit loginRequested(); }}}});
 }
 
 void SessionView::setLogin(const Login &login)
 {
     m_messages->dismiss(topic::login);
     m_session->setLogin(login);
+    m_connecting->attempt().letIn(false);
     scheduleUpdate();
 }
 

@@ -4,6 +4,7 @@
 #include "core/models/operationlogmodel.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
+#include "ui/connections/connectattempt.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
@@ -93,7 +94,7 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     , m_rail(new WorkspaceRail(this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_stack(new PageStack(this))
-    , m_connecting(new ConnectingPage(this))
+    , m_connecting(new ConnectingPage(*m_session, this))
     , m_status(new StatusLine(this))
     , m_unsaved(new UnsavedEdits(*this, m_status->unsavedButton(), actions))
     , m_group(new QActionGroup(this))
@@ -210,10 +211,10 @@ bool SessionView::isInWorkspace(const QWidget &part) const
 
 void SessionView::focusFirst()
 {
-    if (Workspace *workspace = m_entries[size_t(m_current)].workspace)
-        workspace->focusFirst();
-    else
+    if (m_stack->currentWidget() == m_connecting)
         m_connecting->focusFirst();
+    else
+        m_entries[size_t(m_current)].workspace->focusFirst();
 }
 
 int SessionView::unsavedCount() const
@@ -233,27 +234,6 @@ void SessionView::saveLayout()
     m_settings.endGroup();
 }
 
-void SessionView::setSecret(SecretKind kind, const QString &secret)
-{
-    switch (kind) {
-    case SecretKind::Password:
-        setLogin({.user = m_session->settings().login.user, .password = secret});
-        break;
-    case SecretKind::KeyPassphrase:
-        m_session->setKeyPassphrase(secret);
-        break;
-    case SecretKind::ProxyPassword:
-        m_session->setProxyPassword(secret);
-        break;
-    case SecretKind::Token:
-        setLogin({.user = {}, .password = {}, .token = secret});
-        break;
-    case SecretKind::WorkKey:
-    case SecretKind::SshAnswers: // they go to ssh, never to the session
-        break;
-    }
-}
-
 QString SessionView::name() const
 {
     return m_session->name();
@@ -261,7 +241,7 @@ QString SessionView::name() const
 
 void SessionView::setKept(bool kept)
 {
-    m_connecting->setEditable(kept);
+    m_connecting->setSaved(kept);
     ActionRegistry::setUnavailableIf(
         m_keep, {{m_session->snapshot() != nullptr, tr("A snapshot cannot be saved as a connection.")},
                  {m_session->settings().isTemporary, tr("The playground is deleted when its tab is closed.")},
@@ -298,28 +278,27 @@ void SessionView::buildLayout()
     m_actions.explainIn(this, reason);
     middle->addWidget(reason);
     middle->addWidget(m_splitter, 1);
+    m_frame = {m_rail, line(Qt::Vertical, this), line(Qt::Horizontal, this), m_status};
     auto *upper = new QHBoxLayout;
     upper->setSpacing(0);
     upper->addWidget(m_rail);
-    upper->addWidget(line(Qt::Vertical, this));
+    upper->addWidget(m_frame[1]);
     upper->addLayout(middle, 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(new EnvironmentStripe(m_session->settings().environment, this));
     layout->addLayout(upper, 1);
-    layout->addWidget(line(Qt::Horizontal, this));
+    layout->addWidget(m_frame[2]);
     layout->addWidget(m_status);
 
     connect(m_rail, &WorkspaceRail::chosen, this, &SessionView::setCurrent);
-    connect(m_connecting, &ConnectingPage::retryRequested, m_session.get(), &Session::refresh);
-    connect(m_connecting, &ConnectingPage::cancelRequested, m_session.get(), &Session::close);
-    connect(m_connecting, &ConnectingPage::diagnosisRequested, this, &SessionView::diagnosisRequested);
+    connect(&m_connecting->attempt(), &ConnectAttempt::lockoutChanged, this, &SessionView::followLockout);
+    connect(m_connecting, &ConnectingPage::logRequested, this,
+            [this] { m_entries.back().action->trigger(); });
     connect(m_connecting, &ConnectingPage::recoveryRequested, this,
             [this] { showQuorumGuide(m_openTabs, *m_session, m_connecting); });
     connect(m_session.get(), &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
-    connect(m_connecting, &ConnectingPage::editRequested, this, &SessionView::editRequested);
-    connect(m_connecting, &ConnectingPage::secretRequested, this, &SessionView::secretRequested);
 }
 
 void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions)
@@ -544,7 +523,11 @@ void SessionView::setCurrent(int index)
     m_current = index;
     m_rail->setCurrent(index);
     entry.action->setChecked(true);
-    m_stack->setCurrentWidget(entry.workspace ? static_cast<QWidget *>(entry.workspace) : m_connecting);
+    const bool needsLogin = entry.spec.id != "log" && entry.spec.id != "cluster";
+    const bool isConnecting = !entry.workspace || (needsLogin && m_connecting->attempt().isLockedOut());
+    m_stack->setCurrentWidget(isConnecting ? static_cast<QWidget *>(m_connecting) : entry.workspace);
+    for (QWidget *const part : std::as_const(m_frame))
+        part->setVisible(!isConnecting);
 }
 
 void SessionView::setLogPinned(bool pinned)
@@ -581,7 +564,6 @@ void SessionView::updateNow()
         m_ageing.start();
     else if (!m_summary.ages)
         m_ageing.stop();
-    m_connecting->showState(*m_session);
     sayTlsTrouble();
     askAboutOtherCluster();
     sayTunnelTrouble();

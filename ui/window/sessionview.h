@@ -62,6 +62,7 @@ public:
 
     [[nodiscard]] Session &session() { return *m_session; }
     [[nodiscard]] SessionObservers &observers() { return *m_observers; }
+    [[nodiscard]] ConnectingPage &connecting() { return *m_connecting; }
     [[nodiscard]] DecryptionAction &decryption() { return *m_decryption; }
     [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
     [[nodiscard]] OperationLogModel &log() { return *m_log; }
@@ -102,9 +103,6 @@ public:
 
     /// Changes the session's user and password.
     void setLogin(const Login &login);
-    /// Changes another secret that the session needs to reach the cluster.
-    void setSecret(SecretKind kind, const QString &secret);
-
     /// Shows a problem of the whole session. The message stays until the user closes it.
     void showProblem(const QString &text, const QString &details);
     void showInformation(const QString &text);
@@ -127,15 +125,11 @@ signals:
     void summaryChanged();
     /// A workspace was added, or other actions of a workspace are in front now.
     void actionsChanged();
-    void diagnosisRequested();
-    void editRequested();
     void keepRequested();
     /// Open the session again with the present settings of its connection.
     void openAgainRequested();
     /// The user wants to sign in, perhaps because the cluster refused the login. Answer with setLogin().
     void loginRequested();
-    /// This secret was refused on the way to the cluster. Answer with setSecret().
-    void secretRequested(etcdscope::SecretKind kind);
     /// See Workspace::snapshotRequested().
     void snapshotRequested(const QString &path);
 
@@ -163,6 +157,7 @@ private:
     void makeEntry(int index);
     void followKeys(KeySpace &space);
     void setCurrent(int index);
+    void followLockout();
     void setLogPinned(bool pinned);
     void scheduleUpdate();
     void updateNow();
@@ -213,6 +208,7 @@ private:
     QString m_tlsTrouble;                   // technical text of the last TLS problem
     std::optional<QString> m_tunnelTrouble; // what was last said of the tunnel; an empty text = it works
     bool m_proposesOnDemand = false;
+    QWidgetList m_frame; // rail and status line, which the connecting page goes without
     QTimer m_update;
     QTimer m_ageing;
 };

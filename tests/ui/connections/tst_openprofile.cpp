@@ -350,7 +350,7 @@ void TestOpenProfile::whoIsRefusedIsAskedAgain()
     made.id = m_data.store.add(made);
     auto settings = sessionSettings(made);
     QVERIFY(settings);
-    settings->login.password = QStringLiteral("wrong");
+    settings->login.password = QStringLiteral("right");
 
     QSettings remembered(m_data.folder.filePath(QStringLiteral("window.ini")), QSettings::IniFormat);
     MainWindow window(remembered, {});
@@ -363,6 +363,9 @@ void TestOpenProfile::whoIsRefusedIsAskedAgain()
     const auto button = [&window](const char *name) {
         return window.findChild<QAbstractButton *>(QLatin1String(name));
     };
+    // Once there were keys, a notice asks, and no longer the connecting page.
+    QTRY_COMPARE_WITH_TIMEOUT(view->summary().level, SessionSummary::Level::Live, 20'000);
+    view->setLogin({.user = made.user, .password = QStringLiteral("wrong")});
     QTRY_VERIFY_WITH_TIMEOUT(button("session.enterPassword"), 20'000);
     button("session.enterPassword")->click();
     QTRY_VERIFY(window.findChild<SecretDialog *>());

@@ -10,13 +10,17 @@
 #include "tests/ui/tunnel/loginfixture.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
 #include "tests/ui/window/drivenwindow.h"
+#include "tests/ui/window/windowsupport.h"
 #include "ui/cluster/clusterworkspace.h"
+#include "ui/connections/profileform.h"
 #include "ui/connections/testdialog.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/text/connections/tunneltext.h"
+#include "ui/window/connectingpage.h"
 
 #include <QApplication>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -91,6 +95,7 @@ private slots:
     void aTabThatNobodyWaitsForAsksNothing();
     void aPassphraseKeptUntilQuittingSurvivesAReconnect();
     void anUnsavedConnectionKeepsAnAnswerOnRequest();
+    void theConnectingPageAddsATunnelAndLogsInOnceForItsTests();
     void otherProcessesCannotAsk();
     void theConnectionTestAsks();
 
@@ -478,6 +483,63 @@ void TestSshQuestions::anUnsavedConnectionKeepsAnAnswerOnRequest()
     open(m_server->at("locked"));
     QVERIFY(becomesLive());
     QCOMPARE(keychain(), QString());
+
+    // Saved as a connection, it takes this answer along, and not that for another host.
+    open(m_server->at("pass"));
+    QVERIFY(answer(u"right"_s, true) && becomesLive());
+    m_profile.tunnel.host = m_server->at("locked");
+    bool isSaved = false;
+    const ProfileForm *const form = m_saved->connections.create(
+        m_profile, &m_saved->window, [&](const Profile &saved, const ProfileSecrets &) {
+            m_profile = saved;
+            isSaved = true;
+        });
+    controlOf<QPushButton>(form, "form.save")->click();
+    QTRY_VERIFY(isSaved);
+    QVERIFY(keychain().contains(u"open sesame") && !keychain().contains(u"right"));
+    open(m_server->at("locked"));
+    QVERIFY(becomesLive());
+}
+
+void TestSshQuestions::theConnectingPageAddsATunnelAndLogsInOnceForItsTests()
+{
+    SessionSettings settings;
+    settings.endpoints = *EndpointSet::parse({deafAddress()});
+    m_session = std::make_unique<Session>(settings);
+    auto page = std::make_unique<ConnectingPage>(*m_session, &m_saved->window);
+    std::optional<SessionSettings> working;
+    const auto show = [&] {
+        page->setConnections(m_saved->connections);
+        connect(page.get(), &ConnectingPage::worked, this,
+                [&](const SessionSettings &tried) { working = tried; });
+        page->show();
+    };
+    const auto says = [&page](const char16_t *text) {
+        return controlOf<QLabel>(page.get(), "connect.cause")->text().contains(QStringView(text));
+    };
+    show();
+    m_session->open();
+    QTRY_VERIFY(says(u"Nothing is listening"));
+    controlOf<QAbstractButton>(page.get(), "connect.useTunnel")->click();
+    controlOf<QComboBox>(page.get(), "form.tunnel")->setCurrentIndex(1);
+    controlOf<QLineEdit>(page.get(), "form.sshHost")->setText(m_server->at("pass"));
+    controlOf<QLineEdit>(page.get(), "connect.address")->setText(m_etcd.url().toString());
+    controlOf<QPushButton>(page.get(), "connect.connect")->click();
+    QVERIFY(answer(u"right"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(working.has_value(), 20'000);
+    QCOMPARE(working.value_or(settings).tunnel.host, m_server->at("pass"));
+
+    page.reset();
+    working.reset();
+    m_profile.endpoints = {u"https://"_s + m_etcd.url().authority()};
+    open(m_server->at("pass"));
+    page = std::make_unique<ConnectingPage>(*m_session, &m_saved->window);
+    show();
+    QVERIFY(answer(u"right"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(says(u"uses plain HTTP"), 20'000);
+    controlOf<QPushButton>(page.get(), "connect.connect")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(working.has_value(), 20'000);
+    QCOMPARE(contents("answers"), u"right\nright\n"_s);
 }
 
 void TestSshQuestions::otherProcessesCannotAsk()

@@ -49,11 +49,8 @@ private:
         return m_view->findChild<T *>(QString::fromLatin1(name));
     }
     [[nodiscard]] QString state() const { return part<StatusDot>("status.state")->text(); }
-    [[nodiscard]] EmptyView *page() const
-    {
-        return part<QWidget>("session.connecting")->findChild<EmptyView *>();
-    }
-    [[nodiscard]] QPushButton *pageButton() const { return page()->findChild<QPushButton *>(); }
+    [[nodiscard]] QString said(const char *label) const { return part<QLabel>(label)->text(); }
+    [[nodiscard]] QPushButton *pageButton() const { return part<QPushButton>("connect.connect"); }
     [[nodiscard]] QAction *action(const char *id) const { return part<QAction>(id); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -111,10 +108,9 @@ void TestSessionView::sayWhyItIsNotConnected()
     const QString address = deafAddress();
     show(address);
     m_view->session().open();
-    QTRY_VERIFY(page()->title().contains(QStringLiteral("Not connected")));
-    QVERIFY(page()->title().contains(address));
-    QVERIFY(page()->explanation().contains(QStringLiteral("cannot be reached")));
-    QVERIFY(page()->explanation().contains(QStringLiteral("Check the address")));
+    QTRY_VERIFY(said("connect.cause").contains(QStringLiteral("Nothing is listening")));
+    QVERIFY(said("connect.title").contains(address));
+    QVERIFY(said("connect.remedy").contains(QStringLiteral("Check the port")));
     QVERIFY(pageButton()->isVisible());
     QVERIFY(part<QPushButton>("session.cancel")->isVisible());
     QTRY_VERIFY(state().contains(QStringLiteral("not connected")));
@@ -155,7 +151,7 @@ void TestSessionView::silentServerCanBeGivenUp()
     QVERIFY(server.listen(QHostAddress::LocalHost));
     show(QStringLiteral("127.0.0.1:%1").arg(server.serverPort()));
     m_view->session().open();
-    QTRY_VERIFY(page()->title().contains(QStringLiteral("Connecting")));
+    QTRY_VERIFY(said("connect.title").contains(QStringLiteral("Connecting")));
     QTRY_COMPARE(state(), QStringLiteral("connecting"));
     QTest::mouseClick(part<QPushButton>("session.cancel"), Qt::LeftButton);
     QCOMPARE(m_view->session().state(), Session::State::Closed);

@@ -5,8 +5,6 @@
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/connections/secretdialog.h"
-#include "ui/connections/testdialog.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/window/linkprompt.h"
@@ -16,6 +14,7 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QComboBox>
+#include <QDialog>
 #include <QFileDialog>
 #include <QJsonArray>
 #include <QJsonObject>
@@ -159,19 +158,11 @@ void TestTabConnections::anAcceptedCertificateOpensTheTab()
     QVERIFY(!id.isNull());
 
     run();
-    QTRY_VERIFY_WITH_TIMEOUT(click("session.diagnose"), 30'000);
-    const auto *const sheet = part<TestDialog>("test");
-    QVERIFY(sheet);
-    QTRY_VERIFY_WITH_TIMEOUT(part<QAbstractButton>("test.again")->isVisible(), 30'000);
-    QVERIFY2(sheet->verdict().contains(QStringLiteral("TLS")), qPrintable(sheet->verdict()));
-    QVERIFY2(sheet->verdict().contains(QStringLiteral("unknown CA")), qPrintable(sheet->verdict()));
+    QTRY_VERIFY_WITH_TIMEOUT(click("connect.showCertificate"), 30'000);
     QVERIFY(!view()->session().firstLink());
-    QVERIFY(click("test.accept"));
     QVERIFY(click("test.accepts"));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
     QCOMPARE(m_run->window->tabs().size(), 1);
-    QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("Test passed")),
-                              qPrintable(sheet->verdict()), 30'000);
     QTRY_COMPARE_WITH_TIMEOUT(kept(id).tls.acceptedFingerprints.size(), qsizetype(1), 30'000);
 }
 
@@ -297,7 +288,8 @@ void TestTabConnections::whoStoppedIsNotConnectedByAnotherProgram()
     profile.endpoints = {deafAddress()};
     profile.id = keep(profile);
     run();
-    QTRY_VERIFY_WITH_TIMEOUT(click("session.cancel"), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(view(), 30'000);
+    QVERIFY(click("session.cancel"));
     profile = kept(profile.id);
     profile.endpoints = {m_server.url().toString()};
     QVERIFY(change(profile));
@@ -341,23 +333,18 @@ void TestTabConnections::aKeyThatWasLockedMeanwhileIsAskedFor()
     QVERIFY(!keep(profile).isNull());
     run();
     QTRY_VERIFY_WITH_TIMEOUT(view() && view()->session().lastError(), 30'000);
-    QVERIFY(!part<QAbstractButton>("session.enterSecret")->isVisible());
+    QTRY_VERIFY(part<QLineEdit>("connect.passphrase"));
+    QVERIFY(!part<QLineEdit>("connect.passphrase")->isVisible());
     QVERIFY(QFile::remove(key));
     QCOMPARE(QProcess::execute(QStringLiteral("openssl"),
                                {QStringLiteral("pkcs8"), QStringLiteral("-topk8"), QStringLiteral("-in"),
                                 certificates.clientKeyFile(), QStringLiteral("-out"), key,
                                 QStringLiteral("-passout"), QStringLiteral("pass:") + typedPassword}),
              0);
-    QTRY_VERIFY_WITH_TIMEOUT(click("session.enterSecret"), 30'000);
-    QTRY_VERIFY(part<SecretDialog>("secrets"));
-    QTest::keyClicks(part<QLineEdit>("secrets.passphrase"), typedPassword);
-    QVERIFY(click("secrets.open"));
-    const auto cause = [this] {
-        const auto &error = view()->session().lastError();
-        return error ? error->tlsCause : TlsCause::None;
-    };
-    QTRY_COMPARE_WITH_TIMEOUT(cause(), TlsCause::None, 30'000); // the key is read, nobody listens as before
-    QTRY_VERIFY(!part<QAbstractButton>("session.enterSecret")->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(part<QLineEdit>("connect.passphrase")->isVisible(), 30'000);
+    QTest::keyClicks(part<QLineEdit>("connect.passphrase"), typedPassword);
+    QVERIFY(click("connect.connect"));
+    QTRY_VERIFY(part<QLineEdit>("connect.address")->isVisible()); // the key is read, nobody listens as before
 }
 
 void TestTabConnections::aClusterOpenedByAddressCanBeSignedInTo()
@@ -371,12 +358,11 @@ void TestTabConnections::aClusterOpenedByAddressCanBeSignedInTo()
     qputenv("ETCDCTL_USER", "root:" + typedPassword.toUtf8());
     run(line);
     qunsetenv("ETCDCTL_USER");
-    QTRY_VERIFY_WITH_TIMEOUT(click("session.enterPassword"), 30'000);
-    QTRY_VERIFY(part<SecretDialog>("secrets"));
-    QCOMPARE(part<QLineEdit>("secrets.user")->text(), QStringLiteral("root"));
-    QCOMPARE(part<QLineEdit>("secrets.password")->text(), typedPassword);
+    QTRY_VERIFY_WITH_TIMEOUT(part<QLineEdit>("connect.user"), 30'000);
+    QCOMPARE(part<QLineEdit>("connect.user")->text(), QStringLiteral("root"));
+    QCOMPARE(part<QLineEdit>("connect.password")->text(), typedPassword);
     QVERIFY(!isLive(view())); // nothing was sent before the person said so
-    QVERIFY(click("secrets.open"));
+    QVERIFY(click("connect.save") && click("connect.connect"));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
     QCOMPARE(view()->session().user(), QByteArray("root"));
     QCOMPARE(m_run->said(), QString());

@@ -10,6 +10,7 @@
 #include "tests/ui/window/programrun.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/sessionview.h"
+#include "ui/window/connectingpage.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -177,7 +178,7 @@ private slots:
         if (isForAll)
             part<QAction>("file.settings").trigger();
         else
-            emit view().editRequested();
+            emit view().connecting().settingsRequested();
         part(isForAll ? "settings.keepWork" : "form.keepWork").click();
         part(isForAll ? "settings.save" : "form.save").click();
         QVERIFY(hasTheWork() && !copy->isOnDisk());

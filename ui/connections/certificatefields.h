@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/net/tlssettings.h"
+#include "core/profiles/certificatesearch.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <array>
+#include <optional>
+
+class QComboBox;
+class QLineEdit;
+class QPushButton;
+
+namespace etcdscope {
+
+class FieldNote;
+class FileField;
+class FormLayout;
+
+/// The rows of a form for the CA certificate, the client certificate, its key and the passphrase. Each file
+/// is described below its field. Several files or a folder can be dropped, and are sorted into the fields.
+class CertificateFields final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(CertificateFields)
+
+public:
+    /// Adds the rows to `layout`, whose widget becomes the parent. Object names begin with `prefix`.
+    CertificateFields(FormLayout &layout, const QByteArray &prefix);
+
+    /// Only the three paths are set.
+    [[nodiscard]] TlsSettings files() const;
+    void setFiles(const TlsSettings &files);
+    /// Nothing if none is typed, or none is needed.
+    [[nodiscard]] std::optional<QString> passphrase() const;
+    void setPassphrase(const QString &passphrase);
+    /// Paths on the SSH server are taken as they are typed, and nothing is read here.
+    void setRemote(bool isRemote);
+    /// Hides the row of the passphrase unless a file is encrypted.
+    void hideUnneededPassphrase();
+    /// What the server has sent. It decides which of several CAs is proposed.
+    void setServerChain(const QList<QSslCertificate> &chain) { m_serverChain = chain; }
+    /// Files that are dropped anywhere on `area` are sorted into the fields too.
+    void takeDropsOn(QWidget &area);
+    /// Reads the files again, and describes them.
+    void showFacts();
+    /// Focuses the field that most likely needs attention.
+    void focusFirst();
+
+signals:
+    void changed();
+    /// The user has stopped typing, and the files are being read.
+    void settled();
+    /// The user has dropped files.
+    void dropped();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void chooseFolder();
+    void search(const QStringList &paths);
+    void showFound(const CertificateSearch &found);
+    void useClient(const CertificateSearch::Client &client);
+
+    struct Row
+    {
+        FileField *field = nullptr;
+        FieldNote *note = nullptr;
+        bool hasProblem = false;
+    };
+    std::array<Row, 3> m_rows; // CA, certificate, key
+    QLineEdit *m_passphrase;
+    QComboBox *m_choice;
+    QPushButton *m_folder;
+    FieldNote *m_searchNote;
+    QList<CertificateSearch::Client> m_clients;
+    QList<QSslCertificate> m_serverChain;
+    bool m_isRemote = false;
+    bool m_hidesPassphrase = false;
+    quint64 m_searches = 0;
+    quint64 m_readings = 0;
+    QTimer m_rest; // delays reading the files until the user stops typing
+};
+
+} // namespace etcdscope

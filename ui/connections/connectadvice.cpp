@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/connections/connectadvice.h"
+
+#include "core/diagnosis/connectioncause.h"
+#include "core/net/tlscause.h"
+#include "core/net/transporterror.h"
+#include "core/tunnel/tunnel.h"
+#include "ui/connections/testtext.h"
+#include "ui/connections/tlstext.h"
+#include "ui/connections/tokentext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+struct AdviceText
+{
+    Q_DECLARE_TR_FUNCTIONS(ConnectAdvice)
+};
+
+std::function<void(Profile &)> withTls(bool isSecure)
+{
+    return [isSecure](Profile &profile) {
+        static const QRegularExpression scheme(QStringLiteral("^(http|unix)s?:"));
+        for (QString &address : profile.endpoints) {
+            if (!address.contains(scheme))
+                address.prepend(u"http://");
+            address.replace(scheme, isSecure ? QStringLiteral("\\1s:") : QStringLiteral("\\1:"));
+        }
+    };
+}
+
+void adviseOnTrust(ConnectAdvice &advice, const ConnectionTest::EndpointResult &result,
+                   const TlsSettings &tls)
+{
+    advice.parts = {ConnectForm::Part::Certificates};
+    if (result.chain.isEmpty())
+        return;
+    if (result.stage(ConnectionTest::Stage::Tls).cause == ConnectionTest::Cause::SelfSigned) {
+        advice.remedy = AdviceText::tr(
+            "Choose its file as the CA certificate, or check and accept it with Show Certificate.");
+    } else {
+        advice.cause = AdviceText::tr("This server's certificate was issued by “%1”.")
+                           .arg(issuerText(result.chain.first()));
+        advice.remedy = tls.authorityFile.isEmpty()
+                            ? AdviceText::tr("Choose that CA's file.")
+                            : AdviceText::tr("The file below does not have that CA. Choose that CA's file.");
+    }
+    if (result.asksForCertificate)
+        advice.remedy += u' ' + AdviceText::tr("The server also asks for a client certificate.");
+}
+
+} // namespace
+
+ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const SessionSettings &tried)
+{
+    using enum ConnectForm::Part;
+    using Cause = ConnectionTest::Cause;
+    const ConnectionTest::StageResult &stage =
+        result.stage(result.failedStage().value_or(ConnectionTest::Stage::Tcp));
+    const Error error = stage.error.value_or(Error());
+    ConnectAdvice advice{.cause = causeText(stage), .remedy = remedyText(stage)};
+    switch (stage.cause) {
+    case Cause::TunnelFailed:
+        advice.parts = {Tunnel, Address};
+        break;
+    case Cause::ProxyFailed:
+        if (isOfProxyLogin(error) && !tried.proxy.user.isEmpty())
+            advice.parts = {ProxyPassword};
+        break;
+    case Cause::BadTlsFile:
+        // The fields say what is wrong with files of this computer.
+        advice.remedy = tried.tls.isOnSshHost ? errorSentence(error) : QString();
+        advice.parts = {Certificates};
+        break;
+    case Cause::UnknownAuthority:
+    case Cause::SelfSigned:
+        adviseOnTrust(advice, result, tried.tls);
+        break;
+    case Cause::WrongName:
+        advice.parts = {ServerName, Address};
+        if (const QString names = validNames(result.chain.value(0));
+            !names.isEmpty() && !result.chain.first().subjectAlternativeNames().isEmpty())
+            advice.remedy =
+                AdviceText::tr("Use one of its names as the address, or as the server name: %1.").arg(names);
+        break;
+    case Cause::BadSignature:
+    case Cause::TooWeak:
+    case Cause::ClientCertificateRequired:
+    case Cause::ClientCertificateRefused:
+    case Cause::ClientCertificateForServers:
+    case Cause::TlsFailed:
+        advice.parts = {Certificates};
+        break;
+    case Cause::TlsServer:
+        advice.remedy = AdviceText::tr("If the cluster has a CA of its own, choose its files first.");
+        advice.parts = {Certificates};
+        advice.fixText = AdviceText::tr("Use &https");
+        advice.fix = withTls(true);
+        break;
+    case Cause::PlainServer:
+        advice.remedy = AdviceText::tr("With http, keys and passwords are sent unencrypted.");
+        advice.parts = {Address};
+        advice.fixText = AdviceText::tr("Use &http");
+        advice.fix = withTls(false);
+        break;
+    case Cause::NotEtcd:
+    case Cause::Redirected:
+        advice.parts = {BasePath, Address};
+        break;
+    case Cause::NoGrpc:
+    case Cause::NoGateway:
+    case Cause::NoV2:
+    case Cause::GrpcPort:
+        advice.remedy.clear();
+        advice.parts = {Address};
+        advice.fixText = AdviceText::tr("&Detect the API");
+        advice.fix = [](Profile &profile) {
+            profile.api = Profile::ApiChoice::Auto;
+            profile.transport = Transport::Auto;
+        };
+        break;
+    case Cause::LoginRequired:
+        return {.cause = AdviceText::tr("The cluster requires a user name and password."),
+                .remedy = {},
+                .parts = {Login}};
+    case Cause::TokenRefused:
+        return {.cause =
+                    error.v2Code != 0
+                        ? AdviceText::tr(
+                              "The v2 API does not accept tokens. Sign in with a user name and password.")
+                        : refusedTokenText(tried.login.token),
+                .remedy = {},
+                .parts = {Login}};
+    case Cause::CertificateIsNoUser:
+        advice.parts = {Login, Certificates};
+        break;
+    case Cause::WrongPassword:
+    case Cause::CommonNameThroughGateway:
+    case Cause::RefusedByV2:
+    case Cause::PermissionDenied:
+        advice.parts = {Login};
+        break;
+    case Cause::CertificateExpired:
+    case Cause::CertificateNotYetValid:
+    case Cause::CertificateRevoked:
+    case Cause::CertificateNotAccepted:
+    case Cause::WrongUsage:
+        break; // only the server can change these
+    default:
+        advice.parts = {Address};
+        advice.mayNeedTunnel = result.failedStage() <= ConnectionTest::Stage::Tcp;
+        if (const QString hint = lostQuorumHint(error); !hint.isEmpty())
+            advice.remedy = hint;
+    }
+    return advice;
+}
+
+ConnectionTest::EndpointResult resultOfError(const Session &session, const Error &error)
+{
+    using Cause = ConnectionTest::Cause;
+    using Step = ConnectionTest::Stage;
+    ConnectionTest::StageResult failure{
+        .state = ConnectionTest::State::Failed, .cause = causeOfError(error), .error = error, .tunnel = {}};
+    Step failed = error.kind == ErrorKind::Tls ? Step::Tls : Step::Tcp;
+    const Login &login = session.settings().login;
+    if (const TunnelFailure *const tunnel = tunnelFailure(session)) {
+        failed = Step::Tunnel;
+        failure.cause = Cause::TunnelFailed;
+        failure.tunnel = *tunnel;
+    } else if (session.firstLink()) {
+        failed = Step::Authentication;
+        failure.cause = error.kind != ErrorKind::Unauthenticated ? Cause::CertificateIsNoUser
+                        : !login.token.isEmpty()                 ? Cause::TokenRefused
+                        : login.user.isEmpty()                   ? Cause::LoginRequired
+                        : error.v2Code != 0                      ? Cause::RefusedByV2
+                                                                 : Cause::WrongPassword;
+        if (failure.cause == Cause::CertificateIsNoUser)
+            failure.error->detail = QString::fromUtf8(session.user());
+    } else if (error.kind == ErrorKind::Local && error.tlsCause != TlsCause::None) {
+        failed = Step::Tls;
+        failure.cause = Cause::BadTlsFile;
+    } else if (isOfProxyLogin(error)) {
+        failure.cause = Cause::ProxyFailed;
+    } else if (failure.cause == Cause::ConnectionClosed) {
+        failure.cause = Cause::Other; // it may as well have been refused
+    }
+
+    ConnectionTest::EndpointResult result;
+    result.endpoint = session.endpointInUse();
+    result.stages.resize(ConnectionTest::stageCount);
+    for (size_t i = 0; i < size_t(failed) && failure.cause != Cause::BadTlsFile; ++i)
+        result.stages[i].state = ConnectionTest::State::Passed;
+    result.stages[size_t(failed)] = failure;
+    return result;
+}
+
+const ConnectionTest::EndpointResult *furthestOf(const ConnectionTest &test)
+{
+    const std::vector<const ConnectionTest::EndpointResult *> all = test.deciding();
+    const auto furthest = std::ranges::max_element(all, {}, [](const ConnectionTest::EndpointResult *result) {
+        if (const auto failed = result->failedStage())
+            return int(*failed);
+        return int(std::ranges::find(result->stages, ConnectionTest::State::Waiting,
+                                     &ConnectionTest::StageResult::state) -
+                   result->stages.begin());
+    });
+    return furthest == all.end() ? nullptr : *furthest;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/connections/connectattempt.h"
+
+#include "core/profiles/secretkeeper.h"
+#include "core/session/profilesettings.h"
+#include "core/tunnel/tunnel.h"
+#include "ui/connections/connectadvice.h"
+#include "ui/connections/testreport.h"
+#include "ui/text/connections/tunneltext.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds verdictPatience(700);
+
+/// A cluster without a leader is one that its administrator wants to open.
+bool isReached(const ConnectionTest::EndpointResult &result)
+{
+    const auto failed = result.failedStage();
+    if (!failed || *failed < ConnectionTest::Stage::Authentication)
+        return result.works();
+    const ConnectionTest::Cause cause = result.stage(*failed).cause;
+    return cause == ConnectionTest::Cause::NoLeader || cause == ConnectionTest::Cause::Overloaded;
+}
+
+ConnectionTest::EndpointResult blankResult(const QUrl &endpoint)
+{
+    ConnectionTest::EndpointResult result;
+    result.endpoint = endpoint;
+    result.stages.resize(ConnectionTest::stageCount);
+    return result;
+}
+
+/// Whether the tunnel of a session with `running` also serves `wanted`. That spares a second login.
+bool sharesTunnel(const SessionSettings &running, const SessionSettings &wanted)
+{
+    const auto firstOf = [](const SessionSettings &settings) {
+        return EndpointSet::hostAndPort(settings.endpoints.urls().value(0));
+    };
+    return running.tunnel == wanted.tunnel && (!wanted.tls.isOnSshHost || running.tls == wanted.tls) &&
+           (wanted.tunnel.kind == TunnelSettings::Kind::Ssh || firstOf(running) == firstOf(wanted));
+}
+
+} // namespace
+
+ConnectAttempt::ConnectAttempt(Session &session, QObject *parent)
+    : QObject(parent)
+    , m_session(session)
+    , m_tried(session.settings())
+    , m_result(blankResult(session.endpointInUse()))
+    , m_isAdmitted(session.firstLink() != nullptr)
+{
+    m_patience.setSingleShot(true);
+    connect(&m_patience, &QTimer::timeout, this, [this] {
+        if (m_session.lastError() && !m_session.firstLink())
+            fail(resultOfError(m_session, *m_session.lastError()));
+    });
+    connect(&session, &Session::stateChanged, this, &ConnectAttempt::followSession);
+    connect(&session, &Session::rightsChanged, this, &ConnectAttempt::followFeed);
+    connect(&session, &Session::opened, this, [this] {
+        const LiveFeed &feed = m_session.firstLink()->keys().feed();
+        connect(&feed, &LiveFeed::stateChanged, this, &ConnectAttempt::followFeed);
+        connect(&feed, &LiveFeed::firstRows, this, &ConnectAttempt::followFeed);
+        if (!m_hasOwnSettings)
+            m_test.reset();
+    });
+}
+
+ConnectAttempt::~ConnectAttempt()
+{
+    wipe(m_tried.login);
+    wipe(m_tried.keyPassphrase);
+    wipe(m_tried.proxyPassword);
+}
+
+void ConnectAttempt::setAutomatic(bool isAutomatic)
+{
+    if (std::exchange(m_isAutomatic, isAutomatic) != isAutomatic && isAutomatic)
+        followSession();
+}
+
+Result<void> ConnectAttempt::start(const Profile &profile, const ProfileSecrets &typed)
+{
+    Result<SessionSettings> made = sessionSettings(profile);
+    if (!made)
+        return made.error();
+    const SessionSettings &own = m_session.settings();
+    const Profile before = profileOf(own);
+    SessionSettings settings = own;
+    if (profile.endpoints != before.endpoints) {
+        settings.endpoints = made->endpoints;
+        settings.olderEndpoints = made->olderEndpoints;
+    }
+    settings.api = made->api;
+    settings.transport = made->transport;
+    settings.basePath = made->basePath;
+    settings.tls = made->tls;
+    settings.tunnel = made->tunnel;
+    settings.keyPassphrase = typed.passphrase.value_or(own.keyPassphrase);
+    settings.proxyPassword = typed.proxyPassword.value_or(own.proxyPassword);
+    const Login known = SecretKeeper::isForOthers(profile, before) ? Login() : own.login;
+    settings.login = {};
+    if (profile.usesToken)
+        settings.login.token = typed.token.value_or(known.token);
+    else if (!profile.user.isEmpty() && (typed.password || known.user == profile.user))
+        settings.login = {.user = profile.user, .password = typed.password.value_or(known.password)};
+
+    m_hasOwnSettings =
+        m_session.firstLink() || profileOf(settings) != before ||
+        settings.login.password != own.login.password || settings.login.token != own.login.token ||
+        settings.keyPassphrase != own.keyPassphrase || settings.proxyPassword != own.proxyPassword;
+    m_tried = std::move(settings);
+    m_isAsked = true;
+    m_patience.stop();
+    if (m_hasOwnSettings) {
+        startTest();
+    } else {
+        m_test.reset();
+        m_explained.clear();
+        m_session.refresh();
+    }
+    emit changed();
+    return {};
+}
+
+void ConnectAttempt::stop()
+{
+    m_test.reset();
+    m_patience.stop();
+    m_isAsked = false;
+    for (ConnectionTest::StageResult &stage : m_result.stages) {
+        if (stage.state == ConnectionTest::State::Running)
+            stage.state = ConnectionTest::State::Waiting;
+    }
+    if (!m_session.firstLink())
+        m_session.close();
+    emit changed();
+}
+
+void ConnectAttempt::letIn(bool isForGood)
+{
+    m_isAdmitted = m_isAdmitted || isForGood;
+    setLockedOut(false);
+}
+
+bool ConnectAttempt::takeRefusal(const Error &error)
+{
+    // Without a login, the refusal may be of the second API alone.
+    const Link *const link = m_session.firstLink();
+    if (m_isAdmitted || !link ||
+        (!m_session.settings().login.isSet() &&
+         m_session.firstLink()->keys().feed().state() != LiveFeed::State::Failed))
+        return false;
+    if (!m_isLockedOut) {
+        m_test.reset();
+        m_tried = m_session.settings();
+        setLockedOut(true);
+        fail(
+            resultOfError(m_session, error)); // no test, because a server may ban who repeats a refused login
+    }
+    return true;
+}
+
+QString ConnectAttempt::details() const
+{
+    if (m_test)
+        return testReport(*m_test);
+    const auto failed = m_result.failedStage();
+    return failed ? m_result.stage(*failed).error.value_or(Error()).toString() : QString();
+}
+
+void ConnectAttempt::followSession()
+{
+    if (m_session.firstLink())
+        return;
+    if (m_session.state() == Session::State::Retrying && !m_hasOwnSettings && (m_isAutomatic || m_isAsked)) {
+        explain(m_session.lastError().value_or(Error()));
+    } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() &&
+               !m_hasOwnSettings) {
+        const bool awaitsTunnel = m_session.tunnel() && m_session.tunnel()->state() != Tunnel::State::Up;
+        m_result = blankResult(m_session.endpointInUse());
+        m_result.stages[size_t(ConnectionTest::Stage::Tunnel)].state = ConnectionTest::State::Passed;
+        m_result.stages[size_t(awaitsTunnel ? ConnectionTest::Stage::Tunnel : ConnectionTest::Stage::Tcp)]
+            .state = ConnectionTest::State::Running;
+    }
+    emit changed();
+}
+
+void ConnectAttempt::followFeed()
+{
+    Link *const link = m_session.firstLink();
+    if (m_isAdmitted || !link)
+        return;
+    const LiveFeed &feed = link->keys().feed();
+    if (feed.state() == LiveFeed::State::Live || (feed.loadedKeys() > 0 && !feed.isFromCache())) {
+        letIn(true);
+        if (!m_hasOwnSettings && std::exchange(m_isAsked, false))
+            emit worked();
+    } else if (feed.state() == LiveFeed::State::Failed) {
+        const Error error = feed.lastError().value_or(Error());
+        // Every user may ask for his own rights, so a certificate that cannot is no user.
+        const bool isNoUser = error.kind == ErrorKind::PermissionDenied &&
+                              !m_session.settings().login.isSet() && !m_session.user().isEmpty() &&
+                              link->rights().error() && link->rights().error()->kind == ErrorKind::NotFound;
+        if (error.kind == ErrorKind::Unauthenticated || isNoUser)
+            (void)takeRefusal(error);
+    }
+}
+
+void ConnectAttempt::explain(const Error &error)
+{
+    const TunnelFailure *const tunnel = tunnelFailure(m_session);
+    const QString kind = tunnel ? tunnelSentence(*tunnel)
+                                : QStringLiteral("%1 %2").arg(int(error.kind)).arg(int(error.tlsCause));
+    if (m_explained.contains(kind) || isTesting())
+        return;
+    m_explained.insert(kind);
+    const ConnectionTest::EndpointResult known = resultOfError(m_session, error);
+    const ConnectionTest::Cause cause =
+        known.stage(known.failedStage().value_or(ConnectionTest::Stage::Tcp)).cause;
+    if (tunnel || cause == ConnectionTest::Cause::BadTlsFile || cause == ConnectionTest::Cause::ProxyFailed) {
+        m_test.reset();
+        fail(known);
+        return;
+    }
+    m_patience.start(verdictPatience);
+    startTest();
+}
+
+void ConnectAttempt::startTest()
+{
+    m_test = std::make_unique<ConnectionTest>(m_tried);
+    const Tunnel *const tunnel = m_session.tunnel();
+    if (tunnel && tunnel->state() == Tunnel::State::Up && sharesTunnel(m_session.settings(), m_tried))
+        m_test->useTunnel(*tunnel);
+    else if (m_tried.tunnel.isSet() && m_isAsked && m_makeAnswerer)
+        m_test->setSshAnswerer(m_makeAnswerer(m_tried));
+    // Queued, because the answer to a verdict may be the next test.
+    connect(m_test.get(), &ConnectionTest::changed, this, &ConnectAttempt::followTest, Qt::QueuedConnection);
+    m_test->start();
+}
+
+void ConnectAttempt::followTest()
+{
+    const ConnectionTest::EndpointResult *const furthest = m_test ? furthestOf(*m_test) : nullptr;
+    if (!furthest)
+        return;
+    if (std::ranges::any_of(m_test->results(), isReached)) {
+        m_test.reset();
+        if (m_hasOwnSettings) {
+            m_isAsked = false;
+            emit worked();
+        } else if (!m_session.firstLink()) {
+            m_session.refresh(); // the trouble has passed
+        }
+    } else if (const std::optional<Error> &error = m_test->settingsError()) {
+        ConnectionTest::EndpointResult result = blankResult(furthest->endpoint);
+        result.stages[size_t(ConnectionTest::Stage::Tls)] = {.state = ConnectionTest::State::Failed,
+                                                             .cause = ConnectionTest::Cause::BadTlsFile,
+                                                             .error = error,
+                                                             .tunnel = {}};
+        fail(result);
+    } else if (const auto failed = furthest->failedStage();
+               failed &&
+               (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !m_hasOwnSettings))) {
+        if (m_result.failedStage() != failed ||
+            m_result.stage(*failed).cause != furthest->stage(*failed).cause || m_isAsked ||
+            m_patience.isActive() || m_result.chain != furthest->chain)
+            fail(*furthest);
+    } else if (!failed && (m_hasOwnSettings || m_patience.isActive())) {
+        m_result = *furthest;
+    }
+    emit changed();
+}
+
+void ConnectAttempt::fail(const ConnectionTest::EndpointResult &result)
+{
+    m_patience.stop();
+    m_result = result;
+    emit failed(std::exchange(m_isAsked, false));
+    emit changed();
+}
+
+void ConnectAttempt::setLockedOut(bool isLockedOut)
+{
+    if (std::exchange(m_isLockedOut, isLockedOut) != isLockedOut)
+        emit lockoutChanged();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/net/login.h"
+#include "ui/connections/formgroup.h"
+
+#include <QMap>
+#include <QWidget>
+
+class QComboBox;
+class QLineEdit;
+
+namespace etcdscope {
+
+class CertificateFields;
+class TunnelGroup;
+
+/// The fields of a connection that is not up yet. It shows only the parts that are asked for. The others keep
+/// their values.
+class ConnectForm final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ConnectForm)
+
+public:
+    enum class Part { Address, BasePath, Tunnel, Certificates, ServerName, Login, ProxyPassword };
+
+    /// Certificates can be dropped anywhere on `page`, which is also the parent.
+    ConnectForm(const Profile &profile, QWidget &page);
+
+    [[nodiscard]] Profile profile() const;
+    /// Fills the fields. Secrets stay.
+    void setProfile(const Profile &profile);
+    /// Those that the user has typed.
+    [[nodiscard]] ProfileSecrets secrets() const;
+    /// Fills the fields of the login, unless they have a value. `note` says where the login comes from.
+    void offerLogin(const Login &login, const QString &note);
+    void forgetLoginSecrets();
+    /// One sentence that says why the fields cannot be tried; empty when they can.
+    [[nodiscard]] QString problem() const;
+
+    void ask(const QList<Part> &parts);
+    [[nodiscard]] const QList<Part> &asked() const { return m_asked; }
+    /// Focuses the first part that was asked for.
+    void focusFirst();
+    [[nodiscard]] CertificateFields &certificates() { return *m_certificates; }
+
+signals:
+    /// The user has changed a field.
+    void edited();
+
+private:
+    FormLayout &addPart(Part part);
+    QLineEdit *addLine(FormLayout &layout, const char *name, const QString &label);
+    void showMethod();
+    [[nodiscard]] bool usesToken() const;
+
+    Profile m_profile; // for everything without a field
+    QList<Part> m_asked;
+    QMap<Part, QWidget *> m_parts;
+    QLineEdit *m_address = nullptr;
+    QLineEdit *m_basePath = nullptr;
+    TunnelGroup *m_tunnel = nullptr; // made when it is first asked for
+    CertificateFields *m_certificates = nullptr;
+    QLineEdit *m_serverName = nullptr;
+    QComboBox *m_method = nullptr;
+    QLineEdit *m_user = nullptr;
+    QLineEdit *m_password = nullptr;
+    QLineEdit *m_token = nullptr;
+    FieldNote *m_tokenNote = nullptr;
+    FieldNote *m_loginNote = nullptr;
+    QLineEdit *m_proxyPassword = nullptr;
+};
+
+} // namespace etcdscope
