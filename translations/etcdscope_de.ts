@@ -1319,6 +1319,61 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>ConnectAdvice</name>
+    <message>
+        <source>Choose its file as the CA certificate, or check and accept it with Show Certificate.</source>
+        <translation>Wählen Sie seine Datei als CA-Zertifikat, oder prüfen und akzeptieren Sie es über „Zertifikat anzeigen“.</translation>
+    </message>
+    <message>
+        <source>This server&apos;s certificate was issued by “%1”.</source>
+        <translation>Das Zertifikat dieses Servers wurde von „%1“ ausgestellt.</translation>
+    </message>
+    <message>
+        <source>Choose that CA&apos;s file.</source>
+        <translation>Wählen Sie die Datei dieser CA.</translation>
+    </message>
+    <message>
+        <source>The file below does not have that CA. Choose that CA&apos;s file.</source>
+        <translation>Die Datei unten enthält diese CA nicht. Wählen Sie die Datei dieser CA.</translation>
+    </message>
+    <message>
+        <source>The server also asks for a client certificate.</source>
+        <translation>Der Server verlangt außerdem ein Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>Use one of its names as the address, or as the server name: %1.</source>
+        <translation>Verwenden Sie einen seiner Namen als Adresse oder als Servernamen: %1.</translation>
+    </message>
+    <message>
+        <source>If the cluster has a CA of its own, choose its files first.</source>
+        <translation>Hat der Cluster eine eigene CA, wählen Sie zuerst deren Dateien.</translation>
+    </message>
+    <message>
+        <source>Use &amp;https</source>
+        <translation>&amp;https verwenden</translation>
+    </message>
+    <message>
+        <source>With http, keys and passwords are sent unencrypted.</source>
+        <translation>Mit http werden Schlüssel und Passwörter unverschlüsselt gesendet.</translation>
+    </message>
+    <message>
+        <source>Use &amp;http</source>
+        <translation>&amp;http verwenden</translation>
+    </message>
+    <message>
+        <source>&amp;Detect the API</source>
+        <translation>API er&amp;mitteln</translation>
+    </message>
+    <message>
+        <source>The cluster requires a user name and password.</source>
+        <translation>Der Cluster verlangt Benutzername und Passwort.</translation>
+    </message>
+    <message>
+        <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
+        <translation>Die v2-API nimmt kein Token an. Melden Sie sich mit Benutzername und Passwort an.</translation>
+    </message>
+</context>
+<context>
     <name>ConnectionTest</name>
     <message>
         <source>This host name was not found.</source>
@@ -1628,6 +1683,22 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Retry in a moment.</source>
         <translation>Versuchen Sie es gleich erneut.</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name is not an etcd user.</source>
+        <translation>Der Name im Client-Zertifikat ist kein etcd-Benutzer.</translation>
+    </message>
+    <message>
+        <source>Sign in with a user and password, or choose the certificate of a user.</source>
+        <translation>Melden Sie sich mit Benutzer und Passwort an, oder wählen Sie das Zertifikat eines Benutzers.</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
+        <translation>Der Name im Client-Zertifikat, „%1“, ist kein etcd-Benutzer.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
+        <translation>Das Zertifikat des Servers hat keinen Subject Alternative Name, und sein Common Name zählt nicht.</translation>
     </message>
 </context>
 <context>
@@ -2993,6 +3064,46 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Use the v3 API, or read v2 keys without quorum reads.</source>
         <translation>Verwenden Sie die v3-API, oder lesen Sie v2-Schlüssel ohne Quorum-Reads.</translation>
+    </message>
+    <message>
+        <source>The client certificate has a key or signature that is too weak.</source>
+        <translation>Das Client-Zertifikat hat einen zu schwachen Schlüssel oder eine zu schwache Signatur.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is not signed by the chosen CA, although the names match.</source>
+        <translation>Das Zertifikat des Servers ist nicht von der gewählten CA signiert, obwohl die Namen übereinstimmen.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate, or its CA, may not be used to identify this server.</source>
+        <translation>Das Zertifikat des Servers oder seine CA darf nicht verwendet werden, um diesen Server auszuweisen.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate, or its CA, has a key or signature that is too weak.</source>
+        <translation>Das Zertifikat des Servers oder seine CA hat einen zu schwachen Schlüssel oder eine zu schwache Signatur.</translation>
+    </message>
+    <message>
+        <source>The client certificate is valid only for servers.</source>
+        <translation>Das Client-Zertifikat ist nur für Server gültig.</translation>
+    </message>
+    <message>
+        <source>Choose this cluster&apos;s current CA certificate. The CA may have been replaced.</source>
+        <translation>Wählen Sie das aktuelle CA-Zertifikat dieses Clusters. Die CA wurde vielleicht ersetzt.</translation>
+    </message>
+    <message>
+        <source>Ask the cluster&apos;s administrator for a new certificate, or check its fingerprint and accept it.</source>
+        <translation>Bitten Sie den Administrator des Clusters um ein neues Zertifikat, oder prüfen Sie den Fingerabdruck und akzeptieren Sie es.</translation>
+    </message>
+    <message>
+        <source>Ask for a new certificate with at least 2048-bit RSA, EC or Ed25519, and SHA-256.</source>
+        <translation>Bitten Sie um ein neues Zertifikat mit RSA ab 2048 Bit, EC oder Ed25519 und mit SHA-256.</translation>
+    </message>
+    <message>
+        <source>Choose a certificate with the extended key usage clientAuth.</source>
+        <translation>Wählen Sie ein Zertifikat mit der erweiterten Schlüsselverwendung clientAuth.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
+        <translation>Das Zertifikat des Servers hat keinen Subject Alternative Name, und sein Common Name zählt nicht.</translation>
     </message>
 </context>
 <context>
@@ -12779,6 +12890,59 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
 </context>
 <context>
+    <name>TestReport</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 (port of etcd 0.4, for the v2 API)</source>
+        <comment>an endpoint</comment>
+        <translation>%1 (Port von etcd 0.4, für die v2-API)</translation>
+    </message>
+    <message>
+        <source>Server Certificate</source>
+        <translation>Serverzertifikat</translation>
+    </message>
+    <message>
+        <source>Valid for: %1</source>
+        <translation>Gültig für: %1</translation>
+    </message>
+    <message>
+        <source>SHA-256: %1</source>
+        <comment>fingerprint</comment>
+        <translation>SHA-256: %1</translation>
+    </message>
+    <message>
+        <source>Accept this certificate for %1?</source>
+        <translation>Dieses Zertifikat für %1 akzeptieren?</translation>
+    </message>
+    <message>
+        <source>SHA-256: %1
+
+Check this fingerprint with the cluster&apos;s administrator. Otherwise an attacker could read and change everything.
+
+%2
+
+The certificate claims, without proof: %3</source>
+        <translation>SHA-256: %1
+
+Gleichen Sie diesen Fingerabdruck mit dem Administrator des Clusters ab. Sonst könnte ein Angreifer alles lesen und ändern.
+
+%2
+
+Das Zertifikat behauptet ohne Nachweis: %3</translation>
+    </message>
+    <message>
+        <source>&amp;Accept</source>
+        <translation>&amp;Akzeptieren</translation>
+    </message>
+    <message>
+        <source>&amp;Do Not Accept</source>
+        <translation>&amp;Nicht akzeptieren</translation>
+    </message>
+</context>
+<context>
     <name>TextFaultWords</name>
     <message>
         <source>The file does not exist.</source>
@@ -13014,12 +13178,24 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>%1. Der beschädigte Block in Zeile %2 wird ausgelassen.</translation>
     </message>
     <message>
-        <source>%1 is not a CA. Choose the certificate of its issuer, %2.</source>
-        <translation>%1 ist keine CA. Wählen Sie das Zertifikat des Ausstellers %2.</translation>
-    </message>
-    <message>
         <source>%1 is a CA. It probably belongs in the field above.</source>
         <translation>%1 ist eine CA und gehört wohl in das Feld darüber.</translation>
+    </message>
+    <message>
+        <source>Ed25519 key</source>
+        <translation>Ed25519-Schlüssel</translation>
+    </message>
+    <message>
+        <source>%1 is not a CA. Only a server with this very certificate is trusted.</source>
+        <translation>%1 ist keine CA. Nur einem Server mit genau diesem Zertifikat wird vertraut.</translation>
+    </message>
+    <message>
+        <source>%1 is valid only for servers. Choose a client certificate.</source>
+        <translation>%1 ist nur für Server gültig. Wählen Sie ein Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>%1 has a key or signature that is too weak.</source>
+        <translation>%1 hat einen zu schwachen Schlüssel oder eine zu schwache Signatur.</translation>
     </message>
 </context>
 <context>
@@ -16469,6 +16645,78 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::CertificateFields</name>
+    <message>
+        <source>Passphrase</source>
+        <translation>Passphrase</translation>
+    </message>
+    <message>
+        <source>Certificates found</source>
+        <translation>Gefundene Zertifikate</translation>
+    </message>
+    <message>
+        <source>Find in F&amp;older…</source>
+        <translation>Im &amp;Ordner suchen…</translation>
+    </message>
+    <message>
+        <source>C&amp;A certificate</source>
+        <translation>C&amp;A-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Drop the files, or their folder, here</source>
+        <translation>Dateien oder ihren Ordner hierher ziehen</translation>
+    </message>
+    <message>
+        <source>Client c&amp;ertificate</source>
+        <translation>Client-&amp;Zertifikat</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keiner</translation>
+    </message>
+    <message>
+        <source>Client &amp;key</source>
+        <translation>Privater Sch&amp;lüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase:</source>
+        <translation>&amp;Passphrase:</translation>
+    </message>
+    <message>
+        <source>Without a file, the system&apos;s certificates are used.</source>
+        <translation>Ohne Datei gelten die Zertifikate des Systems.</translation>
+    </message>
+    <message>
+        <source>Saved, or prompt when needed</source>
+        <translation>Gespeichert oder bei Bedarf abgefragt</translation>
+    </message>
+    <message>
+        <source>Choose the one to use</source>
+        <translation>Eines auswählen</translation>
+    </message>
+    <message>
+        <source>Folder with Certificates</source>
+        <translation>Ordner mit Zertifikaten</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>Die Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a file, its certificate</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>These are more than %1 files. Choose the folder that has the certificates.</source>
+        <translation>Das sind mehr als %1 Dateien. Wählen Sie den Ordner mit den Zertifikaten.</translation>
+    </message>
+    <message>
+        <source>No CA certificate or client certificate was found in these files.</source>
+        <translation>Diese Dateien enthalten weder ein CA- noch ein Client-Zertifikat.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangeNote</name>
     <message>
         <source>This key is staged to be renamed to %1.</source>
@@ -17800,10 +18048,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbinden</translation>
     </message>
     <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
         <source>This address is not valid: %1</source>
         <translation>Diese Adresse ist ungültig: %1</translation>
     </message>
@@ -17828,6 +18072,73 @@ Nicht verfügbar: %2</translation>
         <source>The text is masked because it contains a password or token.</source>
         <translation>Der Text ist maskiert, weil er ein Passwort oder Token enthält.</translation>
     </message>
+    <message>
+        <source>Address or connection</source>
+        <translation>Adresse oder Verbindung</translation>
+    </message>
+    <message>
+        <source>Enter opens “%1”.</source>
+        <translation>Die Eingabetaste öffnet „%1“.</translation>
+    </message>
+    <message>
+        <source>Find a connection, type an address, or paste a link or an etcdctl line.</source>
+        <translation>Suchen Sie eine Verbindung, tippen Sie eine Adresse, oder fügen Sie einen Link oder eine etcdctl-Zeile ein.</translation>
+    </message>
+    <message>
+        <source>Enter connects to %1.</source>
+        <translation>Die Eingabetaste verbindet mit %1.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConnectForm</name>
+    <message>
+        <source>Add&amp;ress</source>
+        <translation>Ad&amp;resse</translation>
+    </message>
+    <message>
+        <source>&amp;Base path</source>
+        <translation>Basisp&amp;fad</translation>
+    </message>
+    <message>
+        <source>If a proxy serves etcd below a path, such as /etcd</source>
+        <translation>Falls ein Proxy etcd unter einem Pfad anbietet, etwa /etcd</translation>
+    </message>
+    <message>
+        <source>Server &amp;name</source>
+        <translation>Server&amp;name</translation>
+    </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>Anmelden mit</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>Benutzer und Passwort</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with:</source>
+        <translation>Anmelden &amp;mit:</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>Passwor&amp;d</source>
+        <translation>Pass&amp;wort</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>&amp;Token</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy password</source>
+        <translation>Pro&amp;xy-Passwort</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectingPage</name>
@@ -17836,84 +18147,60 @@ Nicht verfügbar: %2</translation>
         <translation>S&amp;topp</translation>
     </message>
     <message>
-        <source>&amp;Diagnose…</source>
-        <translation>Dia&amp;gnose…</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Connection…</source>
-        <translation>V&amp;erbindung bearbeiten…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>Diagnose…</source>
-        <translation>Diagnose…</translation>
-    </message>
-    <message>
-        <source>Edit Connection…</source>
-        <translation>Verbindung bearbeiten…</translation>
-    </message>
-    <message>
-        <source>No attempt yet.</source>
-        <translation>Noch kein Versuch.</translation>
-    </message>
-    <message>
         <source>Connecting to %1</source>
         <translation>Verbindet mit %1</translation>
-    </message>
-    <message>
-        <source>The last attempt failed. %1</source>
-        <translation>Der letzte Versuch ist gescheitert. %1</translation>
-    </message>
-    <message>
-        <source>Starting the tunnel…</source>
-        <translation>Tunnel wird aufgebaut…</translation>
-    </message>
-    <message>
-        <source>Detecting the API…</source>
-        <translation>API wird erkannt…</translation>
     </message>
     <message>
         <source>Not connected to %1</source>
         <translation>Nicht mit %1 verbunden</translation>
     </message>
     <message>
-        <source>Disconnected</source>
-        <translation>Getrennt</translation>
-    </message>
-    <message>
-        <source>The connection to %1 is closed.</source>
-        <translation>Die Verbindung zu %1 ist geschlossen.</translation>
-    </message>
-    <message>
         <source>&amp;Connect</source>
         <translation>&amp;Verbinden</translation>
-    </message>
-    <message>
-        <source>Enter &amp;Passphrase…</source>
-        <translation>&amp;Passphrase eingeben…</translation>
-    </message>
-    <message>
-        <source>Enter &amp;Proxy Password…</source>
-        <translation>&amp;Proxy-Passwort eingeben…</translation>
-    </message>
-    <message>
-        <source>Enter Passphrase…</source>
-        <translation>Passphrase eingeben…</translation>
-    </message>
-    <message>
-        <source>Enter Proxy Password…</source>
-        <translation>Proxy-Passwort eingeben…</translation>
     </message>
     <message>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
     <message>
-        <source>Re&amp;try</source>
-        <translation>Erneut &amp;versuchen</translation>
+        <source>Changes are saved when they work.</source>
+        <translation>Wird bei Erfolg gespeichert.</translation>
+    </message>
+    <message>
+        <source>A&amp;ll Settings…</source>
+        <translation>Alle E&amp;instellungen…</translation>
+    </message>
+    <message>
+        <source>Use a Tunnel</source>
+        <translation>Tunnel verwenden</translation>
+    </message>
+    <message>
+        <source>Show Certificate</source>
+        <translation>Zertifikat anzeigen</translation>
+    </message>
+    <message>
+        <source>Continue Without Signing In</source>
+        <translation>Ohne Anmeldung fortfahren</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve this connection and its password</source>
+        <translation>Verbindung und Passwort spei&amp;chern</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve this connection</source>
+        <translation>Verbindung spei&amp;chern</translation>
+    </message>
+    <message>
+        <source>The address or base path is not valid.</source>
+        <translation>Die Adresse oder der Basispfad ist ungültig.</translation>
     </message>
 </context>
 <context>
@@ -18020,13 +18307,13 @@ Nicht verfügbar: %2</translation>
         <source>The SSH password or passphrase could not be saved in the keychain.</source>
         <translation>SSH-Passwort oder -Passphrase ließ sich nicht im Schlüsselbund speichern.</translation>
     </message>
+    <message>
+        <source>The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above.</source>
+        <translation>Das Token stammt aus ETCDCTL_AUTH_JWT_TOKEN. Es geht nur an den Cluster oben.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectionsPage</name>
-    <message>
-        <source>Search by name, folder, address, environment or user</source>
-        <translation>Nach Name, Ordner, Adresse, Umgebung oder Benutzer suchen</translation>
-    </message>
     <message>
         <source>Connections</source>
         <translation>Verbindungen</translation>
@@ -18067,14 +18354,6 @@ Nicht verfügbar: %2</translation>
         <source>%1 (copy)</source>
         <comment>a connection</comment>
         <translation>%1 (Kopie)</translation>
-    </message>
-    <message>
-        <source>No matches</source>
-        <translation>Keine Treffer</translation>
-    </message>
-    <message>
-        <source>No connection matches “%1”.</source>
-        <translation>Keine Verbindung passt zu „%1“.</translation>
     </message>
     <message>
         <source>&amp;Show All</source>
@@ -18173,10 +18452,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ohne Passwörter in %1 gespeichert.</translation>
     </message>
     <message>
-        <source>Find a connection</source>
-        <translation>Verbindung suchen</translation>
-    </message>
-    <message>
         <source>Check &amp;Health</source>
         <translation>&amp;Zustand prüfen</translation>
     </message>
@@ -18255,6 +18530,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Have exported connections?</source>
         <translation>Verbindungen exportiert?</translation>
+    </message>
+    <message>
+        <source>Not in the list</source>
+        <translation>Nicht in der Liste</translation>
+    </message>
+    <message>
+        <source>To connect to a new address, type it and press Enter.</source>
+        <translation>Um sich mit einer neuen Adresse zu verbinden, tippen Sie sie ein und drücken die Eingabetaste.</translation>
     </message>
 </context>
 <context>
@@ -19562,16 +19845,20 @@ Nicht verfügbar: %2</translation>
         <translation>Laut SRV-Einträgen</translation>
     </message>
     <message>
-        <source>One per line: host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
-        <translation>Eine pro Zeile: Host, Host:Port oder URL. Standardport ist 2379. Mit TLS-Einstellungen gilt https://.</translation>
-    </message>
-    <message>
         <source>Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
         <translation>Findet Endpunkte per DNS, z. B. _etcd-client-ssl._tcp. TLS-Einstellungen erzwingen https://.</translation>
     </message>
     <message>
         <source>Only needed if a proxy serves the cluster under a path prefix.</source>
         <translation>Nur nötig, wenn ein Proxy den Cluster unter einem Pfad anbietet.</translation>
+    </message>
+    <message>
+        <source>The base path is %1. You can change it under “DNS and API”.</source>
+        <translation>Der Basispfad ist %1. Sie können ihn unter „DNS und API“ ändern.</translation>
+    </message>
+    <message>
+        <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
+        <translation>Eine pro Zeile (Umschalt+Eingabe): Host, Host:Port oder URL. Der Standardport ist 2379. Jede TLS-Einstellung bedeutet https://.</translation>
     </message>
 </context>
 <context>
@@ -21487,6 +21774,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Supported: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
         <translation>Unterstützt: Adressen, etcdctl- und curl-Befehle, ETCDCTL_-Variablen und die Einstellungen von etcd, kube-apiserver und k3s.</translation>
+    </message>
+    <message>
+        <source>the base path %1</source>
+        <translation>der Basispfad %1</translation>
     </message>
 </context>
 <context>
@@ -25035,6 +25326,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Restore Tabs at Startup</source>
         <translation>Tabs beim Start &amp;wiederherstellen</translation>
+    </message>
+    <message>
+        <source>&amp;New Connection…</source>
+        <translation>&amp;Neue Verbindung…</translation>
     </message>
 </context>
 <context>
@@ -30689,18 +30984,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::SessionView</name>
     <message>
-        <source>The cluster requires a user name and password.</source>
-        <translation>Der Cluster verlangt Benutzername und Passwort.</translation>
-    </message>
-    <message>
-        <source>The cluster rejects the user “%1”. Either the user name or password is wrong, or the user may not read these keys. Sign in again, or limit the connection to prefixes this user may read.</source>
-        <translation>Der Cluster weist den Benutzer „%1“ ab. Entweder ist Benutzername oder Passwort falsch, oder er darf diese Schlüssel nicht lesen. Melden Sie sich erneut an, oder beschränken Sie die Verbindung auf Präfixe, die er lesen darf.</translation>
-    </message>
-    <message>
-        <source>The user name or password is wrong. The cluster rejects the user “%1”.</source>
-        <translation>Benutzername oder Passwort ist falsch. Der Cluster weist den Benutzer „%1“ ab.</translation>
-    </message>
-    <message>
         <source>Sign In…</source>
         <translation>Anmelden…</translation>
     </message>
@@ -30775,11 +31058,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Snapshot lässt sich nicht als Verbindung speichern.</translation>
     </message>
     <message>
-        <source>%1 Sign in with a new one.</source>
-        <comment>why a token is refused</comment>
-        <translation>%1 Melden Sie sich mit einem neuen an.</translation>
-    </message>
-    <message>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
@@ -30794,10 +31072,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It has the same cluster ID, but other members or data.</source>
         <translation>Er hat dieselbe Cluster-ID, aber andere Member oder Daten.</translation>
-    </message>
-    <message>
-        <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
-        <translation>Die v2-API nimmt kein Token an. Melden Sie sich mit Benutzername und Passwort an.</translation>
     </message>
     <message>
         <source>Switch as Read-Only</source>
@@ -31654,6 +31928,33 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Authentication failed. Try again.</source>
         <translation>Anmeldung fehlgeschlagen. Versuchen Sie es erneut.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::StageList</name>
+    <message>
+        <source>Tunnel</source>
+        <translation>Tunnel</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netzwerk</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>etcd API</source>
+        <translation>etcd-API</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>Read keys</source>
+        <translation>Schlüssel lesen</translation>
     </message>
 </context>
 <context>
@@ -32671,15 +32972,6 @@ Diese Schritte stellen sie wieder her:</translation>
 <context>
     <name>etcdscope::TestDialog</name>
     <message>
-        <source>%1 (port of etcd 0.4, for the v2 API)</source>
-        <comment>an endpoint</comment>
-        <translation>%1 (Port von etcd 0.4, für die v2-API)</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
         <source>&amp;Accept Certificate…</source>
         <translation>&amp;Zertifikat akzeptieren…</translation>
     </message>
@@ -32768,38 +33060,6 @@ Diese Schritte stellen sie wieder her:</translation>
             <numerusform>In Ordnung: %1 von %n Endpunkt.</numerusform>
             <numerusform>In Ordnung: %1 von %n Endpunkten.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Accept Certificate</source>
-        <translation>Zertifikat akzeptieren</translation>
-    </message>
-    <message>
-        <source>Accept this certificate for %1?</source>
-        <translation>Dieses Zertifikat für %1 akzeptieren?</translation>
-    </message>
-    <message>
-        <source>SHA-256: %1
-
-Check this fingerprint with the cluster&apos;s administrator. Otherwise an attacker could read and change everything.
-
-%2
-
-The certificate claims, without proof: %3</source>
-        <translation>SHA-256: %1
-
-Gleichen Sie diesen Fingerabdruck mit dem Administrator des Clusters ab. Sonst könnte ein Angreifer alles lesen und ändern.
-
-%2
-
-Das Zertifikat behauptet ohne Nachweis: %3</translation>
-    </message>
-    <message>
-        <source>&amp;Accept</source>
-        <translation>&amp;Akzeptieren</translation>
-    </message>
-    <message>
-        <source>&amp;Do Not Accept</source>
-        <translation>&amp;Nicht akzeptieren</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -33183,18 +33443,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Diese Dateien verwenden</translation>
     </message>
     <message>
-        <source>Client certificate</source>
-        <translation>Client-Zertifikat</translation>
-    </message>
-    <message>
-        <source>Client key</source>
-        <translation>Client-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Passphrase</source>
-        <translation>Passphrase</translation>
-    </message>
-    <message>
         <source>Server name</source>
         <translation>Servername</translation>
     </message>
@@ -33215,10 +33463,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Diese Zertifikate nicht mehr akzeptieren</translation>
     </message>
     <message>
-        <source>System certificates</source>
-        <translation>Systemzertifikate</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>Ohne</translation>
     </message>
@@ -33229,18 +33473,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>TLS settings only apply to https:// endpoints.</source>
         <translation>TLS-Einstellungen gelten nur für https://-Endpunkte.</translation>
-    </message>
-    <message>
-        <source>Client c&amp;ertificate:</source>
-        <translation>&amp;Client-Zertifikat:</translation>
-    </message>
-    <message>
-        <source>Client &amp;key:</source>
-        <translation>C&amp;lient-Schlüssel:</translation>
-    </message>
-    <message>
-        <source>&amp;Passphrase:</source>
-        <translation>&amp;Passphrase:</translation>
     </message>
     <message>
         <source>Server &amp;name:</source>
@@ -33297,20 +33529,8 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Standardpfade</translation>
     </message>
     <message>
-        <source>CA certificate</source>
-        <translation>CA-Zertifikat</translation>
-    </message>
-    <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>Gespeichert oder bei Bedarf abgefragt</translation>
-    </message>
-    <message>
         <source>Defa&amp;ult paths:</source>
         <translation>St&amp;andardpfade:</translation>
-    </message>
-    <message>
-        <source>C&amp;A certificate:</source>
-        <translation>CA-&amp;Zertifikat:</translation>
     </message>
     <message>
         <source>%1 keeps its certificates in %2, which you cannot read. Copy that folder as root, and choose %3 in the copy as the CA certificate.</source>
@@ -35062,6 +35282,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1 is not an etcd 3 snapshot. Anything else, such as an export, cannot be read from a pipe.</source>
         <translation>%1 ist kein Snapshot von etcd 3. Alles andere, etwa ein Export, lässt sich nicht aus einer Pipe lesen.</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
+        <translation>Der Name im Client-Zertifikat, „%1“, ist kein etcd-Benutzer.</translation>
     </message>
 </context>
 <context>

@@ -1311,6 +1311,61 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>ConnectAdvice</name>
+    <message>
+        <source>Choose its file as the CA certificate, or check and accept it with Show Certificate.</source>
+        <translation>请将其文件选为 CA 证书，或通过“显示证书”核对并接受它。</translation>
+    </message>
+    <message>
+        <source>This server&apos;s certificate was issued by “%1”.</source>
+        <translation>此服务器的证书由“%1”签发。</translation>
+    </message>
+    <message>
+        <source>Choose that CA&apos;s file.</source>
+        <translation>请选择该 CA 的文件。</translation>
+    </message>
+    <message>
+        <source>The file below does not have that CA. Choose that CA&apos;s file.</source>
+        <translation>下面的文件不包含该 CA。请选择该 CA 的文件。</translation>
+    </message>
+    <message>
+        <source>The server also asks for a client certificate.</source>
+        <translation>服务器还要求客户端证书。</translation>
+    </message>
+    <message>
+        <source>Use one of its names as the address, or as the server name: %1.</source>
+        <translation>请将其中一个名称用作地址或服务器名称：%1。</translation>
+    </message>
+    <message>
+        <source>If the cluster has a CA of its own, choose its files first.</source>
+        <translation>如果集群有自己的 CA，请先选择其文件。</translation>
+    </message>
+    <message>
+        <source>Use &amp;https</source>
+        <translation>使用 https(&amp;H)</translation>
+    </message>
+    <message>
+        <source>With http, keys and passwords are sent unencrypted.</source>
+        <translation>使用 http 时，键和密码将以明文发送。</translation>
+    </message>
+    <message>
+        <source>Use &amp;http</source>
+        <translation>使用 http(&amp;H)</translation>
+    </message>
+    <message>
+        <source>&amp;Detect the API</source>
+        <translation>检测 API(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The cluster requires a user name and password.</source>
+        <translation>集群要求提供用户名和密码。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
+        <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
+    </message>
+</context>
+<context>
     <name>ConnectionTest</name>
     <message>
         <source>This host name was not found.</source>
@@ -1620,6 +1675,22 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Retry in a moment.</source>
         <translation>请稍后重试。</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name is not an etcd user.</source>
+        <translation>客户端证书中的名称不是 etcd 用户。</translation>
+    </message>
+    <message>
+        <source>Sign in with a user and password, or choose the certificate of a user.</source>
+        <translation>请使用用户名和密码登录，或选择某个用户的证书。</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
+        <translation>客户端证书中的名称“%1”不是 etcd 用户。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
+        <translation>服务器证书没有使用者可选名称 (SAN)，而其通用名称不作数。</translation>
     </message>
 </context>
 <context>
@@ -2980,6 +3051,46 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Use the v3 API, or read v2 keys without quorum reads.</source>
         <translation>请使用 v3 API，或在读取 v2 键时不使用法定人数读取。</translation>
+    </message>
+    <message>
+        <source>The client certificate has a key or signature that is too weak.</source>
+        <translation>客户端证书的密钥或签名强度太弱。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is not signed by the chosen CA, although the names match.</source>
+        <translation>虽然名称一致，但服务器证书并非由所选 CA 签名。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate, or its CA, may not be used to identify this server.</source>
+        <translation>服务器证书或其 CA 不能用于标识此服务器。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate, or its CA, has a key or signature that is too weak.</source>
+        <translation>服务器证书或其 CA 的密钥或签名强度太弱。</translation>
+    </message>
+    <message>
+        <source>The client certificate is valid only for servers.</source>
+        <translation>该客户端证书仅可用于服务器。</translation>
+    </message>
+    <message>
+        <source>Choose this cluster&apos;s current CA certificate. The CA may have been replaced.</source>
+        <translation>请选择此集群当前的 CA 证书。CA 可能已被更换。</translation>
+    </message>
+    <message>
+        <source>Ask the cluster&apos;s administrator for a new certificate, or check its fingerprint and accept it.</source>
+        <translation>请向集群管理员索取新证书，或核对其指纹后接受它。</translation>
+    </message>
+    <message>
+        <source>Ask for a new certificate with at least 2048-bit RSA, EC or Ed25519, and SHA-256.</source>
+        <translation>请索取新证书：使用至少 2048 位的 RSA、EC 或 Ed25519，以及 SHA-256。</translation>
+    </message>
+    <message>
+        <source>Choose a certificate with the extended key usage clientAuth.</source>
+        <translation>请选择扩展密钥用法包含 clientAuth 的证书。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
+        <translation>服务器证书没有使用者可选名称 (SAN)，而其通用名称不作数。</translation>
     </message>
 </context>
 <context>
@@ -12685,6 +12796,59 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
 </context>
 <context>
+    <name>TestReport</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 (port of etcd 0.4, for the v2 API)</source>
+        <comment>an endpoint</comment>
+        <translation>%1（etcd 0.4 的端口，用于 v2 API）</translation>
+    </message>
+    <message>
+        <source>Server Certificate</source>
+        <translation>服务器证书</translation>
+    </message>
+    <message>
+        <source>Valid for: %1</source>
+        <translation>适用于：%1</translation>
+    </message>
+    <message>
+        <source>SHA-256: %1</source>
+        <comment>fingerprint</comment>
+        <translation>SHA-256：%1</translation>
+    </message>
+    <message>
+        <source>Accept this certificate for %1?</source>
+        <translation>为 %1 接受此证书？</translation>
+    </message>
+    <message>
+        <source>SHA-256: %1
+
+Check this fingerprint with the cluster&apos;s administrator. Otherwise an attacker could read and change everything.
+
+%2
+
+The certificate claims, without proof: %3</source>
+        <translation>SHA-256：%1
+
+请与集群管理员核对此指纹，否则攻击者可能读取并篡改所有内容。
+
+%2
+
+证书自称（未经证实）：%3</translation>
+    </message>
+    <message>
+        <source>&amp;Accept</source>
+        <translation>接受(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Do Not Accept</source>
+        <translation>不接受(&amp;D)</translation>
+    </message>
+</context>
+<context>
     <name>TextFaultWords</name>
     <message>
         <source>The file does not exist.</source>
@@ -12917,12 +13081,24 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1。已略过第 %2 行损坏的块。</translation>
     </message>
     <message>
-        <source>%1 is not a CA. Choose the certificate of its issuer, %2.</source>
-        <translation>%1 不是 CA。请选择其签发者 %2 的证书。</translation>
-    </message>
-    <message>
         <source>%1 is a CA. It probably belongs in the field above.</source>
         <translation>%1 是 CA，可能应填在上一栏。</translation>
+    </message>
+    <message>
+        <source>Ed25519 key</source>
+        <translation>Ed25519 密钥</translation>
+    </message>
+    <message>
+        <source>%1 is not a CA. Only a server with this very certificate is trusted.</source>
+        <translation>%1 不是 CA。只有持有这张证书的服务器才会被信任。</translation>
+    </message>
+    <message>
+        <source>%1 is valid only for servers. Choose a client certificate.</source>
+        <translation>%1 仅可用于服务器。请选择客户端证书。</translation>
+    </message>
+    <message>
+        <source>%1 has a key or signature that is too weak.</source>
+        <translation>%1 的密钥或签名强度太弱。</translation>
     </message>
 </context>
 <context>
@@ -16321,6 +16497,78 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::CertificateFields</name>
+    <message>
+        <source>Passphrase</source>
+        <translation>口令</translation>
+    </message>
+    <message>
+        <source>Certificates found</source>
+        <translation>找到的证书</translation>
+    </message>
+    <message>
+        <source>Find in F&amp;older…</source>
+        <translation>在文件夹中查找(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>C&amp;A certificate</source>
+        <translation>CA 证书(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Drop the files, or their folder, here</source>
+        <translation>将文件或其文件夹拖到此处</translation>
+    </message>
+    <message>
+        <source>Client c&amp;ertificate</source>
+        <translation>客户端证书(&amp;E)</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Client &amp;key</source>
+        <translation>客户端私钥(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase:</source>
+        <translation>口令(&amp;P)：</translation>
+    </message>
+    <message>
+        <source>Without a file, the system&apos;s certificates are used.</source>
+        <translation>未指定文件时使用系统证书。</translation>
+    </message>
+    <message>
+        <source>Saved, or prompt when needed</source>
+        <translation>已保存，或在需要时询问</translation>
+    </message>
+    <message>
+        <source>Choose the one to use</source>
+        <translation>请选择要使用的证书</translation>
+    </message>
+    <message>
+        <source>Folder with Certificates</source>
+        <translation>证书所在文件夹</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a file, its certificate</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>These are more than %1 files. Choose the folder that has the certificates.</source>
+        <translation>文件超过 %1 个。请选择存放证书的文件夹。</translation>
+    </message>
+    <message>
+        <source>No CA certificate or client certificate was found in these files.</source>
+        <translation>这些文件中没有 CA 证书或客户端证书。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangeNote</name>
     <message>
         <source>This key is staged to be renamed to %1.</source>
@@ -17636,10 +17884,6 @@ Not available: %2</source>
         <translation>连接</translation>
     </message>
     <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
         <source>This address is not valid: %1</source>
         <translation>此地址无效：%1</translation>
     </message>
@@ -17664,6 +17908,73 @@ Not available: %2</source>
         <source>The text is masked because it contains a password or token.</source>
         <translation>文本包含密码或令牌，因此已被遮盖。</translation>
     </message>
+    <message>
+        <source>Address or connection</source>
+        <translation>地址或连接</translation>
+    </message>
+    <message>
+        <source>Enter opens “%1”.</source>
+        <translation>按 Enter 打开“%1”。</translation>
+    </message>
+    <message>
+        <source>Find a connection, type an address, or paste a link or an etcdctl line.</source>
+        <translation>查找连接、输入地址，或粘贴链接或 etcdctl 命令行。</translation>
+    </message>
+    <message>
+        <source>Enter connects to %1.</source>
+        <translation>按 Enter 连接到 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConnectForm</name>
+    <message>
+        <source>Add&amp;ress</source>
+        <translation>地址(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Base path</source>
+        <translation>基础路径(&amp;B)</translation>
+    </message>
+    <message>
+        <source>If a proxy serves etcd below a path, such as /etcd</source>
+        <translation>若代理在某路径下提供 etcd，例如 /etcd</translation>
+    </message>
+    <message>
+        <source>Server &amp;name</source>
+        <translation>服务器名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Sign in with</source>
+        <translation>登录方式</translation>
+    </message>
+    <message>
+        <source>User and password</source>
+        <translation>用户名和密码</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Sign in &amp;with:</source>
+        <translation>登录方式(&amp;W)：</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Passwor&amp;d</source>
+        <translation>密码(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Token</source>
+        <translation>令牌(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Pro&amp;xy password</source>
+        <translation>代理密码(&amp;X)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectingPage</name>
@@ -17672,84 +17983,60 @@ Not available: %2</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Diagnose…</source>
-        <translation>诊断(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Connection…</source>
-        <translation>编辑连接(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Diagnose…</source>
-        <translation>诊断…</translation>
-    </message>
-    <message>
-        <source>Edit Connection…</source>
-        <translation>编辑连接…</translation>
-    </message>
-    <message>
-        <source>No attempt yet.</source>
-        <translation>尚未尝试。</translation>
-    </message>
-    <message>
         <source>Connecting to %1</source>
         <translation>正在连接 %1</translation>
-    </message>
-    <message>
-        <source>The last attempt failed. %1</source>
-        <translation>上次尝试失败。%1</translation>
-    </message>
-    <message>
-        <source>Starting the tunnel…</source>
-        <translation>正在建立隧道…</translation>
-    </message>
-    <message>
-        <source>Detecting the API…</source>
-        <translation>正在检测 API…</translation>
     </message>
     <message>
         <source>Not connected to %1</source>
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>Disconnected</source>
-        <translation>已断开</translation>
-    </message>
-    <message>
-        <source>The connection to %1 is closed.</source>
-        <translation>与 %1 的连接已关闭。</translation>
-    </message>
-    <message>
         <source>&amp;Connect</source>
         <translation>连接(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Enter &amp;Passphrase…</source>
-        <translation>输入口令(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Enter &amp;Proxy Password…</source>
-        <translation>输入代理密码(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Enter Passphrase…</source>
-        <translation>输入口令…</translation>
-    </message>
-    <message>
-        <source>Enter Proxy Password…</source>
-        <translation>输入代理密码…</translation>
     </message>
     <message>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
     <message>
-        <source>Re&amp;try</source>
-        <translation>重试(&amp;T)</translation>
+        <source>Changes are saved when they work.</source>
+        <translation>连接成功后保存更改。</translation>
+    </message>
+    <message>
+        <source>A&amp;ll Settings…</source>
+        <translation>全部设置(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Use a Tunnel</source>
+        <translation>使用隧道</translation>
+    </message>
+    <message>
+        <source>Show Certificate</source>
+        <translation>显示证书</translation>
+    </message>
+    <message>
+        <source>Continue Without Signing In</source>
+        <translation>不登录并继续</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve this connection and its password</source>
+        <translation>保存此连接及其密码(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve this connection</source>
+        <translation>保存此连接(&amp;V)</translation>
+    </message>
+    <message>
+        <source>The address or base path is not valid.</source>
+        <translation>地址或基础路径无效。</translation>
     </message>
 </context>
 <context>
@@ -17855,13 +18142,13 @@ Not available: %2</source>
         <source>The SSH password or passphrase could not be saved in the keychain.</source>
         <translation>无法将 SSH 密码或口令保存到密钥环。</translation>
     </message>
+    <message>
+        <source>The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above.</source>
+        <translation>令牌来自 ETCDCTL_AUTH_JWT_TOKEN，只会发送给上面的集群。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectionsPage</name>
-    <message>
-        <source>Search by name, folder, address, environment or user</source>
-        <translation>按名称、文件夹、地址、环境或用户搜索</translation>
-    </message>
     <message>
         <source>Connections</source>
         <translation>连接</translation>
@@ -17902,14 +18189,6 @@ Not available: %2</source>
         <source>%1 (copy)</source>
         <comment>a connection</comment>
         <translation>%1（副本）</translation>
-    </message>
-    <message>
-        <source>No matches</source>
-        <translation>无匹配项</translation>
-    </message>
-    <message>
-        <source>No connection matches “%1”.</source>
-        <translation>没有与“%1”匹配的连接。</translation>
     </message>
     <message>
         <source>&amp;Show All</source>
@@ -18006,10 +18285,6 @@ Not available: %2</source>
         <translation>已保存到 %1，不含密码。</translation>
     </message>
     <message>
-        <source>Find a connection</source>
-        <translation>查找连接</translation>
-    </message>
-    <message>
         <source>Check &amp;Health</source>
         <translation>检查健康状况(&amp;H)</translation>
     </message>
@@ -18088,6 +18363,14 @@ Not available: %2</source>
     <message>
         <source>Have exported connections?</source>
         <translation>已有导出的连接？</translation>
+    </message>
+    <message>
+        <source>Not in the list</source>
+        <translation>不在列表中</translation>
+    </message>
+    <message>
+        <source>To connect to a new address, type it and press Enter.</source>
+        <translation>要连接新地址，请输入地址并按 Enter。</translation>
     </message>
 </context>
 <context>
@@ -19387,16 +19670,20 @@ Not available: %2</source>
         <translation>依照 SRV 记录</translation>
     </message>
     <message>
-        <source>One per line: host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
-        <translation>每行一个：host、host:port 或 URL。默认端口为 2379。只要有 TLS 设置，就默认使用 https://。</translation>
-    </message>
-    <message>
         <source>Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
         <translation>通过 DNS 发现更多端点，如 _etcd-client-ssl._tcp。只要有 TLS 设置，它们就始终使用 https://。</translation>
     </message>
     <message>
         <source>Only needed if a proxy serves the cluster under a path prefix.</source>
         <translation>仅当代理在某个路径下提供集群服务时才需要。</translation>
+    </message>
+    <message>
+        <source>The base path is %1. You can change it under “DNS and API”.</source>
+        <translation>基础路径为 %1。可在“DNS 和 API”中更改。</translation>
+    </message>
+    <message>
+        <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
+        <translation>每行一个（Shift+Enter）：主机、主机:端口或 URL。默认端口为 2379。任何 TLS 设置都意味着 https://。</translation>
     </message>
 </context>
 <context>
@@ -21294,6 +21581,10 @@ Not available: %2</source>
     <message>
         <source>Supported: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
         <translation>支持：地址、etcdctl 和 curl 命令、ETCDCTL_ 变量，以及 etcd、kube-apiserver 和 k3s 的配置。</translation>
+    </message>
+    <message>
+        <source>the base path %1</source>
+        <translation>基础路径 %1</translation>
     </message>
 </context>
 <context>
@@ -24828,6 +25119,10 @@ Not available: %2</source>
     <message>
         <source>&amp;Restore Tabs at Startup</source>
         <translation>启动时恢复标签页(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;New Connection…</source>
+        <translation>新建连接(&amp;N)…</translation>
     </message>
 </context>
 <context>
@@ -30435,18 +30730,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::SessionView</name>
     <message>
-        <source>The cluster requires a user name and password.</source>
-        <translation>集群要求提供用户名和密码。</translation>
-    </message>
-    <message>
-        <source>The cluster rejects the user “%1”. Either the user name or password is wrong, or the user may not read these keys. Sign in again, or limit the connection to prefixes this user may read.</source>
-        <translation>集群拒绝了用户“%1”。可能是用户名或密码错误，也可能是该用户无权读取这些键。请重新登录，或将连接限制在此用户有权读取的前缀内。</translation>
-    </message>
-    <message>
-        <source>The user name or password is wrong. The cluster rejects the user “%1”.</source>
-        <translation>用户名或密码错误。集群拒绝了用户“%1”。</translation>
-    </message>
-    <message>
         <source>Sign In…</source>
         <translation>登录…</translation>
     </message>
@@ -30521,11 +30804,6 @@ Not available: %2</source>
         <translation>快照不能保存为连接。</translation>
     </message>
     <message>
-        <source>%1 Sign in with a new one.</source>
-        <comment>why a token is refused</comment>
-        <translation>%1 请使用新令牌登录。</translation>
-    </message>
-    <message>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
@@ -30540,10 +30818,6 @@ Not available: %2</source>
     <message>
         <source>It has the same cluster ID, but other members or data.</source>
         <translation>它的集群 ID 相同，但成员或数据不同。</translation>
-    </message>
-    <message>
-        <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
-        <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
     </message>
     <message>
         <source>Switch as Read-Only</source>
@@ -31398,6 +31672,33 @@ These steps restore it:</source>
     <message>
         <source>Authentication failed. Try again.</source>
         <translation>认证失败，请重试。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::StageList</name>
+    <message>
+        <source>Tunnel</source>
+        <translation>隧道</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>etcd API</source>
+        <translation>etcd API</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>登录</translation>
+    </message>
+    <message>
+        <source>Read keys</source>
+        <translation>读取键</translation>
     </message>
 </context>
 <context>
@@ -32405,15 +32706,6 @@ These steps restore it:</source>
 <context>
     <name>etcdscope::TestDialog</name>
     <message>
-        <source>%1 (port of etcd 0.4, for the v2 API)</source>
-        <comment>an endpoint</comment>
-        <translation>%1（etcd 0.4 的端口，用于 v2 API）</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
         <source>&amp;Accept Certificate…</source>
         <translation>接受证书(&amp;A)…</translation>
     </message>
@@ -32500,38 +32792,6 @@ These steps restore it:</source>
         <translation>
             <numerusform>%n 个端点中有 %1 个可用。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Accept Certificate</source>
-        <translation>接受证书</translation>
-    </message>
-    <message>
-        <source>Accept this certificate for %1?</source>
-        <translation>为 %1 接受此证书？</translation>
-    </message>
-    <message>
-        <source>SHA-256: %1
-
-Check this fingerprint with the cluster&apos;s administrator. Otherwise an attacker could read and change everything.
-
-%2
-
-The certificate claims, without proof: %3</source>
-        <translation>SHA-256：%1
-
-请与集群管理员核对此指纹，否则攻击者可能读取并篡改所有内容。
-
-%2
-
-证书自称（未经证实）：%3</translation>
-    </message>
-    <message>
-        <source>&amp;Accept</source>
-        <translation>接受(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Do Not Accept</source>
-        <translation>不接受(&amp;D)</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -32913,18 +33173,6 @@ The certificate claims, without proof: %3</source>
         <translation>使用这些文件</translation>
     </message>
     <message>
-        <source>Client certificate</source>
-        <translation>客户端证书</translation>
-    </message>
-    <message>
-        <source>Client key</source>
-        <translation>客户端私钥</translation>
-    </message>
-    <message>
-        <source>Passphrase</source>
-        <translation>口令</translation>
-    </message>
-    <message>
         <source>Server name</source>
         <translation>服务器名称</translation>
     </message>
@@ -32945,10 +33193,6 @@ The certificate claims, without proof: %3</source>
         <translation>不再接受这些证书</translation>
     </message>
     <message>
-        <source>System certificates</source>
-        <translation>系统证书</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>无</translation>
     </message>
@@ -32959,18 +33203,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>TLS settings only apply to https:// endpoints.</source>
         <translation>TLS 设置仅对 https:// 端点生效。</translation>
-    </message>
-    <message>
-        <source>Client c&amp;ertificate:</source>
-        <translation>客户端证书(&amp;E)：</translation>
-    </message>
-    <message>
-        <source>Client &amp;key:</source>
-        <translation>客户端私钥(&amp;K)：</translation>
-    </message>
-    <message>
-        <source>&amp;Passphrase:</source>
-        <translation>口令(&amp;P)：</translation>
     </message>
     <message>
         <source>Server &amp;name:</source>
@@ -33027,20 +33259,8 @@ The certificate claims, without proof: %3</source>
         <translation>默认路径</translation>
     </message>
     <message>
-        <source>CA certificate</source>
-        <translation>CA 证书</translation>
-    </message>
-    <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>已保存，或在需要时询问</translation>
-    </message>
-    <message>
         <source>Defa&amp;ult paths:</source>
         <translation>默认路径(&amp;U)：</translation>
-    </message>
-    <message>
-        <source>C&amp;A certificate:</source>
-        <translation>CA 证书(&amp;A)：</translation>
     </message>
     <message>
         <source>%1 keeps its certificates in %2, which you cannot read. Copy that folder as root, and choose %3 in the copy as the CA certificate.</source>
@@ -34784,6 +35004,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 is not an etcd 3 snapshot. Anything else, such as an export, cannot be read from a pipe.</source>
         <translation>%1 不是 etcd 3 快照。其他内容（例如导出文件）无法从管道读取。</translation>
+    </message>
+    <message>
+        <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
+        <translation>客户端证书中的名称“%1”不是 etcd 用户。</translation>
     </message>
 </context>
 <context>
