@@ -38,6 +38,8 @@ etcdscope_room(
   menusection.h
   opentabs.cpp
   opentabs.h
+  pageframe.cpp
+  pageframe.h
   problemlist.cpp
   problemlist.h
   recoveredkeys.cpp

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/pageframe.h"
+
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+void framePage(QWidget &page, const PageParts &parts)
+{
+    Q_ASSERT(parts.content && !page.layout());
+    auto *const layout = new QVBoxLayout(&page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    const auto add = [layout](QWidget *part, int stretch) {
+        if (part)
+            layout->addWidget(part, stretch);
+    };
+    add(parts.header, 0);
+    add(parts.facts, 0);
+    for (MessageBar *const notice : parts.notices)
+        add(notice, 0);
+    add(parts.content, 1);
+    add(parts.empty, 1);
+    add(parts.footer, 0);
+}
+
+QWidget *newPane(const PageParts &parts, QWidget *parent)
+{
+    auto *const pane = new QWidget(parent);
+    framePage(*pane, parts);
+    return pane;
+}
+
+} // namespace etcdscope
