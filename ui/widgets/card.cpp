@@ -108,8 +108,12 @@ void Card::addWide(QWidget *part)
     m_parts->setContentsMargins(0, cardEdge, 0, 0); // until something stands below
     if (std::exchange(m_isWide, true))
         return;
-    delete m_row->takeAt(1);
-    delete m_column->takeAt(1);
+    for (QBoxLayout *const line : std::initializer_list<QBoxLayout *>{m_row, m_column}) {
+        for (int i = line->count(); i-- > 0;) {
+            if (line->itemAt(i)->spacerItem())
+                delete line->takeAt(i);
+        }
+    }
     m_column->setContentsMargins(0, 0, 0, 0);
     m_box->layout()->setContentsMargins(0, 0, 0, 0);
     m_box->setMaximumWidth(QWIDGETSIZE_MAX);
@@ -121,6 +125,13 @@ void Card::setColumns(int columns)
     m_box->setMaximumWidth((columns + 1) * cardDigits / 2 * fontMetrics().horizontalAdvance(u'0'));
 }
 
+void Card::center()
+{
+    m_row->insertStretch(0, 0);
+    m_column->insertSpacerItem(
+        0, new QSpacerItem(0, 6 * fontMetrics().height(), QSizePolicy::Minimum, QSizePolicy::Maximum));
+}
+
 QHBoxLayout &Card::buttons() const
 {
     return m_buttons->parts();
@@ -128,9 +139,9 @@ QHBoxLayout &Card::buttons() const
 
 void Card::paintEvent(QPaintEvent *)
 {
-    if (m_isWide)
-        return;
     QPainter painter(this);
+    if (m_isWide)
+        return painter.fillRect(rect(), palette().window()); // it may stand over a page
     flat::drawBox(painter, m_box->geometry(), palette().color(QPalette::Base),
                   palette().color(QPalette::Midlight));
 }

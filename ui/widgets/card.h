@@ -28,6 +28,8 @@ public:
     void addWide(QWidget *part);
     /// Makes a compact card wide enough for this many forms side by side.
     void setColumns(int columns);
+    /// Moves a compact card to the middle, a little below the top. Its top stays there when it grows.
+    void center();
     /// Has a stretch at first. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
 

@@ -48,6 +48,8 @@ etcdscope_room(
   savepath.h
   sheet.cpp
   sheet.h
+  sheetlayer.cpp
+  sheetlayer.h
   sheetstack.cpp
   sheetstack.h
   stagedproblems.cpp

@@ -37,6 +37,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
 {
     setAccessibleRole(*this, QAccessible::Grouping, m_title); // the question is spoken before its button
     makeBold(m_title);
+    m_card->center();
     MessageBar::showAll(*this); // each warning counts for the answer
     m_back->setObjectName(name + QStringLiteral("Cancel"));
     m_back->setAutoDefault(false);

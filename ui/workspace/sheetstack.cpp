@@ -5,7 +5,9 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
+#include "ui/workspace/sheetlayer.h"
 
 #include <QPushButton>
 #include <QScrollArea>
@@ -20,33 +22,29 @@ SheetStack::SheetStack(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_message(new MessageBar(this))
     , m_stack(new PageStack(this))
+    , m_layer(new SheetLayer(*this))
 {
     m_message->setObjectName(name + QLatin1String("Message"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_message);
     // A scroll area asks the layout of its widget, and the layout of a stack answers for its highest page.
     auto *const content = new QWidget;
     (new QVBoxLayout(content))->addWidget(m_stack);
     content->layout()->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(inScrollArea(content, this), 1); // a page must not push the window off a small screen
+    // A page must not push the window off a small screen.
+    framePage(*this, {.notices = {m_message}, .content = inScrollArea(content, this)});
 }
 
 void SheetStack::setPage(QWidget *page)
 {
-    m_page = page;
     if (m_stack->indexOf(page) < 0) {
         m_stack->addWidget(page);
         orderTabsByLayout(*parentWidget());
     }
-    if (!sheet())
-        m_stack->setCurrentWidget(page);
+    m_stack->setCurrentWidget(page);
 }
 
 Sheet *SheetStack::sheet() const
 {
-    return m_stack->currentWidget() == m_sheet ? m_sheet : nullptr;
+    return m_layer->sheet();
 }
 
 void SheetStack::present(Sheet *sheet)
@@ -54,11 +52,9 @@ void SheetStack::present(Sheet *sheet)
     if (m_sheet)
         closeSheet();
     m_sheet = sheet;
-    m_stack->addWidget(sheet);
-    orderTabsByLayout(*parentWidget());
     connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);
     connect(sheet, &Sheet::setAside, this, [this](const QString &kept) {
-        m_stack->setCurrentWidget(m_page);
+        hideSheet();
         m_message->showMessage(Severity::Note, kept);
         connect(m_message->addButton(tr("Continue"), QStringLiteral("sheetContinue")), &QPushButton::clicked,
                 m_sheet, [this] { showSheet(); });
@@ -70,9 +66,18 @@ void SheetStack::present(Sheet *sheet)
 void SheetStack::showSheet()
 {
     m_message->dismiss();
-    m_stack->setCurrentWidget(m_sheet);
+    // What is said now is about the sheet, and must not be dimmed.
+    qobject_cast<QBoxLayout *>(m_layer->layout())->insertWidget(0, m_message);
+    m_layer->setSheet(m_sheet);
     emit sheetShown();
     m_sheet->setFocus(Qt::OtherFocusReason);
+}
+
+void SheetStack::hideSheet()
+{
+    m_message->dismiss();
+    qobject_cast<QBoxLayout *>(layout())->insertWidget(0, m_message);
+    m_layer->setSheet(nullptr);
 }
 
 bool SheetStack::resume()
@@ -86,8 +91,7 @@ void SheetStack::closeSheet()
 {
     if (!m_sheet)
         return;
-    m_stack->setCurrentWidget(m_page);
-    m_message->dismiss(); // it was about the sheet
+    hideSheet();
     m_sheet->disconnect(this);
     std::exchange(m_sheet, nullptr)->deleteLater();
     emit sheetLeft();

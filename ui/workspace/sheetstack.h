@@ -9,8 +9,9 @@ namespace etcdscope {
 
 class MessageBar;
 class Sheet;
+class SheetLayer;
 
-/// A page with a message bar above it. A Sheet can take the place of the page for a while.
+/// A page with a message bar above it. A Sheet can cover it for a while, see SheetLayer.
 class SheetStack final : public QWidget
 {
     Q_OBJECT
@@ -21,7 +22,7 @@ public:
     SheetStack(const QString &name, QWidget *parent);
 
     [[nodiscard]] MessageBar &message() const { return *m_message; }
-    /// Takes the page if it is new. It is shown while there is no sheet.
+    /// Takes the page if it is new. Shows it in place of the former one.
     void setPage(QWidget *page);
     /// Takes the sheet, shows it and gives it the focus. Destroys the former sheet.
     void present(Sheet *sheet);
@@ -39,10 +40,11 @@ signals:
 
 private:
     void showSheet();
+    void hideSheet();
 
     MessageBar *m_message;
     QStackedWidget *m_stack;
-    QWidget *m_page = nullptr;
+    SheetLayer *m_layer;
     Sheet *m_sheet = nullptr; // also while it is set aside
 };
 

@@ -30,6 +30,7 @@
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/sheetlayer.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -54,6 +55,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
                                              .effect = ActionRegistry::Effect::Reads}))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
+    , m_layer(new SheetLayer(*this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(tab.openTabs, key, target, actions, link, this))
     , m_kept(new MessageBar(this))
@@ -88,7 +90,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
     connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested({}); });
     connect(&target, &WriteTarget::changed, this, [this] {
-        if (m_stack->currentWidget() == m_empty && m_several == 0)
+        if (front() == m_empty && m_several == 0)
             showNothing();
     });
     connect(m_tabBar, &KeyTabBar::countChanged, this, &KeyPanel::updateTabBar);
@@ -219,7 +221,7 @@ void KeyPanel::showDirectory(const KeyTarget &directory)
 
 void KeyPanel::updateDirectory(const KeyTarget &directory)
 {
-    if (m_stack->currentWidget() == m_folder)
+    if (front() == m_folder)
         m_folder->updateFolder(directory);
 }
 
@@ -284,7 +286,7 @@ void KeyPanel::showNothing()
 
 void KeyPanel::showSeveral(qint64 rows)
 {
-    const QWidget *shown = m_stack->currentWidget();
+    const QWidget *shown = front();
     if (shown != m_empty && shown != m_page && shown != m_folder)
         return;
     m_several = rows;
@@ -295,12 +297,12 @@ void KeyPanel::showSeveral(qint64 rows)
 
 bool KeyPanel::showsRun() const
 {
-    return m_run && m_stack->currentWidget() == m_run;
+    return m_run && front() == m_run;
 }
 
 bool KeyPanel::showsSeveral() const
 {
-    return m_several > 0 && m_stack->currentWidget() == m_empty;
+    return m_several > 0 && front() == m_empty;
 }
 
 /// Nothing is offered that would be refused.
@@ -322,7 +324,6 @@ void KeyPanel::showDeleteKey(const QByteArray &key)
 {
     if (!m_deleteKey) {
         m_deleteKey = new DeleteKeySheet(m_keys, m_target, this);
-        m_stack->addWidget(m_deleteKey);
         connect(m_deleteKey, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
         connect(m_deleteKey, &DeleteKeySheet::confirmed, this,
                 [this](const QByteArray &name, const std::optional<Entry> &entry) {
@@ -343,7 +344,6 @@ void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
 {
     if (!m_delete) {
         m_delete = new DeleteSheet(m_keys, m_target, this);
-        m_stack->addWidget(m_delete);
         connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
         connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
         connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
@@ -362,7 +362,6 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
 {
     if (!m_rename) {
         m_rename = new RenameSheet(m_keys, m_target, this);
-        m_stack->addWidget(m_rename);
         connect(m_rename, &RenameSheet::started, this, [this](const QByteArray &newName) {
             showRun();
             emit renaming(newName);
@@ -424,13 +423,21 @@ void KeyPanel::show(QWidget *page)
         m_delete->abandon();
     if (m_rename && page != m_rename)
         m_rename->abandon();
-    if (m_folder && page != m_folder)
+    if (m_folder && page != m_folder && !qobject_cast<Sheet *>(page))
         m_folder->leave();
     if (m_fromTable != m_key.key())
         m_fromTable.clear();
-    m_stack->setCurrentWidget(page);
+    auto *const sheet = qobject_cast<Sheet *>(page);
+    if (!sheet)
+        m_stack->setCurrentWidget(page);
+    m_layer->setSheet(sheet);
     updateTabBar();
     updateNote();
+}
+
+QWidget *KeyPanel::front() const
+{
+    return m_layer->sheet() ? m_layer->sheet() : m_stack->currentWidget();
 }
 
 void KeyPanel::watchRun()
@@ -451,9 +458,8 @@ void KeyPanel::updateNote()
     const bool wellDone =
         run && run->state() == BulkRun::State::Finished && run->count(BulkRun::Outcome::Done) == run->total();
     // Above the preview of another operation, an old outcome would read as a part of it.
-    const bool isPreview = m_stack->currentWidget() == m_delete || m_stack->currentWidget() == m_rename ||
-                           m_stack->currentWidget() == m_deleteKey;
-    if (!run || wellDone || (isPreview && !run->isActive()) || (m_run && m_stack->currentWidget() == m_run)) {
+    const bool isPreview = m_layer->sheet() != nullptr;
+    if (!run || wellDone || (isPreview && !run->isActive()) || (m_run && front() == m_run)) {
         m_note->dismiss();
         return;
     }
@@ -471,10 +477,10 @@ void KeyPanel::updateNote()
 
 void KeyPanel::focusValue()
 {
-    if (m_stack->currentWidget() == m_page)
+    if (front() == m_page)
         m_page->focusValue();
     else
-        m_stack->currentWidget()->setFocus(Qt::OtherFocusReason);
+        front()->setFocus(Qt::OtherFocusReason);
 }
 
 void KeyPanel::makeNewKeyPage()

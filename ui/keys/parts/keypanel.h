@@ -34,6 +34,7 @@ class Link;
 class MessageBar;
 class OpenKey;
 class RenameSheet;
+class SheetLayer;
 class SnapshotInfo;
 class WriteTarget;
 
@@ -127,6 +128,8 @@ private:
     void offerNewKey();
     void updateTabBar();
     void stage(const std::function<StagedChanges()> &changes);
+    /// The sheet, or else the page.
+    [[nodiscard]] QWidget *front() const;
     void watchRun();
     void updateNote();
 
@@ -141,6 +144,7 @@ private:
     qint64 m_several = 0;   // selected rows, while their number is shown
     KeyTabBar *m_tabBar;
     QStackedWidget *m_stack;
+    SheetLayer *m_layer;
     EmptyView *m_empty;
     KeyPage *m_page;
     NewKeyPage *m_newKey = nullptr; // made when it is needed

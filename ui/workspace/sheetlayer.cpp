@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/sheetlayer.h"
+
+#include "ui/widgets/listandpage.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/sheet.h"
+#include "ui/workspace/workspace.h"
+
+#include <QApplication>
+#include <QFocusEvent>
+#include <QPainter>
+#include <QVBoxLayout>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+QWidget *pageAround(QWidget &part)
+{
+    for (QWidget *page = &part; page; page = page->parentWidget()) {
+        if (qobject_cast<ListAndPage *>(page) || qobject_cast<Workspace *>(page))
+            return page;
+    }
+    return &part;
+}
+
+} // namespace
+
+SheetLayer::SheetLayer(QWidget &owner)
+    : QWidget(&owner)
+    , m_owner(owner)
+{
+    setObjectName(QStringLiteral("sheetLayer"));
+    setAttribute(Qt::WA_NoMousePropagation);
+    (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+    layout()->setSpacing(0);
+    hide();
+    connect(&owner, &QObject::destroyed, this, [this] { delete this; });
+}
+
+void SheetLayer::setSheet(Sheet *sheet)
+{
+    if (sheet == m_sheet)
+        return;
+    const QPointer<Sheet> former = std::exchange(m_sheet, sheet);
+    if (sheet) {
+        if (QWidget *const page = pageAround(m_owner); page != parentWidget())
+            setParent(page);
+        if (layout()->indexOf(sheet) < 0)
+            layout()->addWidget(sheet);
+        orderTabsByLayout(*this);
+        sheet->show();
+        qApp->installEventFilter(this);
+    } else {
+        qApp->removeEventFilter(this);
+    }
+    if (former)
+        former->hide();
+    follow();
+}
+
+Sheet *SheetLayer::sheet() const
+{
+    return m_sheet;
+}
+
+void SheetLayer::follow()
+{
+    setGeometry(parentWidget()->rect());
+    setVisible(m_sheet && (parentWidget() == &m_owner || m_owner.isVisibleTo(parentWidget())));
+    raise();
+}
+
+bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if ((watched == parentWidget() && type == QEvent::Resize) ||
+        (watched == &m_owner && (type == QEvent::Show || type == QEvent::Hide)))
+        follow();
+    if (type != QEvent::FocusIn || !m_sheet || !isVisible())
+        return false;
+    auto *const covered = qobject_cast<QWidget *>(watched);
+    if (!parentWidget()->isAncestorOf(covered) || isAncestorOf(covered))
+        return false;
+    const Qt::FocusReason reason = dynamic_cast<QFocusEvent &>(*event).reason();
+    if (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason) {
+        focusPast(*covered, reason);
+        return true;
+    }
+    if (reason == Qt::ShortcutFocusReason) {
+        m_sheet->putAside();
+        covered->setFocus(Qt::OtherFocusReason); // its owner has given the focus to the page's first part
+    }
+    return false;
+}
+
+void SheetLayer::focusPast(QWidget &covered, Qt::FocusReason reason)
+{
+    const auto next = [reason](QWidget *part) {
+        return reason == Qt::TabFocusReason ? part->nextInFocusChain() : part->previousInFocusChain();
+    };
+    for (QWidget *part = next(&covered); part != &covered; part = next(part)) {
+        const bool isCovered = parentWidget()->isAncestorOf(part) && !isAncestorOf(part);
+        if (!isCovered && (part->focusPolicy() & Qt::TabFocus) && part->isVisible() && part->isEnabled() &&
+            !part->focusProxy() && part->window() == window()) {
+            part->setFocus(reason);
+            return;
+        }
+    }
+}
+
+void SheetLayer::paintEvent(QPaintEvent * /*event*/)
+{
+    QPainter(this).fillRect(rect(), QColor(0, 0, 0, isDark(palette()) ? 120 : 56));
+}
+
+} // namespace etcdscope
