@@ -291,7 +291,7 @@ class Person:
             if self.desk.has_mouse:
                 self.clicks(*button)
             else:  # only the chosen button of a group takes the focus
-                Keyboard(self.desk, self.window).reaches("v3 API" if api == "v2" else "v2 API", "check box")
+                Keyboard(self.desk, self.window).reaches("v3" if api == "v2" else "v2", "check box")
                 self.presses("Right" if api == "v2" else "Left", "space")
             wait_until(lambda: self.sees(*button).checked, f"the tree of {api} does not open")
         self.api = api

@@ -14,7 +14,6 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/writetarget.h"
@@ -64,7 +63,6 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
     updateActions();
     connect(&session, &Session::linkAdded, this, &AccessWorkspace::addRealm);
     connect(&session, &Session::refreshed, this, &AccessWorkspace::reloadRealm);
-    connect(&doubt(), &NoteLine::linkClicked, this, &Workspace::signInRequested);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         sheets().closeSheet();
         reloadRealm();
@@ -126,20 +124,13 @@ void AccessWorkspace::buildHeader()
     connect(m_turnOn, &QPushButton::clicked, m_enable, &QAction::trigger);
     row->parts().addWidget(m_state, 1);
     row->parts().addWidget(m_turnOn);
-    addHeader(row);
-
-    auto *const choice = new FrameRow(FrameRow::Kind::Tools, this);
-    choice->parts().setContentsMargins(8, 0, 8, 1);
-    m_api = new ApiSwitch(m_session, QStringLiteral("accessApi"), choice);
-    choice->parts().addWidget(m_api);
-    choice->parts().addStretch(1);
-    addHeader(choice);
+    m_api = new ApiSwitch(m_session, QStringLiteral("accessApi"), this);
+    frameList(m_api, row, nullptr);
 }
 
 void AccessWorkspace::addRealm(Link *link)
 {
     Realm &added = *m_realms.emplace_back(std::make_unique<Realm>(m_session, *link));
-    m_api->parentWidget()->setVisible(m_realms.size() > 1);
     connect(&added.target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(&added.book, &AccountBook::wasRead, this, &AccessWorkspace::rowsChanged);
     connect(&added.book, &AccountBook::loginChanged, this,
@@ -224,23 +215,22 @@ void AccessWorkspace::explainList()
                      : accounts.isEnabled ? tr("Authentication enabled")
                                           : tr("Authentication disabled"));
     m_turnOn->setVisible(m_enable->isEnabled());
-    if (!isKnown)
-        doubt().setText({});
-    else if (book.error() && book.error()->mayPass())
-        doubt().setText(
-            tr("Last loaded at %1. %2").arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
-    else if (!accounts.isComplete)
-        doubt().setText(
-            accounts.users.empty()
-                ? tr("Listing users requires the root role.")
-                : tr("Without the root role, you see only your own user and cannot make changes."),
-            tr("Sign In As…"));
-    else if (!accounts.isEnabled)
-        doubt().setText(tr("All clients have full access."));
-    else
-        doubt().setText(!realm().isV3() && !accounts.permissionsOf(guestRole).empty()
-                            ? tr("Anonymous clients have the guest role.")
-                            : QString());
+    QString doubt;
+    QString remedy;
+    if (isKnown && book.error() && book.error()->mayPass()) {
+        doubt = tr("Last loaded at %1. %2").arg(timeOfDayText(book.readAt()), errorSentence(*book.error()));
+    } else if (isKnown && !accounts.isComplete) {
+        doubt = accounts.users.empty()
+                    ? tr("Listing users requires the root role.")
+                    : tr("Without the root role, you see only your own user and cannot make changes.");
+        remedy = tr("Sign In As…");
+    } else if (isKnown && !accounts.isEnabled) {
+        doubt = tr("All clients have full access.");
+    } else if (isKnown && !realm().isV3() && !accounts.permissionsOf(guestRole).empty()) {
+        doubt = tr("Anonymous clients have the guest role.");
+    }
+    if (const QPushButton *const signIn = showDoubt(doubt, remedy))
+        connect(signIn, &QPushButton::clicked, this, &Workspace::signInRequested);
 
     if (book.error() || (!accounts.isComplete && accounts.users.empty()))
         nothing().setContent(tr("Cannot list users"), book.error() ? errorText(*book.error()) : QString());

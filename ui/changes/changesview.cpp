@@ -16,8 +16,10 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/stagedproblems.h"
@@ -170,10 +172,16 @@ void ChangesView::buildLayout()
     m_sides->addWidget(m_sheets);
     m_sides->setSizes({5'520, 6'680});
     m_stack->addWidget(m_sides);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_stack);
+    framePage(*this, {.content = m_stack});
     m_sheets->setPage(m_review);
+}
+
+void ChangesView::showApiSwitch(QWidget &choice)
+{
+    const bool isShown = !choice.isHidden() || !choice.testAttribute(Qt::WA_WState_ExplicitShowHide);
+    m_stage->setFirstInHead(choice);
+    choice.setVisible(isShown);
+    orderTabsByLayout(*this);
 }
 
 void ChangesView::connectParts()
@@ -208,8 +216,6 @@ void ChangesView::connectParts()
         new TabPassage(*list, list == staged ? *written : *staged);
         connect(list, &GroupedList::chosen, this, [this, list, staged, written] {
             (list == staged ? written : staged)->selectionModel()->clear();
-            if (m_sheets->sheet() && list->hasFocus())
-                m_sheets->sheet()->putAside();
             fillReview();
             m_review->scrollTo(std::max(staged->currentIndex().row(), 0));
         });

@@ -46,6 +46,8 @@ public:
     [[nodiscard]] int unsavedCount() const;
     [[nodiscard]] bool showsTransaction() const;
     void focusFirst();
+    /// Takes the switch that the views of both APIs share into the header.
+    void showApiSwitch(QWidget &choice);
     /// Shows the stage, with the change of this key if there is one.
     void showStage(const QByteArray &key = {});
     void showTransaction();

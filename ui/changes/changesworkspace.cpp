@@ -6,11 +6,11 @@
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
 #include "ui/text/storetext.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QKeySequence>
@@ -25,21 +25,14 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     : Workspace(parent)
     , m_session(session)
     , m_registry(registry)
-    , m_head(new FrameRow(FrameRow::Kind::Tools, this))
-    , m_spaces(new ApiSwitch(session, QStringLiteral("changesSpaces"), m_head))
+    , m_spaces(new ApiSwitch(session, QStringLiteral("changesSpaces"), this))
     , m_stack(new PageStack(this))
     , m_offer(new QAction(this))
 {
     setObjectName(QStringLiteral("changesWorkspace"));
-    m_head->parts().setContentsMargins(12, 0, 8, 1);
-    m_head->parts().addWidget(m_spaces);
-    m_head->parts().addStretch();
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_head);
-    layout->addWidget(m_stack, 1);
+    framePage(*this, {.content = m_stack});
     addViews();
+    openView().showApiSwitch(*m_spaces);
 
     const auto add = [&](const char *id, const QString &text, const QKeySequence &keys) {
         QAction *const action =
@@ -80,7 +73,6 @@ void ChangesWorkspace::addViews()
         m_stack->addWidget(m_views.last());
         followKeys(*m_views.last());
     }
-    m_head->setVisible(m_views.size() > 1);
 }
 
 void ChangesWorkspace::followKeys(ChangesView &view)
@@ -190,7 +182,11 @@ void ChangesWorkspace::turnTo(ChangesView &view)
 {
     if (&view == &openView())
         return;
+    const bool hadFocus = m_spaces->isAncestorOf(focusWidget());
     m_stack->setCurrentWidget(&view);
+    view.showApiSwitch(*m_spaces);
+    if (hadFocus)
+        m_spaces->setFocus(Qt::OtherFocusReason);
     m_spaces->setCurrentIndex(m_stack->currentIndex());
     emit frontChanged();
 }

@@ -16,7 +16,6 @@ namespace etcdscope {
 
 class ApiSwitch;
 class ChangesView;
-class FrameRow;
 
 /// What this program has written or is going to write, with one ChangesView for each API. It also offers Undo
 /// to the whole session: in the status line after each write, and as Ctrl+Z, which only stages.
@@ -52,7 +51,6 @@ private:
 
     Session &m_session;
     ActionRegistry &m_registry;
-    FrameRow *m_head; // shown while there are two APIs
     ApiSwitch *m_spaces;
     QStackedWidget *m_stack;
     QList<ChangesView *> m_views;

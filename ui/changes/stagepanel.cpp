@@ -73,6 +73,11 @@ void StagePanel::addHeadButton(QWidget *button)
     m_head->parts().addWidget(button);
 }
 
+void StagePanel::setFirstInHead(QWidget &part)
+{
+    m_head->parts().insertWidget(0, &part);
+}
+
 void StagePanel::refresh()
 {
     m_lines->clear();

@@ -33,6 +33,7 @@ public:
     void refresh();
     void fill(ReviewPage &review);
     void addHeadButton(QWidget *button);
+    void setFirstInHead(QWidget &part);
     [[nodiscard]] GroupedList &list() const { return *m_list; }
     void selectFirstObstacle();
     /// Takes a change out. The selection goes on to its neighbour.

@@ -21,6 +21,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -165,13 +166,7 @@ void RequestPane::buildLayout()
     parts->addWidget(m_stack, 1);
     m_stack->setMinimumHeight(6 * fontMetrics().height());
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(second);
-    layout->addWidget(inScrollArea(body, this), 1);
-    layout->addWidget(m_bar);
+    framePage(*this, {.header = head, .facts = second, .content = inScrollArea(body, this), .footer = m_bar});
     orderTabsByLayout(*this);
 }
 

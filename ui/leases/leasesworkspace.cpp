@@ -16,7 +16,6 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/noteline.h"
 #include "ui/workspace/fieldsheet.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
@@ -61,6 +60,7 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     , m_board(*m_link.leaseBoard())
     , m_search(m_link.keys().index())
 {
+    frameList(nullptr, nullptr, nullptr);
     buildActions();
     updateActions();
     connect(&m_board, &LeaseBoard::changed, this,
@@ -169,19 +169,19 @@ void LeasesWorkspace::explainList()
     const std::optional<Error> &error = m_board.listError();
     const LeaseFinder::State found = m_board.finder().state();
     if (error && !error->mayPass() && found == LeaseFinder::State::OnlyLocks)
-        doubt().setText(tr("This user cannot list leased keys, so only the leases of locks and of keys "
-                           "written since you opened this page are shown. %1")
-                            .arg(errorSentence(*error)));
+        showDoubt(tr("This user cannot list leased keys, so only the leases of locks and of keys "
+                     "written since you opened this page are shown. %1")
+                      .arg(errorSentence(*error)));
     else if (error && !error->mayPass())
-        doubt().setText(
+        showDoubt(
             tr("Only the leases of loaded keys are shown, because the cluster does not list the others. %1")
                 .arg(errorSentence(*error)));
     else if (const auto &any = error ? error : m_board.timeError())
-        doubt().setText(tr("Leases and TTLs may be stale. %1").arg(errorSentence(*any)));
+        showDoubt(tr("Leases and TTLs may be stale. %1").arg(errorSentence(*any)));
     else if (!m_board.leases().countsDown())
-        doubt().setText(tr("Snapshots do not record the remaining TTL."));
+        showDoubt(tr("Snapshots do not record the remaining TTL."));
     else
-        doubt().setText({});
+        showDoubt({});
 
     if (!filterText().isEmpty())
         nothing().setContent(m_search.isActive() || found == LeaseFinder::State::Finding

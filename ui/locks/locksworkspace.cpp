@@ -13,7 +13,6 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/noteline.h"
 #include "ui/workspace/fieldsheet.h"
 #include "ui/workspace/writetarget.h"
 
@@ -46,7 +45,7 @@ LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidg
     , m_leases(session.firstLink()->leaseBoard())
     , m_prefixes(new PrefixRow(this))
 {
-    addFooter(m_prefixes);
+    frameList(nullptr, nullptr, m_prefixes);
     buildActions();
     updateActions();
     for (Link *link : session.links())
@@ -272,7 +271,7 @@ void LocksWorkspace::explainList()
                                      "Kubernetes leases, and leader keys such as Patroni's.");
     }
     doubts.removeAll(QString());
-    doubt().setText(doubts.join(u'\n'));
+    showDoubt(doubts.join(u'\n'));
     if (!filterText().isEmpty())
         nothing().setContent(tr("No matching locks"), {});
     else if (!isRead && doubts.isEmpty())

@@ -9,6 +9,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>
@@ -138,11 +139,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     bar.addStretch();
     for (QAction *action : {m_copy, m_copyCommand, m_clear})
         bar.addWidget(buttonFor(action, this));
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(m_splitter, 1);
+    framePage(*this, {.header = head, .content = m_splitter});
     setTabOrder(m_filter, writes);
     setTabOrder(writes, m_heartbeats);
     setTabOrder(m_heartbeats, m_table);

@@ -14,6 +14,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -77,12 +78,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     QScrollArea *const scrolled = inScrollArea(body, this);
     body->setBackgroundRole(QPalette::Base);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(second);
-    layout->addWidget(scrolled, 1);
+    framePage(*this, {.header = head, .facts = second, .content = scrolled});
 
     connect(m_back, &QToolButton::clicked, this, &MomentPage::backRequested);
     connect(m_facts, &FactsLabel::linkClicked, this, &MomentPage::revisionClicked);

@@ -11,6 +11,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/transferrequest.h"
@@ -43,11 +44,7 @@ TransferWorkspace::TransferWorkspace(const TabContext &tab, std::shared_ptr<Open
                                            {tr("Restore Namespace"), "transferNamespace"}},
                                           this));
     m_head->parts().addStretch();
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_head);
-    column->addWidget(m_sheets, 1);
+    framePage(*this, {.header = m_head, .content = m_sheets});
     connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { turnTo(Page(page)); });
     connect(m_sheets, &SheetStack::sheetLeft, this, &TransferWorkspace::focusFirst);
     connect(&tab.session, &Session::linkAdded, this, &TransferWorkspace::addPlaces);

@@ -410,7 +410,6 @@ void SessionView::followSession()
 void SessionView::adopt(Entry &entry, Workspace *workspace)
 {
     entry.workspace = workspace;
-    MessageBar::showOneAtATime(*workspace);
     m_stack->addWidget(workspace);
     m_settings.beginGroup(QStringLiteral("layout"));
     restoreLayout(*workspace, m_settings);

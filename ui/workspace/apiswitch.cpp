@@ -25,6 +25,7 @@ ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
     , m_buttons(new QButtonGroup(this))
 {
     setObjectName(name);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
@@ -120,7 +121,7 @@ void ApiSwitch::setCount(int index, qint64 count)
     QAbstractButton *const button = m_buttons->button(index);
     if (!button)
         return;
-    const QString api = m_session.links()[size_t(index)]->api() == Api::V2 ? tr("v2 API") : tr("v3 API");
+    const QString api = QLatin1String(m_session.links()[size_t(index)]->api() == Api::V2 ? "v2" : "v3");
     button->setText(count > 0 ? tr("%1 (%2)").arg(api, formatNumber(count)) : api);
 }
 

@@ -7,6 +7,7 @@
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QFont>
@@ -21,7 +22,7 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     : m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_heading(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
-    , m_body(new QVBoxLayout)
+    , m_body(new QVBoxLayout(new QWidget(this)))
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
 {
     setObjectName(name + QLatin1String("Page"));
@@ -42,13 +43,10 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     m_buttons->parts().addStretch(1);
     m_buttons->hide();
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_head);
-    layout->addWidget(second);
-    layout->addLayout(m_body, 1);
-    layout->addWidget(m_buttons);
+    m_body->setContentsMargins(0, 0, 0, 0);
+    m_body->setSpacing(0);
+    framePage(*this,
+              {.header = m_head, .facts = second, .content = m_body->parentWidget(), .footer = m_buttons});
 }
 
 QToolButton *ItemPage::addHeadButton(QAction *action)

@@ -5,8 +5,9 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/listandpage.h"
-#include "ui/widgets/noteline.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/writetarget.h"
 
@@ -30,7 +31,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     , m_target(new WriteTarget(session, this))
     , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_filter(new FilterField(this))
-    , m_doubt(new NoteLine(Glyph::Warning, m_name + QLatin1String("Doubt"), this))
+    , m_doubt(new MessageBar(this))
     , m_list(new GroupedList(
           m_look.columns, m_look.isCompact ? GroupedList::Lines::One : GroupedList::Lines::Two,
           [this](const QByteArray &id, int column) { return cell(id, column); }, this))
@@ -63,11 +64,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     connect(m_filter, &QLineEdit::returnPressed, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);
-    connect(m_list, &GroupedList::chosen, this, [this] {
-        if (m_sheets->sheet() && m_list->hasFocus())
-            m_sheets->sheet()->putAside();
-        cellsChanged();
-    });
+    connect(m_list, &GroupedList::chosen, this, [this] { cellsChanged(); });
     connect(m_list, &QAbstractItemView::pressed, this, [this] { m_wanted.clear(); });
     connect(m_list, &QAbstractItemView::activated, this, [this] {
         m_parts->turnToPage();
@@ -83,26 +80,17 @@ void ListWorkspace::buildLayout()
 {
     m_head->parts().setContentsMargins(8, 0, 8, 1);
     m_head->parts().addWidget(m_filter, 1);
-    m_doubt->setContentsMargins(12, 4, 12, 4);
+    m_doubt->setObjectName(m_name + QLatin1String("Doubt"));
+    m_doubt->setClosable(false);
     m_nothing->hide();
-    auto *const left = new QWidget(this);
-    m_left = new QVBoxLayout(left);
-    m_left->setContentsMargins(0, 0, 0, 0);
-    m_left->setSpacing(0);
-    m_left->addWidget(m_head);
-    m_left->addWidget(m_doubt);
-    m_left->addWidget(m_list, 1);
-    m_left->addWidget(m_nothing, 1);
-
-    m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), left, m_sheets, this);
+    m_left = new QWidget(this);
+    m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), m_left, m_sheets, this);
     m_parts->setLeastWidths(m_look.isCompact ? 240 : 360, 420);
     m_parts->splitter().setStretchFactor(0, m_look.isCompact ? 0 : 1);
     m_parts->splitter().setStretchFactor(1, 1);
     m_parts->splitter().setSizes(m_look.isCompact ? QList{304, 916} : QList{690, 530});
     m_list->setHeaderHidden(m_look.isCompact);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_parts);
+    framePage(*this, {.content = m_parts});
 }
 
 QAction *ListWorkspace::addCommand(const char *verb, const QString &text, ActionRegistry::Effect effect,
@@ -134,14 +122,26 @@ void ListWorkspace::setHeadActions(QAction *main, const QList<QAction *> &more)
     connect(m_nothing, &EmptyView::activated, main, &QAction::trigger);
 }
 
-void ListWorkspace::addHeader(QWidget *header)
+void ListWorkspace::frameList(QWidget *api, QWidget *facts, QWidget *footer)
 {
-    m_left->insertWidget(1, header);
+    if (api)
+        m_head->parts().insertWidget(0, api);
+    framePage(*m_left, {.header = m_head,
+                        .facts = facts,
+                        .notices = {m_doubt},
+                        .content = m_list,
+                        .empty = m_nothing,
+                        .footer = footer});
 }
 
-void ListWorkspace::addFooter(QWidget *footer)
+QPushButton *ListWorkspace::showDoubt(const QString &text, const QString &button)
 {
-    m_left->addWidget(footer);
+    if (text.isEmpty())
+        m_doubt->dismiss();
+    if (text.isEmpty() || (!m_doubt->isHidden() && m_doubt->text() == text))
+        return nullptr;
+    m_doubt->showMessage(Severity::Note, text);
+    return button.isEmpty() ? nullptr : m_doubt->addButton(button, m_name + QLatin1String("DoubtLink"));
 }
 
 void ListWorkspace::setPage(QWidget *page)

@@ -18,7 +18,7 @@ class QAction;
 class QHideEvent;
 class QKeyEvent;
 class QShowEvent;
-class QVBoxLayout;
+class QPushButton;
 
 namespace etcdscope {
 
@@ -26,11 +26,11 @@ class EmptyView;
 class FilterField;
 class FrameRow;
 class ListAndPage;
-class NoteLine;
+class MessageBar;
 class Session;
 class WriteTarget;
 
-/// The frame of a workspace with a live list on the left, and the selected thing or a Sheet on the right. It
+/// The frame of a workspace with a live list on the left, and the selected thing on the right. It
 /// calls updateRows() and updateCells() only while it is visible.
 class ListWorkspace : public Workspace
 {
@@ -74,8 +74,8 @@ protected:
                         const std::function<void()> &act, const QList<QKeySequence> &shortcuts = {});
     /// `main` gets a button beside the filter, and is what the button of nothing() does.
     void setHeadActions(QAction *main, const QList<QAction *> &more);
-    void addHeader(QWidget *header); ///< below the filter
-    void addFooter(QWidget *footer);
+    /// Lays out the pane of the list; call it once. The parts may be null.
+    void frameList(QWidget *api, QWidget *facts, QWidget *footer);
     /// Shows the page of the selected row; null = nothing is selected. The workspace takes the page.
     void setPage(QWidget *page);
     /// Selects this row, now or when it appears.
@@ -84,8 +84,8 @@ protected:
     [[nodiscard]] WriteTarget &target() const { return *m_target; }
     [[nodiscard]] GroupedList &list() const { return *m_list; }
     [[nodiscard]] EmptyView &nothing() const { return *m_nothing; }
-    /// Above the list: why it may be incomplete.
-    [[nodiscard]] NoteLine &doubt() const { return *m_doubt; }
+    /// Says above the list why it may be incomplete; empty = nothing. Returns the button if it is new.
+    QPushButton *showDoubt(const QString &text, const QString &button = {});
     [[nodiscard]] SheetStack &sheets() const { return *m_sheets; }
     [[nodiscard]] QString filterText() const;
 
@@ -102,12 +102,12 @@ private:
     WriteTarget *m_target;
     FrameRow *m_head;
     FilterField *m_filter;
-    NoteLine *m_doubt;
+    MessageBar *m_doubt;
     GroupedList *m_list;
     EmptyView *m_nothing;
     EmptyView *m_unchosen;
     SheetStack *m_sheets;
-    QVBoxLayout *m_left = nullptr;
+    QWidget *m_left = nullptr;
     ListAndPage *m_parts = nullptr;
     QWidget *m_page = nullptr;
     QByteArray m_wanted;

@@ -188,7 +188,7 @@ void TestLocksWorkspace::whatCannotBeReadSaysWhy()
     open();
     auto *nothing = part<EmptyView>("locksNothing");
     QTRY_COMPARE(nothing->title(), QStringLiteral("No locks found so far"));
-    QVERIFY(part<QLabel>("locksDoubt")->text().contains(QStringLiteral("Permission denied")));
+    QVERIFY(part<MessageBar>("locksDoubt")->text().contains(QStringLiteral("Permission denied")));
     m_locks->failure.reset();
     m_locks->set("a", {"1"});
     action("locks.refresh")->trigger();

@@ -108,7 +108,7 @@ etcdscope_test_classes(ui_window CLASSES editoractions frame LABELS ui integrati
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES firstrow quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES deadmember deployments LABELS ui integration TIMEOUT 400)
