@@ -18,6 +18,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -81,14 +82,8 @@ ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
     card->buttons().insertWidget(0, m_savedNote);
     for (QPushButton *button : {m_stop, m_settings, m_connect})
         card->buttons().addWidget(button);
-    constexpr int cardDigits = 94;
-    card->setColumns(2);
-    card->setMaximumWidth(cardDigits * fontMetrics().horizontalAdvance(u'0'));
-    auto *const layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 3 * fontMetrics().height(), 0, 0);
-    layout->addStretch(0);
-    layout->addWidget(card, 1);
-    layout->addStretch(0);
+    card->center();
+    framePage(*this, {.content = card});
 
     connect(m_attempt, &ConnectAttempt::changed, this, &ConnectingPage::showState);
     connect(m_attempt, &ConnectAttempt::failed, this, &ConnectingPage::showFailure);
