@@ -96,10 +96,6 @@ void RequestModel::readWanted()
         },
         [this](const QHash<qsizetype, Line> &lines) {
             m_lines.insert(lines);
-            for (const Line &line : lines) {
-                if (line.user.size() > m_longestUser.size())
-                    m_longestUser = line.user;
-            }
             if (!lines.isEmpty())
                 showAgain();
             m_gathering->start();

@@ -44,8 +44,6 @@ public:
     [[nodiscard]] ListCell cell(int position, int column) const;
     /// The revision that this request made, if the tab can show it; else 0.
     [[nodiscard]] qint64 linkedRevision(int position) const;
-    /// Of the rows that were read so far.
-    [[nodiscard]] const QString &longestUser() const { return m_longestUser; }
     /// One line for each of these positions, with tabs between the columns and numbers without separators.
     [[nodiscard]] Call<QString> textOf(std::vector<int> positions);
 
@@ -80,7 +78,6 @@ private:
     QHash<qsizetype, Line> m_lines;      // by row
     mutable std::optional<int> m_wanted; // the position that was missed last
     RequestFilter m_filter;
-    QString m_longestUser;
     QTimer *m_gathering;
     Call<void> m_reading;
 };

@@ -2,6 +2,7 @@
 #include "ui/datadir/requesttable.h"
 
 #include "ui/datadir/requestmodel.h"
+#include "ui/widgets/columnpolicy.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -74,14 +75,20 @@ private:
 } // namespace
 
 RequestTable::RequestTable(RequestModel &model, QWidget *parent)
-    : RowTable(model, {8, 6, 10, 11, 19, 0, 7}, parent)
+    : RowTable(model, {}, parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("requestTable"));
     setAccessibleName(tr("WAL requests"));
     setItemDelegate(new RequestDelegate(model, this));
     setContextMenuPolicy(Qt::ActionsContextMenu);
-    arrangeColumns();
+    ColumnPolicy::of(*this)->setRules({{.min = 8},
+                                       {.min = 6, .priority = 0},
+                                       {.min = 10},
+                                       {.min = 21, .isWanted = false},
+                                       {.min = 19},
+                                       {.min = 24, .max = ColumnRule::unlimited},
+                                       {.min = 7, .priority = 1}});
 
     QScrollBar *const bar = verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
@@ -91,7 +98,6 @@ RequestTable::RequestTable(RequestModel &model, QWidget *parent)
             bar->setValue(end);
     });
     connect(&model, &QAbstractItemModel::modelReset, this, &RequestTable::spanMarks);
-    connect(&model, &QAbstractItemModel::dataChanged, this, &RequestTable::arrangeColumns);
     connect(this, &QAbstractItemView::doubleClicked, this, &RequestTable::opened);
 }
 
@@ -104,21 +110,7 @@ void RequestTable::spanMarks()
 
 void RequestTable::setShowsUsers(bool showsUsers)
 {
-    m_showsUsers = showsUsers;
-    arrangeColumns();
-}
-
-void RequestTable::arrangeColumns()
-{
-    const int digit = fontMetrics().horizontalAdvance(u'0');
-    const int wanted = fontMetrics().horizontalAdvance(m_model.longestUser()) + 2 * digit;
-    const int userWidth = std::max(std::min(wanted, width() / 4), 11 * digit);
-    setColumnHidden(RequestModel::User, !m_showsUsers);
-    if (m_showsUsers && std::exchange(m_userWidth, userWidth) != userWidth)
-        setColumnWidth(RequestModel::User, userWidth);
-    const int digits = (width() - (m_showsUsers ? userWidth : 0)) / digit;
-    setColumnHidden(RequestModel::Term, digits < 76);
-    setColumnHidden(RequestModel::Size, digits < 66);
+    ColumnPolicy::of(*this)->setWanted(RequestModel::User, showsUsers);
 }
 
 void RequestTable::showPosition(int position)
@@ -147,12 +139,6 @@ void RequestTable::keyPressEvent(QKeyEvent *event)
         emit opened();
     else
         RowTable::keyPressEvent(event);
-}
-
-void RequestTable::resizeEvent(QResizeEvent *event)
-{
-    arrangeColumns();
-    RowTable::resizeEvent(event);
 }
 
 } // namespace etcdscope

@@ -33,15 +33,11 @@ signals:
 protected:
     void mousePressEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void spanMarks();
-    void arrangeColumns();
 
     RequestModel &m_model;
-    int m_userWidth = 0; // that the names were given last
-    bool m_showsUsers = false;
     bool m_isAtEnd = true;
 };
 

@@ -12,6 +12,7 @@
 #include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valuechangeview.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -53,6 +54,9 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     m_selected->setToolTip(tr("The keys and folders that are selected in the tree"));
     m_table->setObjectName(QStringLiteral("restoreTable"));
     m_table->setAccessibleName(tr("Restore preview"));
+    ColumnPolicy &columns = *ColumnPolicy::of(*m_table);
+    columns.setRule(0, {.min = 24, .max = ColumnRule::unlimited});
+    columns.setRule(RestoreModel::NowColumn, {.min = 26, .priority = 0});
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_stage->setObjectName(QStringLiteral("restoreStage"));
     makeBold(m_title);
@@ -229,11 +233,6 @@ void RestorePanel::stage()
         emit noted(tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skipped(leftOut));
     else
         Workspace::lead(this, ToStage{.api = m_present.store().api()});
-}
-
-void RestorePanel::resizeEvent(QResizeEvent *)
-{
-    m_table->setColumnHidden(RestoreModel::NowColumn, width() < 600);
 }
 
 } // namespace etcdscope

@@ -43,9 +43,6 @@ signals:
     /// The person should read this.
     void noted(const QString &text);
 
-protected:
-    void resizeEvent(QResizeEvent *event) override;
-
 private:
     void showFolder(const QByteArray &folder);
     void tickSelected();

@@ -13,8 +13,6 @@ etcdscope_room(
   results/backtoresults.h
   results/columncheck.cpp
   results/columncheck.h
-  results/columnfitter.cpp
-  results/columnfitter.h
   results/layoutbuttons.cpp
   results/layoutbuttons.h
   results/namecopier.cpp

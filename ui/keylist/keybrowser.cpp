@@ -37,7 +37,6 @@
 
 #include <QApplication>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QScopedValueRollback>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -91,10 +90,6 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     m_model->setSlotNames(std::bind_front(&SlotNames::name, new SlotNames(keys, m_model)));
     connect(&keys.preferences(), &Preferences::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
     sizeColumns(*m_tree, m_tree->header(), features);
-    QHeaderView *const found = m_results->names().header();
-    sizeColumns(m_results->names(), found, features);
-    for (int column = KeyTreeModel::NameColumn + 1; column < KeyTreeModel::ColumnCount; ++column)
-        found->hideSection(column); // they have no heads here
     buildLayout();
     connectSearch();
     connectResults();

@@ -29,6 +29,7 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/text/query/rightstext.h"
 #include "ui/text/storetext.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
@@ -224,7 +225,7 @@ void KeySpaceView::rightsChanged()
 void KeySpaceView::takeLayout(const KeySpaceView &other)
 {
     m_parts->splitter().restoreState(other.m_parts->splitter().saveState());
-    tree().header()->restoreState(other.tree().header()->saveState());
+    ColumnPolicy::of(tree())->restoreState(ColumnPolicy::of(other.tree())->saveState());
     for (const CommandPlace place : {CommandPlace::FitNames, CommandPlace::ShowValues})
         m_commands->actionAt(place)->setChecked(other.m_commands->actionAt(place)->isChecked());
 }

@@ -3,6 +3,7 @@
 // QTreeView tells them.
 #include "core/models/keytreemodel.h"
 #include "ui/keytree/keyselection.h"
+#include "ui/keytree/keytreedelegate.h"
 #include "ui/keytree/keytreeview.h"
 
 #include <QHeaderView>
@@ -70,9 +71,22 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
     int shownSections = 0;
     for (int column = 0; column < m_header->count(); ++column)
         shownSections += !m_header->isSectionHidden(column);
+    // A folder has no value, so its name and its marks may run on into the empty cells beside them.
+    int spanned = 0;
+    int spannedWidth = 0;
+    for (int place = 1; place < m_header->count() && row.index.data(KeyTreeModel::IsDirectoryRole).toBool();
+         ++place) {
+        const int column = m_header->logicalIndex(place);
+        if (!m_header->isSectionHidden(column) &&
+            !KeyTreeDelegate::cellText(row.index.siblingAtColumn(column)).isEmpty())
+            break;
+        spanned = place;
+        spannedWidth += m_header->sectionSize(column);
+        shownSections -= !m_header->isSectionHidden(column);
+    }
     for (int place = 0, painted = 0; place < m_header->count(); ++place) {
         const int column = m_header->logicalIndex(place);
-        if (m_header->isSectionHidden(column))
+        if (m_header->isSectionHidden(column) || (place > 0 && place <= spanned))
             continue;
         ++painted;
         option.viewItemPosition = shownSections == 1         ? QStyleOptionViewItem::OnlyOne
@@ -99,7 +113,8 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
         }
         option.state = plain;
         option.state.setFlag(QStyle::State_Open, isExpanded(row.index));
-        option.rect = area;
+        const int more = place == 0 ? spannedWidth : 0;
+        option.rect = isRightToLeft() ? area.adjusted(-more, 0, 0, 0) : area.adjusted(0, 0, more, 0);
         style()->drawPrimitive(QStyle::PE_PanelItemViewRow, &option, &painter, this);
         option.state.setFlag(QStyle::State_Selected, row.isSelected);
         if (area.width() > 0)

@@ -3,6 +3,7 @@
 
 #include "core/models/operationlogmodel.h"
 #include "ui/log/logfiltermodel.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/listhabits.h"
@@ -201,16 +202,13 @@ void LogPanel::buildTable()
 
     QHeaderView *columns = m_table->horizontalHeader();
     columns->setHighlightSections(false);
-    columns->setStretchLastSection(false);
-    columns->setSectionResizeMode(OperationLogModel::Key, QHeaderView::Stretch);
-    const auto width = [this](const QString &sample) { return fontMetrics().horizontalAdvance(sample) + 24; };
-    columns->resizeSection(OperationLogModel::Time, width(QStringLiteral("00:00:00.000")));
-    columns->resizeSection(OperationLogModel::Call, width(QStringLiteral("Maintenance/Status")));
-
-    columns->resizeSection(OperationLogModel::Revision, width(QStringLiteral("10,000,000")));
-    columns->resizeSection(OperationLogModel::Duration, width(QStringLiteral("1,000 ms x")));
-    columns->resizeSection(OperationLogModel::Result, width(QStringLiteral("refused: read-only xx")));
-    keepNumbersWhole(*m_table, *columns);
+    new ColumnPolicy(*m_table, *columns,
+                     {{.min = 14},
+                      {.min = 20},
+                      {.min = 20, .max = ColumnRule::unlimited},
+                      {.min = 13, .priority = 0},
+                      {.min = 12, .priority = 1},
+                      {.min = 21}});
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         updateDetails();

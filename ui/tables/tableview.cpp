@@ -2,6 +2,7 @@
 #include "ui/tables/tableview.h"
 
 #include "ui/tables/rowmodel.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
@@ -22,7 +23,6 @@
 #include <QPalette>
 #include <QRect>
 #include <QResizeEvent>
-#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSize>
 #include <QStyle>
@@ -31,8 +31,6 @@
 #include <QTimer>
 
 #include <algorithm>
-
-#include <numeric>
 
 namespace etcdscope {
 
@@ -215,10 +213,7 @@ TableView::TableView(RowModel &model, QWidget *parent)
     setContextMenuPolicy(Qt::CustomContextMenu);
     horizontalHeader()->setSectionsClickable(true);
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
-    connect(horizontalHeader(), &QHeaderView::sectionResized, this, [this] {
-        if (!m_isFitting)
-            m_widths.clear();
-    });
+    ColumnPolicy::of(*this)->setScrolls(true);
     connect(&model, &RowModel::modelAboutToBeReset, this,
             [this] { m_current = m_model.keyAt(currentIndex().row()); });
     connect(&model, &RowModel::modelReset, this, [this] {
@@ -264,7 +259,8 @@ void TableView::measureColumns()
 {
     const QFontMetrics values(valueCellFont());
     const int digit = values.horizontalAdvance(u'0');
-    m_widths.clear();
+    ColumnPolicy &policy = *ColumnPolicy::of(*this);
+    QList<ColumnRule> rules;
     for (int column = 0; column < m_model.columnCount(); ++column) {
         QString longest;
         for (int row = 0; row < std::min(m_model.rowCount(), 30); ++row) {
@@ -279,23 +275,12 @@ void TableView::measureColumns()
         const int head = fontMetrics().horizontalAdvance(
             m_model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().right(20) +
             QStringLiteral(" ↑"));
-        m_widths += std::max({content, head + 1, (hasTimes ? 10 : 7) * digit}) + 2 * cellPadding;
+        const bool grows = m_model.headerData(column, Qt::Horizontal, RowModel::growsRole).toBool();
+        const int width = std::max({content, head + 1, (hasTimes ? 10 : 7) * digit}) + 2 * cellPadding;
+        rules += ColumnRule{.min = policy.digitsIn(width), .max = grows ? ColumnRule::unlimited : 0};
     }
-    fitColumns();
-}
-
-void TableView::fitColumns()
-{
-    const QScopedValueRollback fitting(m_isFitting, true);
-    QList<int> growing;
-    for (int column = 0; column < m_widths.size(); ++column) {
-        if (m_model.headerData(column, Qt::Horizontal, RowModel::growsRole).toBool())
-            growing += column;
-    }
-    const int spare = std::max(0, viewport()->width() - std::accumulate(m_widths.begin(), m_widths.end(), 0));
-    for (int column = 0; column < m_widths.size(); ++column)
-        setColumnWidth(column,
-                       m_widths[column] + (growing.contains(column) ? spare / int(growing.size()) : 0));
+    policy.forgetWidths();
+    policy.setRules(rules);
 }
 
 QByteArray TableView::linkAt(const QPoint &place) const
@@ -330,7 +315,6 @@ void TableView::resizeEvent(QResizeEvent *event)
 {
     RowTable::resizeEvent(event);
     viewport()->update();
-    fitColumns();
 }
 
 void TableView::focusInEvent(QFocusEvent *event)

@@ -51,16 +51,13 @@ protected:
 
 private:
     void measureColumns();
-    void fitColumns();
     void tick();
     [[nodiscard]] QByteArray linkAt(const QPoint &place) const;
 
     RowModel &m_model;
     QMap<QKeySequence, QAction *> m_bound;
-    QList<int> m_widths;  // that the columns need; empty once the user has set one
     QByteArray m_current; // the key, during a reset
     QByteArray m_pressed; // the target of the link under the mouse button
-    bool m_isFitting = false;
 };
 
 } // namespace etcdscope

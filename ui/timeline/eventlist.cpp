@@ -5,6 +5,7 @@
 #include "ui/text/format.h"
 #include "ui/timeline/eventlook.h"
 #include "ui/timeline/pastkeys.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
@@ -177,12 +178,12 @@ void EventList::setEmptyText(const QString &title, const QString &explanation, c
 
 void EventList::hideRevisions()
 {
-    m_table->hideColumn(Revision);
+    ColumnPolicy::of(*m_table)->setWanted(Revision, false);
 }
 
 void EventList::setShowsSource(bool showsSource)
 {
-    m_table->setColumnHidden(Source, !showsSource);
+    ColumnPolicy::of(*m_table)->setWanted(Source, showsSource);
 }
 
 /// The words of thousands of events take several turns of the event loop. Returns whether all are there.
@@ -272,7 +273,8 @@ void EventList::fitTimeColumn()
         if (event != events.end())
             widest = std::max(widest, fontMetrics().horizontalAdvance(shortEventBeginText(*event)));
     }
-    m_table->setColumnWidth(Time, widest + 16);
+    ColumnPolicy &columns = *ColumnPolicy::of(*m_table);
+    columns.setRule(Time, {.min = columns.digitsIn(widest + 16)});
 }
 
 const TimelineEvent *EventList::eventOf(const QByteArray &id) const

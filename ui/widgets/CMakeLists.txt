@@ -21,6 +21,8 @@ etcdscope_room(
   codeeditorinput.cpp
   codeeditorpainting.cpp
   codeeditorreplace.cpp
+  columnpolicy.cpp
+  columnpolicy.h
   configoutline.cpp
   configoutline.h
   cutlabel.cpp

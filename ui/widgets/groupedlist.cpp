@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/groupedlist.h"
 
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/listhabits.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QAction>
@@ -18,7 +18,6 @@
 #include <QPainter>
 #include <QPalette>
 #include <QRect>
-#include <QResizeEvent>
 #include <QScrollBar>
 #include <QSize>
 #include <QStringList>
@@ -72,11 +71,12 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
     , m_cells(std::move(cells))
 {
     QStringList titles;
-    for (Column &column : m_columns) {
+    QList<ColumnRule> rules;
+    for (const Column &column : columns) {
         titles += column.title;
-        if (column.digits > 0) // a title may be longer in another language
-            column.digits =
-                std::max(column.digits, fontMetrics().horizontalAdvance(column.title) / widthOf(1) + 3);
+        rules += ColumnRule{.min = column.digits == 0 ? 26 : column.digits,
+                            .max = column.digits == 0 ? ColumnRule::unlimited : 0,
+                            .priority = column.mayFold ? 0 : ColumnRule::essential};
     }
     m_model = new GroupedListModel(titles, std::bind_front(&GroupedList::cellOf, this), this);
     setModel(m_model);
@@ -85,22 +85,12 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
     setAllColumnsShowFocus(true);
     setFrameShape(QFrame::NoFrame);
     setVerticalScrollMode(ScrollPerItem); // scrolling by pixels would measure every row
-    header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
-    keepNumbersWhole(*this, *header());
     for (int i = 0; i < columns.size(); ++i) {
         if (columns[i].isNumber)
             m_model->alignRight(i);
-        if (columns[i].digits == 0)
-            header()->setSectionResizeMode(i, QHeaderView::Stretch);
-        else
-            header()->resizeSection(i, widthOf(m_columns[i].digits));
     }
-}
-
-int GroupedList::widthOf(int digits) const
-{
-    return digits * fontMetrics().horizontalAdvance(u'0');
+    new ColumnPolicy(*this, *header(), rules);
 }
 
 ListCell GroupedList::cellOf(const QByteArray &id, int column) const
@@ -247,25 +237,6 @@ void GroupedList::contextMenuEvent(QContextMenuEvent *event)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addActions(m_menuActions);
     menu->popup(event->globalPos());
-}
-
-void GroupedList::resizeEvent(QResizeEvent *event)
-{
-    constexpr int leastStretched = 26; // digits
-    int digits = 0;
-    for (const Column &column : m_columns)
-        digits += column.digits == 0 ? leastStretched : column.digits;
-    const bool isNarrow = width() < widthOf(digits);
-    for (const Column &column : m_columns)
-        digits -= column.mayFold ? column.digits : 0;
-    const double scale = std::min(double(width()) / widthOf(digits), 1.0); // then all columns give way alike
-    for (int i = 0; i < m_columns.size(); ++i) {
-        setColumnHidden(i, m_columns[i].mayFold && isNarrow);
-        if (m_columns[i].digits > 0 && (scale < 1 || m_isScaled))
-            header()->resizeSection(i, int(widthOf(m_columns[i].digits) * scale));
-    }
-    m_isScaled = scale < 1;
-    QTreeView::resizeEvent(event);
 }
 
 } // namespace etcdscope

@@ -15,7 +15,6 @@ class QAction;
 class QContextMenuEvent;
 class QMouseEvent;
 class QPainter;
-class QResizeEvent;
 
 namespace etcdscope {
 
@@ -64,18 +63,15 @@ protected:
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     void mousePressEvent(QMouseEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
-    [[nodiscard]] int widthOf(int digits) const;
 
     QList<Column> m_columns;
     const Lines m_lines;
     const GroupedListModel::Cells m_cells;
     GroupedListModel *m_model;
     QList<QAction *> m_menuActions;
-    bool m_isScaled = false;
 };
 
 } // namespace etcdscope

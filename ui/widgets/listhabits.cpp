@@ -6,7 +6,6 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
-#include <QHeaderView>
 #include <QPainter>
 #include <QScopedValueRollback>
 #include <QScrollBar>
@@ -17,56 +16,6 @@
 namespace etcdscope {
 
 namespace {
-
-class NumberWidths final : public QObject
-{
-public:
-    NumberWidths(QAbstractItemView &view, QHeaderView &head)
-        : QObject(&view)
-        , m_view(view)
-        , m_head(head)
-    {
-        view.viewport()->installEventFilter(this);
-    }
-
-    bool eventFilter(QObject *, QEvent *event) override
-    {
-        if (event->type() == QEvent::Paint && !m_isDue) { // a column cannot change while it is painted
-            m_isDue = true;
-            QMetaObject::invokeMethod(this, &NumberWidths::widen, Qt::QueuedConnection);
-        }
-        return false;
-    }
-
-private:
-    void widen()
-    {
-        constexpr int padding = 18;
-        m_isDue = false;
-        const QAbstractItemModel *const model = m_view.model();
-        for (int column = 0; model && column < m_head.count(); ++column) {
-            const int alignment = model->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).toInt();
-            if (!(alignment & Qt::AlignRight) || m_head.isSectionHidden(column) ||
-                m_head.sectionResizeMode(column) == QHeaderView::Stretch)
-                continue;
-            int widest = 0;
-            const int x = m_head.sectionViewportPosition(column) + 1;
-            for (QModelIndex cell = m_view.indexAt({x, 0});
-                 cell.isValid() && m_view.visualRect(cell).top() < m_view.viewport()->height();
-                 cell = cell.siblingAtRow(cell.row() + 1)) {
-                const QVariant font = cell.data(Qt::FontRole);
-                const QFontMetrics metrics(font.isValid() ? font.value<QFont>() : m_view.font());
-                widest = std::max(widest, metrics.horizontalAdvance(cell.data().toString()));
-            }
-            if (widest + padding > m_head.sectionSize(column))
-                m_head.resizeSection(column, widest + padding);
-        }
-    }
-
-    QAbstractItemView &m_view;
-    QHeaderView &m_head;
-    bool m_isDue = false;
-};
 
 /// Paints over the view, because delegates paint cells and know nothing of the row.
 class FocusEdge final : public QObject
@@ -130,11 +79,6 @@ private:
 };
 
 } // namespace
-
-void keepNumbersWhole(QAbstractItemView &view, QHeaderView &head)
-{
-    new NumberWidths(view, head);
-}
 
 void showFocusEdge(QAbstractItemView &view)
 {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/rowtable.h"
 
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/listhabits.h"
 
 #include <QFrame>
 #include <QHeaderView>
@@ -32,13 +32,10 @@ RowTable::RowTable(QAbstractItemModel &model, const QList<int> &digits, QWidget 
     columns.setSelectionModel(new QItemSelectionModel(&model, this));
     columns.setSectionsClickable(false);
     columns.setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    keepNumbersWhole(*this, columns);
-    for (int i = 0; i < digits.size(); ++i) {
-        if (digits[i] == 0)
-            columns.setSectionResizeMode(i, QHeaderView::Stretch);
-        else
-            columns.resizeSection(i, digits[i] * fontMetrics().horizontalAdvance(u'0'));
-    }
+    QList<ColumnRule> rules;
+    for (const int width : digits)
+        rules += width == 0 ? ColumnRule{.max = ColumnRule::unlimited} : ColumnRule{.min = width};
+    new ColumnPolicy(*this, columns, rules);
 }
 
 /// Qt would measure every changed row.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/layoutmemory.h"
 
+#include "ui/widgets/columnpolicy.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemView>
@@ -33,6 +34,17 @@ QString nameOf(const QSplitter &splitter)
     return splitter.objectName();
 }
 
+QByteArray stateOf(const QSplitter &splitter)
+{
+    return splitter.saveState();
+}
+
+QByteArray stateOf(const QHeaderView &header)
+{
+    ColumnPolicy *const policy = ColumnPolicy::of(header);
+    return policy ? policy->saveState() : header.saveState();
+}
+
 template<class Part> void saveParts(const QWidget &root, QSettings &settings)
 {
     const auto parts = root.findChildren<Part *>();
@@ -42,7 +54,7 @@ template<class Part> void saveParts(const QWidget &root, QSettings &settings)
         if (name.isEmpty() || (saved.contains(name) && !part->isVisibleTo(&root)))
             continue;
         saved.insert(name);
-        settings.setValue(name, part->saveState());
+        settings.setValue(name, stateOf(*part));
     }
 }
 
@@ -76,10 +88,15 @@ void restorePart(QHeaderView &header, const QString &name, const QSettings &sett
     const bool isTree = name == QLatin1String("keyTreeColumns");
     const QByteArray state =
         settings.value(isTree && !settings.contains(name) ? QStringLiteral("keyTree") : name).toByteArray();
+    ColumnPolicy *const policy = ColumnPolicy::of(header);
     if (state.isEmpty())
         return;
-    if ((!isTree && name != QLatin1String("searchResults")) || sectionsIn(state) != firstReleaseColumns) {
+    if (!policy) {
         header.restoreState(state);
+        return;
+    }
+    if ((!isTree && name != QLatin1String("searchResults")) || sectionsIn(state) != firstReleaseColumns) {
+        policy->restoreState(state);
         return;
     }
     QStandardItemModel columns(0, firstReleaseColumns);
@@ -88,7 +105,7 @@ void restorePart(QHeaderView &header, const QString &name, const QSettings &sett
     saved.restoreState(state);
     for (int column = 1; column < firstReleaseColumns; ++column) {
         if (!saved.isSectionHidden(column))
-            header.resizeSection(header.count() - firstReleaseColumns + column, saved.sectionSize(column));
+            policy->setUserWidth(header.count() - firstReleaseColumns + column, saved.sectionSize(column));
     }
 }
 

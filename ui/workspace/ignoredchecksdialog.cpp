@@ -3,6 +3,7 @@
 
 #include "core/preferences/preferences.h"
 #include "ui/text/problemtext.h"
+#include "ui/widgets/columnpolicy.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -34,7 +35,7 @@ IgnoredChecksDialog::IgnoredChecksDialog(Preferences &preferences, QWidget *pare
     m_list->setAccessibleName(windowTitle());
     m_list->setHeaderLabels({tr("Key pattern"), tr("Check")});
     m_list->setRootIsDecorated(false);
-    m_list->setColumnWidth(0, 320);
+    new ColumnPolicy(*m_list, *m_list->header(), {{.min = 40}, {.max = ColumnRule::unlimited}});
     m_pattern->setObjectName(QStringLiteral("ignoredPattern"));
     m_pattern->setAccessibleName(tr("Key pattern"));
     m_pattern->setPlaceholderText(QStringLiteral("/config/*"));

@@ -122,17 +122,45 @@ private slots:
         }
     }
 
-    void theValueHasTheWidthThatNamesDoNotNeed()
+    void aLongKeyDoesNotMoveTheValues()
     {
         f->window().resize(1'900, 700);
         QHeaderView &head = *f->tree()->header();
         QVERIFY(f->tree()->reveal("/app/a"));
-        QTRY_VERIFY(head.sectionSize(KeyTreeModel::ValueColumn) >
-                    head.sectionSize(KeyTreeModel::NameColumn) + 100);
-        const int narrow = head.sectionSize(KeyTreeModel::NameColumn);
-        f->store->put("/app/" + QByteArray(45, 'n'), "long");
-        QTRY_VERIFY(head.sectionSize(KeyTreeModel::NameColumn) > narrow);
+        QTRY_VERIFY(head.sectionSize(KeyTreeModel::ValueColumn) > 200);
+        const auto valueOf = [this](const QByteArray &key) {
+            return KeyTreeDelegate::cellText(
+                model().indexOfKey(key).siblingAtColumn(KeyTreeModel::ValueColumn));
+        };
+        QTRY_COMPARE(valueOf("/app/a"), u"alpha"_s);
+        const int names = head.sectionSize(KeyTreeModel::NameColumn);
+        const QByteArray key = "/app/" + QByteArray(90, 'n');
+        f->store->put(key, "long");
+        QTRY_COMPARE(valueOf(key), u"long"_s);
+        QCOMPARE(head.sectionSize(KeyTreeModel::NameColumn), names);
         QCOMPARE(head.length(), f->tree()->viewport()->width());
+
+        head.resizeSection(KeyTreeModel::NameColumn, names + 50);
+        QVERIFY(!f->action("keys.fitNames")->isChecked());
+        QCOMPARE(head.sectionSize(KeyTreeModel::NameColumn), names + 50);
+        f->action("keys.fitNames")->trigger();
+        QCOMPARE(head.sectionSize(KeyTreeModel::NameColumn), names);
+    }
+
+    void aFolderLabelRunsOnIntoEmptyCells()
+    {
+        f->window().resize(1'900, 700);
+        const QByteArray folder = '/' + QByteArray(90, 'W') + '/';
+        f->store->put(folder + 'a', "1");
+        f->store->put(folder + 'b', "2");
+        QTRY_COMPARE(f->keys->index().keyCount(), 4);
+        const QModelIndex value = model().indexOfDirectory(folder).siblingAtColumn(KeyTreeModel::ValueColumn);
+        QTRY_VERIFY(!f->tree()->visualRect(value).isEmpty());
+        const QImage cell = f->tree()->viewport()->grab(f->tree()->visualRect(value)).toImage();
+        QSet<QRgb> colours;
+        for (int x = 0; x < cell.width(); ++x)
+            colours += cell.pixel(x, cell.height() / 2);
+        QVERIFY(colours.size() > 2);
     }
 
     void copySaysWhatItCopied()

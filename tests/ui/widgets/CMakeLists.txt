@@ -3,6 +3,7 @@ etcdscope_test_classes(
   widgets
   CLASSES
   codeeditor
+  columnpolicy
   configsyntax
   contrast
   differenceviews

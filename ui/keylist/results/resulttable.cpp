@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/results/resulttable.h"
 
-#include "ui/keylist/results/columnfitter.h"
 #include "ui/keylist/results/resultdelegate.h"
 #include "ui/keylist/search/conditionsearch.h"
+#include "ui/keylist/search/resultcolumns.h"
 #include "ui/keylist/search/shownrows.h"
+#include "ui/widgets/columnpolicy.h"
 
 #include <QContextMenuEvent>
 #include <QGuiApplication>
@@ -16,6 +17,23 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Columns leave from the right, unless the user has chosen them.
+QList<ColumnRule> resultColumnRules(const ResultModel &model, bool areChosen)
+{
+    QList<ColumnRule> rules{{.min = 34, .max = ColumnRule::unlimited}};
+    for (int column = 1; column < model.columnCount(); ++column) {
+        const bool isNumber = isNumericFact(model.subjectAt(column));
+        rules += ColumnRule{.min = isNumber ? 11 : 13,
+                            .max = isNumber ? 14 : 36,
+                            .priority = areChosen || column == 1 ? ColumnRule::essential : -column};
+    }
+    return rules;
+}
+
+} // namespace
+
 ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent)
     : RowTable(model, {}, parent)
     , m_model(model)
@@ -26,7 +44,12 @@ ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *p
     setItemDelegate(new ResultDelegate(this));
     setVerticalScrollMode(ScrollPerItem);
     setHorizontalScrollMode(ScrollPerPixel);
-    new ColumnFitter(*this, model, search);
+    ColumnPolicy *const columns = ColumnPolicy::of(*this);
+    connect(&model, &ResultModel::modelReset, columns, &ColumnPolicy::forgetWidths);
+    connect(&model, &ResultModel::changed, columns, [columns, &model, &search] {
+        columns->setScrolls(search.hasChosenColumns());
+        columns->setRules(resultColumnRules(model, search.hasChosenColumns()));
+    });
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);

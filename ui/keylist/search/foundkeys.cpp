@@ -8,6 +8,7 @@
 #include "ui/keylist/search/resultlist.h"
 #include "ui/keylist/search/shownrows.h"
 #include "ui/text/format.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -52,12 +53,11 @@ FoundKeys::FoundKeys(SearchResults &names, ValueMatches &values, QWidget *parent
     auto *const shown = new ShownRows(
         *m_values.list, [&values](int first, int last) { values.search().showRows(first, last); });
     connect(&values.search(), &QuerySearch::aboutToChangeRows, shown, &ShownRows::forget);
-    QHeaderView *const columns = m_values.list->header();
-    columns->setStretchLastSection(false);
-    columns->setSectionResizeMode(ValueMatches::KeyColumn, QHeaderView::Stretch);
-    columns->setSectionResizeMode(ValueMatches::ValueColumn, QHeaderView::Stretch);
-    columns->resizeSection(ValueMatches::SizeColumn,
-                           digitsOfSize * m_values.list->fontMetrics().horizontalAdvance(u'0'));
+    const ColumnRule content{.max = ColumnRule::unlimited};
+    QList<ColumnRule> nameAlone(names.columnCount(), {.isWanted = false}); // the others have no heads here
+    nameAlone.first() = content;
+    new ColumnPolicy(*m_names.list, *m_names.list->header(), nameAlone);
+    new ColumnPolicy(*m_values.list, *m_values.list->header(), {content, content, {.min = digitsOfSize}});
     m_hints->setForegroundRole(QPalette::PlaceholderText);
     m_hints->setContentsMargins(12, 6, 12, 6);
     m_hints->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);

@@ -2,6 +2,7 @@
 #include "ui/transfer/namespace/planview.h"
 
 #include "ui/text/format.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -85,12 +86,13 @@ PlanView::PlanView(PlanModel &model, QWidget *parent)
     setAllColumnsShowFocus(true);
     setTextElideMode(Qt::ElideMiddle);
     header()->setSectionsMovable(false);
+    new ColumnPolicy(*this, *header(),
+                     {{.min = 24, .max = 50}, {.min = 14}, {.min = 34, .max = ColumnRule::unlimited}});
     connect(&model, &QAbstractItemModel::modelReset, this, &PlanView::takePlan);
 }
 
 void PlanView::takePlan()
 {
-    fitColumns();
     const QModelIndex former = m_model.indexOf(m_selectedKey);
     QModelIndex ticked = m_model.index(1, PlanModel::NameColumn);
     const QModelIndex first = ticked;
@@ -99,17 +101,6 @@ void PlanView::takePlan()
     setCurrentIndex(former.isValid() ? former : ticked.isValid() ? ticked : first);
     if (former.isValid())
         scrollTo(former);
-}
-
-void PlanView::fitColumns()
-{
-    const QString most = formatNumber(std::max<qsizetype>(m_model.ticked().size(), 10));
-    const QString title =
-        m_model.headerData(PlanModel::CountColumn, Qt::Horizontal, Qt::DisplayRole).toString();
-    const int count = std::max(fontMetrics().horizontalAdvance(PlanModel::tr("%1 of %2").arg(most, most)),
-                               fontMetrics().horizontalAdvance(title));
-    setColumnWidth(PlanModel::NameColumn, viewport()->width() * 38 / 100);
-    setColumnWidth(PlanModel::CountColumn, count + 20);
 }
 
 void PlanView::drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
@@ -166,13 +157,6 @@ void PlanView::keyPressEvent(QKeyEvent *event)
     const QModelIndex row = currentIndex().siblingAtColumn(PlanModel::NameColumn);
     const bool isTicked = row.data(Qt::CheckStateRole).toInt() == Qt::Checked;
     m_model.setData(row, int(isTicked ? Qt::Unchecked : Qt::Checked), Qt::CheckStateRole);
-}
-
-void PlanView::resizeEvent(QResizeEvent *event)
-{
-    if (event->size().width() != event->oldSize().width())
-        fitColumns();
-    QTreeView::resizeEvent(event);
 }
 
 } // namespace etcdscope

@@ -29,11 +29,9 @@ protected:
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
     void dataChanged(const QModelIndex &first, const QModelIndex &last, const QList<int> &roles) override;
     void keyPressEvent(QKeyEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void takePlan();
-    void fitColumns();
 
     PlanModel &m_model;
     QByteArray m_selectedKey;

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/listhabits.h"
+#include "ui/widgets/rowtable.h"
+
+#include <QAbstractTableModel>
+#include <QApplication>
+#include <QHeaderView>
+#include <QScrollBar>
+#include <QTest>
+
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Four columns, of which the last has numbers.
+class CountedCells final : public QAbstractTableModel
+{
+public:
+    void fill(int count, const QString &words)
+    {
+        beginResetModel();
+        rows = count;
+        text = words;
+        endResetModel();
+    }
+    [[nodiscard]] int rowCount(const QModelIndex &) const override { return rows; }
+    [[nodiscard]] int columnCount(const QModelIndex &) const override { return 4; }
+    [[nodiscard]] QVariant headerData(int column, Qt::Orientation, int role) const override
+    {
+        return role == Qt::TextAlignmentRole && column == 3 ? QVariant(numberAlignment) : QVariant();
+    }
+    [[nodiscard]] QVariant data(const QModelIndex &cell, int role) const override
+    {
+        lastRead = std::max(lastRead, cell.row());
+        return role != Qt::DisplayRole ? QVariant() : cell.column() == 3 ? number : text;
+    }
+
+    int rows = 1;
+    QString text;
+    QString number = u"1"_s;
+    mutable int lastRead = 0;
+};
+
+} // namespace
+
+class TestColumnPolicy : public QObject
+{
+    Q_OBJECT
+
+    void open(int digits)
+    {
+        m_table = std::make_unique<RowTable>(*m_model, QList<int>(), nullptr);
+        policy().setRules({{.min = 20, .max = ColumnRule::unlimited},
+                           {.min = 10, .max = 20, .priority = 2},
+                           {.min = 10, .priority = 1},
+                           {.min = 10}});
+        resize(digits);
+        m_table->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_table.get()));
+    }
+    [[nodiscard]] ColumnPolicy &policy() const { return *ColumnPolicy::of(*m_table); }
+    [[nodiscard]] int digit() const { return m_table->fontMetrics().horizontalAdvance(u'0'); }
+    void resize(int digits) const { m_table->resize(digits * digit(), 300); }
+    /// In digits; 0 = hidden.
+    [[nodiscard]] QList<int> widths() const
+    {
+        QList<int> digits;
+        for (int column = 0; column < 4; ++column)
+            digits += m_table->columnWidth(column) / digit();
+        return digits;
+    }
+
+    std::unique_ptr<CountedCells> m_model;
+    std::unique_ptr<RowTable> m_table;
+
+private slots:
+    void init() { m_model = std::make_unique<CountedCells>(); }
+    void cleanup() { m_table.reset(); }
+
+    void theLeastImportantColumnLeavesFirst()
+    {
+        open(100);
+        QCOMPARE(widths(), QList({60, 20, 10, 10}));
+        resize(50);
+        QTRY_COMPARE(widths(), QList({20, 10, 10, 10}));
+        resize(44);
+        QTRY_COMPARE(widths(), QList({22, 12, 0, 10}));
+        resize(39);
+        QTRY_COMPARE(widths(), QList({29, 0, 0, 10}));
+        resize(26);
+        QTRY_COMPARE(m_table->horizontalHeader()->length(), 26 * digit());
+        policy().setScrolls(true);
+        QCOMPARE(widths(), QList({20, 0, 0, 10}));
+    }
+
+    void withoutAContentColumnTheRestStaysEmpty()
+    {
+        open(100);
+        policy().setRule(0, {.min = 20, .max = 30});
+        QCOMPARE(widths(), QList({30, 20, 10, 10}));
+    }
+
+    void aMillionRowsMoveNothingAndAreNotRead()
+    {
+        open(50);
+        m_model->fill(1'000'000, QString(200, u'W'));
+        QTRY_VERIFY(m_table->verticalScrollBar()->isVisible());
+        QCOMPARE(widths().mid(1), QList({10, 10, 10}));
+        QCOMPARE(m_table->horizontalHeader()->length(), m_table->viewport()->width());
+
+        resize(100);
+        m_model->number = u"9,223,372,036,854,775,807"_s;
+        m_table->viewport()->update();
+        QTRY_VERIFY(widths().last() > 20);
+        QVERIFY(m_model->lastRead < 100);
+    }
+
+    void onlyDraggedWidthsAreStored()
+    {
+        open(100);
+        m_table->setColumnWidth(2, 40 * digit());
+        QCOMPARE(widths(), QList({30, 20, 40, 10}));
+        resize(50);
+        QTRY_COMPARE(widths(), QList({10, 10, 20, 10}));
+        const QByteArray state = policy().saveState();
+
+        open(120);
+        policy().restoreState(state);
+        QCOMPARE(widths(), QList({50, 20, 40, 10}));
+        policy().setUserWidth(2, 0);
+        QCOMPARE(widths(), QList({80, 20, 10, 10}));
+    }
+
+    void aStateOfAPlainHeadKeepsItsWidths()
+    {
+        open(100);
+        QHeaderView plain(Qt::Horizontal);
+        plain.setModel(m_model.get());
+        plain.setSectionResizeMode(0, QHeaderView::Stretch);
+        for (const int column : {1, 2, 3})
+            plain.resizeSection(column, 15 * digit());
+        plain.hideSection(2); // because its window was narrow
+        policy().restoreState(plain.saveState());
+        QCOMPARE(widths(), QList({55, 15, 15, 15}));
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestColumnPolicy, QApplication)
+#include "tst_columnpolicy.moc"

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/widgets/columnpolicy.h"
+
+#include <QAbstractItemView>
+#include <QEvent>
+#include <QHeaderView>
+#include <QScopedValueRollback>
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+constexpr int columnPadding = 18;
+} // namespace
+
+/// A column that is shown. Widths are in pixels.
+struct ColumnPolicy::Column
+{
+    int index = 0;
+    int floor = 0; ///< below this, its title or a number would be cut
+    int width = 0;
+    int max = 0;
+
+    [[nodiscard]] static int sum(const QList<Column> &columns, int Column::*part)
+    {
+        return std::accumulate(columns.begin(), columns.end(), 0,
+                               [part](int total, const Column &one) { return total + one.*part; });
+    }
+};
+
+ColumnPolicy::ColumnPolicy(QAbstractItemView &view, QHeaderView &head, const QList<ColumnRule> &rules)
+    : QObject(&head)
+    , m_view(view)
+    , m_head(head)
+    , m_cellText([](const QModelIndex &cell) { return cell.data().toString(); })
+{
+    head.setStretchLastSection(false);
+    head.setSectionResizeMode(QHeaderView::Interactive);
+    view.viewport()->installEventFilter(this);
+    connect(&head, &QHeaderView::sectionResized, this, &ColumnPolicy::followResize);
+    connect(&head, &QHeaderView::sectionCountChanged, this, &ColumnPolicy::arrange, Qt::QueuedConnection);
+    connect(view.model(), &QAbstractItemModel::headerDataChanged, this, &ColumnPolicy::arrange,
+            Qt::QueuedConnection);
+    setRules(rules);
+}
+
+ColumnPolicy *ColumnPolicy::of(const QWidget &list)
+{
+    return list.findChild<ColumnPolicy *>();
+}
+
+void ColumnPolicy::setRules(const QList<ColumnRule> &rules)
+{
+    m_rules = rules;
+    arrange();
+}
+
+void ColumnPolicy::setRule(int column, const ColumnRule &rule)
+{
+    m_rules.resize(std::max<qsizetype>(m_rules.size(), column + 1));
+    m_rules[column] = rule;
+    arrange();
+}
+
+void ColumnPolicy::setWanted(int column, bool isWanted)
+{
+    ColumnRule rule = m_rules.value(column);
+    if (std::exchange(rule.isWanted, isWanted) != isWanted)
+        setRule(column, rule);
+}
+
+void ColumnPolicy::setScrolls(bool scrolls)
+{
+    m_scrolls = scrolls;
+    arrange();
+}
+
+void ColumnPolicy::setUserWidth(int column, int pixels)
+{
+    if (std::exchange(m_userWidths[column], pixels) != pixels)
+        arrange();
+}
+
+void ColumnPolicy::forgetWidths()
+{
+    m_userWidths.clear();
+    m_numberWidths.clear();
+}
+
+int ColumnPolicy::digit() const
+{
+    return std::max(1, m_view.fontMetrics().horizontalAdvance(u'0'));
+}
+
+int ColumnPolicy::digitsIn(int pixels) const
+{
+    return (pixels + digit() - 1) / digit();
+}
+
+/// A stored state may have given the head more sections than the model has.
+int ColumnPolicy::count() const
+{
+    return m_view.model() ? std::min(m_head.count(), m_view.model()->columnCount()) : 0;
+}
+
+QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
+{
+    constexpr int maxTitle = 28; // digits; the name of a field can be very long
+    QList<Column> columns;
+    for (int i = 0; i < count(); ++i) {
+        const ColumnRule rule = m_rules.value(i);
+        if (!rule.isWanted)
+            continue;
+        const QString title =
+            m_head.isHidden() ? QString() : m_view.model()->headerData(i, Qt::Horizontal).toString();
+        const int floor = std::max(
+            {std::min(m_head.fontMetrics().horizontalAdvance(title) + columnPadding, maxTitle * digit()),
+             m_numberWidths.value(i), m_head.minimumSectionSize(), rule.min * digit() / 2});
+        const int width = std::max(floor, rule.min * digit());
+        columns += Column{i, floor, width, std::max(width, rule.max * digit())};
+    }
+    const auto priority = [this](const Column &one) { return m_rules.value(one.index).priority; };
+    while (Column::sum(columns, &Column::width) > std::max(room, 0)) {
+        const int lowest = priority(std::ranges::min(columns, {}, priority));
+        if (lowest == ColumnRule::essential)
+            break;
+        columns.removeIf([&](const Column &one) { return priority(one) == lowest; });
+    }
+    return columns;
+}
+
+void ColumnPolicy::arrange()
+{
+    if (m_isArranging)
+        return;
+    const QScopedValueRollback arranging(m_isArranging, true);
+    const int room = m_view.maximumViewportSize().width(); // the same with and without a scroll bar
+    QList<Column> columns = columnsThatFit(room);
+
+    int spare = room - Column::sum(columns, &Column::width);
+    if (const int slack = room - spare - Column::sum(columns, &Column::floor); spare < 0 && !m_scrolls) {
+        for (Column &one : columns)
+            one.width -= (one.width - one.floor) * std::min(-spare, slack) / std::max(slack, 1);
+    }
+    QList<Column *> growing; // those that reach their maximum first leave more to the others
+    for (Column &one : columns)
+        growing += &one;
+    std::ranges::stable_sort(growing, {}, [](const Column *one) { return one->max - one->width; });
+    for (qsizetype i = 0; i < growing.size() && spare > 0; ++i) {
+        const int more = std::min(growing[i]->max - growing[i]->width, spare / int(growing.size() - i));
+        growing[i]->width += more;
+        spare -= more;
+    }
+
+    Column *content = nullptr;
+    for (Column &one : columns)
+        content = m_rules.value(one.index).max == ColumnRule::unlimited ? &one : content;
+    const auto rest = [&] {
+        return m_view.viewport()->width() - Column::sum(columns, &Column::width) + content->width;
+    };
+    const auto userWidth = [this](const Column &one) {
+        const int width = m_userWidths.value(one.index);
+        return width > 0 ? std::max(width, m_numberWidths.value(one.index)) : 0;
+    };
+    for (Column &one : columns) {
+        if (const int width = userWidth(one); width > 0 && &one != content)
+            one.width = m_scrolls || !content
+                            ? width
+                            : std::min(width, one.width + std::max(0, rest() - content->floor));
+    }
+    if (content) {
+        const int width = m_scrolls || content != &columns.last() ? userWidth(*content) : 0;
+        const int least = m_scrolls ? m_rules.value(content->index).min * digit() : 0;
+        const int available = std::max({rest(), content->floor, least});
+        content->width = width == 0 ? available : m_scrolls ? width : std::min(width, available);
+    }
+
+    for (int i = 0; i < count(); ++i) {
+        const auto shown = std::ranges::find(columns, i, &Column::index);
+        m_head.setSectionHidden(i, shown == columns.end());
+        if (const int width = shown == columns.end() ? m_userWidths.value(i) : shown->width; width > 0)
+            m_head.resizeSection(i, width);
+    }
+}
+
+void ColumnPolicy::followResize(int column, int before, int now)
+{
+    if (m_isArranging)
+        return;
+    if (before == 0 || now == 0) { // the head is in the middle of hiding or showing the column
+        m_rules.resize(std::max<qsizetype>(m_rules.size(), column + 1));
+        m_rules[column].isWanted = now > 0;
+        QMetaObject::invokeMethod(this, &ColumnPolicy::arrange, Qt::QueuedConnection);
+        return;
+    }
+    m_userWidths[column] = now;
+    emit dragged(column);
+    arrange();
+}
+
+void ColumnPolicy::measureNumbers()
+{
+    m_isMeasureDue = false;
+    bool isCut = false;
+    for (int column = 0; column < count(); ++column) {
+        const int side = m_view.model()->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).toInt();
+        if (!(side & Qt::AlignRight) || m_head.isSectionHidden(column) ||
+            m_rules.value(column).max == ColumnRule::unlimited)
+            continue;
+        int &widest = m_numberWidths[column];
+        const int x = m_head.sectionViewportPosition(column) + 1;
+        for (int y = 0; y < m_view.viewport()->height();) {
+            const QModelIndex cell = m_view.indexAt({x, y});
+            if (!cell.isValid())
+                break;
+            const QRect place = m_view.visualRect(cell);
+            y = std::max(y, place.bottom()) + 1;
+            if (place.width() > m_head.sectionSize(column)) // a heading across the columns
+                continue;
+            const QVariant font = cell.data(Qt::FontRole);
+            const QFontMetrics metrics =
+                font.isValid() ? QFontMetrics(font.value<QFont>()) : m_head.fontMetrics();
+            widest = std::max(widest, metrics.horizontalAdvance(m_cellText(cell)) + columnPadding);
+        }
+        isCut = isCut || widest > m_head.sectionSize(column);
+    }
+    if (isCut)
+        arrange();
+}
+
+bool ColumnPolicy::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
+        arrange();
+    // A column cannot change while it is painted.
+    if (event->type() == QEvent::Paint && !std::exchange(m_isMeasureDue, true))
+        QMetaObject::invokeMethod(this, &ColumnPolicy::measureNumbers, Qt::QueuedConnection);
+    return false;
+}
+
+QByteArray ColumnPolicy::saveState()
+{
+    const QScopedValueRollback arranging(m_isArranging, true);
+    for (int i = 0; i < count(); ++i) {
+        const int width = m_userWidths.value(i);
+        m_head.setSectionResizeMode(i, width > 0 ? QHeaderView::Interactive : QHeaderView::Fixed);
+        if (width > 0) // a narrow list shows less of it
+            m_head.resizeSection(i, width);
+    }
+    const QByteArray state = m_head.saveState();
+    m_head.setSectionResizeMode(QHeaderView::Interactive);
+    m_isArranging = false;
+    arrange();
+    return state;
+}
+
+void ColumnPolicy::restoreState(const QByteArray &state)
+{
+    const QScopedValueRollback arranging(m_isArranging, true);
+    if (!m_head.restoreState(state))
+        return;
+    m_head.setStretchLastSection(false);
+    for (int i = 0; i < count(); ++i) {
+        if (m_rules.value(i).isOptional)
+            m_rules[i].isWanted = !m_head.isSectionHidden(i);
+        m_head.showSection(i); // a hidden section does not tell its size
+        m_userWidths[i] = m_head.sectionResizeMode(i) == QHeaderView::Interactive ? m_head.sectionSize(i) : 0;
+    }
+    m_head.setSectionResizeMode(QHeaderView::Interactive);
+    m_isArranging = false;
+    arrange();
+}
+
+} // namespace etcdscope
