@@ -19,15 +19,13 @@ etcdscope_room(
   usagegroupbar.h
   usagehead.cpp
   usagehead.h
-  usagemapcaption.cpp
-  usagemapcaption.h
   usagemodel.cpp
   usagemodel.h
   usagenode.h
+  usagepage.cpp
+  usagepage.h
   usagerowactions.cpp
   usagerowactions.h
-  usagesummary.cpp
-  usagesummary.h
   usagetable.cpp
   usagetable.h
   usagetreemap.cpp
@@ -50,7 +48,6 @@ etcdscope_room(
   ui_workspace
   ui_query
   ui_text
-  ui_cluster
   timeline
   LIBRARIES
   Qt6::Gui

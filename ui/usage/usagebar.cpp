@@ -24,7 +24,7 @@ namespace {
 constexpr int legendSwatch = 10;
 constexpr int legendWordGap = 6;
 constexpr int legendGap = 22;
-constexpr int quotaLineHeight = 3;
+constexpr int usageBarMargin = 16;
 
 } // namespace
 
@@ -34,12 +34,12 @@ UsageBar::UsageBar(QWidget *parent)
     setObjectName(QStringLiteral("usageBar"));
     setAccessibleRole(*this, QAccessible::Chart);
     setAccessibleName(tr("DB size breakdown"));
-    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
 }
 
-void UsageBar::setReport(const UsageReport &report, qint64 quota)
+void UsageBar::setReport(const UsageReport &report)
 {
     using enum UsagePart;
     std::vector<Part> parts;
@@ -47,6 +47,8 @@ void UsageBar::setReport(const UsageReport &report, qint64 quota)
     m_sum = 0;
     for (const UsagePart kind : {Current, Old, Deleted, Overhead, Free}) {
         const std::optional<qint64> bytes = usagePartBytes(report, kind);
+        if (kind == Deleted && bytes.value_or(0) == 0) // what an estimate misses of them is overhead
+            continue;
         parts.push_back({.kind = kind,
                          .bytes = bytes.value_or(0),
                          .name = usagePartName(kind),
@@ -55,15 +57,9 @@ void UsageBar::setReport(const UsageReport &report, qint64 quota)
         m_sum += parts.back().bytes;
         spoken += parts.back().name + u' ' + parts.back().size;
     }
-    if (parts == m_parts && quota == m_quota)
+    if (parts == m_parts)
         return;
     m_parts = std::move(parts);
-    m_quota = quota;
-    m_quotaText = quota > 0              ? tr("Quota %1").arg(formatSize(quota))
-                  : report.memberId != 0 ? tr("Quota unknown")
-                                         : QString();
-    if (!m_quotaText.isEmpty())
-        spoken += m_quotaText;
     setAccessibleDescription(spoken.join(tr(", ")));
     updateGeometry();
     update();
@@ -71,20 +67,20 @@ void UsageBar::setReport(const UsageReport &report, qint64 quota)
 
 QRect UsageBar::barPlace() const
 {
-    const int above = isEnlarged() ? 2 * quotaLineHeight : 0;
-    return {0, 3 + above, width(), fontMetrics().height() + 8 - above};
+    return {usageBarMargin, 12, width() - 2 * usageBarMargin, fontMetrics().height()};
 }
 
 QList<QRect> UsageBar::partPlaces() const
 {
     const QRect bar = barPlace();
-    const auto whole = double(std::max({isEnlarged() ? 0 : m_quota, m_sum, qint64(1)}));
+    const auto whole = double(std::max<qint64>(m_sum, 1));
     QList<QRect> places;
     qint64 before = 0;
     for (const Part &part : m_parts) {
         const int left = qRound(double(before) / whole * bar.width());
         before += part.bytes;
-        places += QRect(left, bar.top(), qRound(double(before) / whole * bar.width()) - left, bar.height());
+        places += QRect(bar.left() + left, bar.top(), qRound(double(before) / whole * bar.width()) - left,
+                        bar.height());
     }
     return places;
 }
@@ -94,24 +90,23 @@ QList<QRect> UsageBar::legendPlaces(int width) const
     const QFontMetrics metrics = fontMetrics();
     const int line = metrics.height() + 4;
     QList<QRect> places;
-    QPoint next(0, barPlace().bottom() + 8);
-    const auto add = [&](int needed) {
-        if (next.x() > 0 && next.x() + needed > width)
-            next = {0, next.y() + line};
+    QPoint next(usageBarMargin, barPlace().bottom() + 8);
+    for (const Part &part : m_parts) {
+        const int needed = legendSwatch + 2 * legendWordGap + metrics.horizontalAdvance(part.name) +
+                           metrics.horizontalAdvance(part.size) + 1;
+        if (next.x() > usageBarMargin && next.x() + needed > width - usageBarMargin)
+            next = {usageBarMargin, next.y() + line};
         places += QRect(next, QSize(needed, line));
         next.rx() += needed + legendGap;
-    };
-    for (const Part &part : m_parts)
-        add(legendSwatch + 2 * legendWordGap + metrics.horizontalAdvance(part.name) +
-            metrics.horizontalAdvance(part.size) + 1);
-    add(metrics.horizontalAdvance(m_quotaText) + 1);
-    places.last().moveRight(width - 1);
+    }
     return places;
 }
 
 int UsageBar::heightForWidth(int width) const
 {
-    return legendPlaces(width).last().bottom() + 1;
+    // As high without a report, so that the table does not move when the first one comes.
+    const QList<QRect> legend = legendPlaces(width);
+    return (legend.isEmpty() ? barPlace().bottom() + 8 : legend.last().top()) + fontMetrics().height() + 14;
 }
 
 QRect UsageBar::mirrored(const QRect &place) const
@@ -161,32 +156,13 @@ void UsageBar::paintPart(QPainter &painter, const QRect &place, UsagePart part) 
     painter.drawRect(mirrored(place).adjusted(0, 0, -1, -1));
 }
 
-void UsageBar::paintQuota(QPainter &painter) const
-{
-    const QRect bar = barPlace();
-    const QColor track = blended(palette().color(QPalette::Base), palette().color(QPalette::Text), 0.1);
-    const QColor muted = toneText(palette(), Tone::Muted);
-    const int used = qRound(double(m_sum) / double(std::max(m_quota, m_sum)) * width());
-    const int limit = qRound(double(m_quota) / double(std::max(m_quota, m_sum)) * width()) - 2;
-    QRect room(used, bar.top(), width() - used, bar.height());
-    if (isEnlarged()) {
-        room = {0, 2, width(), quotaLineHeight};
-        painter.fillRect(room, track);
-        painter.fillRect(mirrored({0, room.top(), std::max(used, 2), room.height()}), muted);
-    } else {
-        painter.fillRect(mirrored(room), track);
-        const QString left = tr("%1 left").arg(formatSize(std::max<qint64>(0, m_quota - m_sum)));
-        painter.setPen(readable(muted, track));
-        if (fontMetrics().horizontalAdvance(left) + 12 <= room.width())
-            painter.drawText(mirrored(room), Qt::AlignCenter, left);
-    }
-    painter.fillRect(mirrored({limit, room.top() - 2, 2, room.height() + 4}),
-                     toneText(palette(), Tone::Error));
-}
-
 void UsageBar::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
+    painter.fillRect(rect(), palette().base());
+    painter.fillRect(0, height() - 1, width(), 1, palette().mid());
+    if (m_parts.empty())
+        painter.fillRect(barPlace(), palette().window());
     const QList<QRect> bars = partPlaces();
     const QList<QRect> legend = legendPlaces(width());
     const QColor muted = toneText(palette(), Tone::Muted);
@@ -205,9 +181,6 @@ void UsageBar::paintEvent(QPaintEvent *)
         write(entry.adjusted(legendSwatch + legendWordGap, 0, 0, 0), Qt::AlignLeft, muted, part.name);
         write(entry, Qt::AlignRight, palette().color(QPalette::Text), part.size);
     }
-    write(legend.last(), Qt::AlignRight, muted, m_quotaText);
-    if (m_quota > 0)
-        paintQuota(painter);
 }
 
 } // namespace etcdscope

@@ -12,8 +12,7 @@
 
 namespace etcdscope {
 
-/// The parts of a database file against its quota, and below them a legend that wraps. A file that takes
-/// less than a tenth of the quota fills the bar, and a thin line above it shows its share.
+/// The parts of a database file, and below them a legend that wraps.
 class UsageBar final : public QWidget
 {
     Q_OBJECT
@@ -24,8 +23,7 @@ public:
 
     explicit UsageBar(QWidget *parent);
 
-    /// `quota` is in bytes; 0 = not known.
-    void setReport(const UsageReport &report, qint64 quota);
+    void setReport(const UsageReport &report);
 
     [[nodiscard]] int heightForWidth(int width) const override;
     [[nodiscard]] QSize sizeHint() const override { return {200, heightForWidth(width())}; }
@@ -46,19 +44,14 @@ private:
         friend bool operator==(const Part &, const Part &) = default;
     };
 
-    [[nodiscard]] bool isEnlarged() const { return m_sum < m_quota / 10; }
     [[nodiscard]] QRect barPlace() const;
     [[nodiscard]] QList<QRect> partPlaces() const;
-    /// One for each part, and a last one for the quota.
     [[nodiscard]] QList<QRect> legendPlaces(int width) const;
     [[nodiscard]] QRect mirrored(const QRect &place) const;
     void paintPart(QPainter &painter, const QRect &place, UsagePart part) const;
-    void paintQuota(QPainter &painter) const;
 
     std::vector<Part> m_parts;
     qint64 m_sum = 0;
-    qint64 m_quota = 0;
-    QString m_quotaText;
 };
 
 } // namespace etcdscope

@@ -17,19 +17,18 @@
 #include "ui/text/keytext.h"
 #include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagegroupbar.h"
-#include "ui/usage/usagemapcaption.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
 #include "ui/usage/usagerowactions.h"
 #include "ui/usage/usagetable.h"
 #include "ui/usage/usagetreemap.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/noteline.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
-#include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -39,11 +38,11 @@
 #include <QJsonObject>
 #include <QKeySequence>
 #include <QMenu>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <initializer_list>
@@ -61,14 +60,6 @@ QStringList storedGroupings()
     return QStringLiteral("folder level field kind namespace writer").split(u' ');
 }
 
-QVBoxLayout *tightColumnIn(QWidget *widget)
-{
-    auto *const column = new QVBoxLayout(widget);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    return column;
-}
-
 } // namespace
 
 class UsageBreakdown::Private final : public QObject
@@ -80,6 +71,7 @@ public:
     void request();
     void followReport();
     void selectWanted(bool scrolls);
+    void fillMenu(QMenu &menu);
 
     UsageBreakdown &q;
     SessionUsage &usage;
@@ -97,8 +89,8 @@ private:
     void connectFilter(ActionRegistry &registry);
     void explain();
     void followSelection();
-    void arrange();
-    void showMenu(QWidget &view, const QContextMenuEvent &event);
+    void showHeader();
+    void showMenu(const QPoint &place, bool isOfRow);
     bool eventFilter(QObject *watched, QEvent *event) override;
 
     std::shared_ptr<const UsageReport> m_shown;
@@ -106,11 +98,12 @@ private:
     CatalogSample *m_sample;
     UsageTreemap *m_map = nullptr;
     QueryLine *m_line = nullptr;
-    NoteLine *m_note = nullptr;
+    MessageBar *m_note = nullptr;
+    QAction *m_find = nullptr;
     FrameRow *m_tableHead = nullptr;
-    FrameRow *m_mapHead = nullptr;
     QWidget *m_mapPane = nullptr;
     CutLabel *m_title = nullptr;
+    bool m_isFiltering = false; // the user has asked for the field
     bool m_isSelecting = false; // the selection is not the user's doing
 };
 
@@ -130,15 +123,17 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
     splitter->addWidget(makeMapPane());
     splitter->setStretchFactor(0, 2);
     splitter->setStretchFactor(1, 1);
-    splitter->setSizes({830, 390});
-    tightColumnIn(&q)->addWidget(splitter);
+    splitter->setSizes({860, 360});
+    framePage(q, {.content = splitter});
     splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // parts leave as it gets narrower
-    for (QWidget *const part :
-         std::initializer_list<QWidget *>{&q, table, table->viewport(), m_map, m_mapHead})
+    for (QWidget *const part : std::initializer_list<QWidget *>{&q, table, table->viewport(), m_map})
         part->installEventFilter(this);
 
     connectFilter(registry);
     connect(groups, &UsageGroupBar::chosen, this, &Private::startFilter);
+    connect(groups, &UsageGroupBar::neededChanged, this, &Private::showHeader);
+    connect(groups, &UsageGroupBar::left, table, qOverload<>(&QWidget::setFocus));
+    connect(table, &UsageTable::menuRequested, this, [this](const QPoint &place) { showMenu(place, false); });
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &Private::followSelection);
     connect(table, &UsageTable::clicked, this, &Private::followSelection);
     connect(table, &UsageTable::openRequested, m_actions, &UsageRowActions::open);
@@ -161,87 +156,100 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
 
 QWidget *UsageBreakdown::Private::makeTablePane()
 {
-    auto *const pane = new QWidget(&q);
-    m_tableHead = new FrameRow(FrameRow::Kind::Head, pane);
-    groups = new UsageGroupBar(*m_sample, pane);
+    m_tableHead = new FrameRow(FrameRow::Kind::Head, &q);
+    groups = new UsageGroupBar(*m_sample, m_tableHead);
     field = new QueryField(m_tableHead);
     field->setObjectName(QStringLiteral("usageFilter"));
     field->setAccessibleName(UsageBreakdown::tr("Filter by key or field"));
     field->setPlaceholderText(field->accessibleName());
-    field->showFindShortcut();
     m_tableHead->parts().setSpacing(8);
-    m_tableHead->parts().addWidget(groups);
-    m_tableHead->parts().addWidget(field, 1);
-    m_line = new QueryLine(pane);
+    m_tableHead->parts().addWidget(field, 2);
+    m_tableHead->parts().addWidget(groups, 3);
+    m_tableHead->hide();
+    m_line = new QueryLine(&q);
     m_line->setObjectName(QStringLiteral("usageFilterLine"));
     m_line->setContentsMargins(16, 4, 12, 4);
-    m_note = new NoteLine(Glyph::Information, QStringLiteral("usageRowsNote"), pane);
-    QVBoxLayout *const column = tightColumnIn(pane);
-    column->addWidget(m_tableHead);
-    column->addWidget(groups->fieldRow());
-    column->addWidget(m_line);
-    column->addWidget(m_note);
-    column->addWidget(table, 1);
-    return pane;
+    m_note = new MessageBar(&q);
+    m_note->setObjectName(QStringLiteral("usageRowsNote"));
+    m_note->setClosable(false);
+    return newPane({.header = m_tableHead, .facts = m_line, .notices = {m_note}, .content = table}, &q);
 }
 
 QWidget *UsageBreakdown::Private::makeMapPane()
 {
-    m_mapPane = new QWidget(&q);
-    m_mapHead = new FrameRow(FrameRow::Kind::Head, m_mapPane);
-    m_title = new CutLabel(m_mapHead);
+    auto *const head = new FrameRow(FrameRow::Kind::Second, &q);
+    m_title = new CutLabel(head);
     m_title->setObjectName(QStringLiteral("usageRowTitle"));
-    QFont titleFont = monospaceFont();
-    titleFont.setBold(true);
-    m_title->setFont(titleFont);
-    m_mapHead->parts().addWidget(m_title, 1);
-    m_mapHead->parts().addWidget(m_actions);
-    m_map = new UsageTreemap(*model, *table->selectionModel(), m_mapPane);
-    QVBoxLayout *const column = tightColumnIn(m_mapPane);
-    column->addWidget(m_mapHead);
-    column->addWidget(new UsageMapCaption(*m_map, m_mapPane));
-    column->addWidget(m_map, 1);
+    m_title->setFont(monospaceFont());
+    head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(m_actions);
+    m_map = new UsageTreemap(*model, *table->selectionModel(), &q);
+
+    auto *const trail = new FrameRow(FrameRow::Kind::Second, &q);
+    auto *const back = new QPushButton(UsageBreakdown::tr("Back"), trail);
+    back->setObjectName(QStringLiteral("usageMapBack"));
+    setButtonRole(*back, ButtonRole::Link);
+    auto *const folder = new CutLabel(trail);
+    folder->setObjectName(QStringLiteral("usageMapTitle"));
+    trail->parts().addWidget(back);
+    trail->parts().addWidget(folder, 1);
+    trail->hide();
+    connect(back, &QPushButton::clicked, m_map, [map = m_map] {
+        map->setFocus(Qt::OtherFocusReason);
+        map->goBack();
+    });
+    connect(m_map, &UsageTreemap::folderChanged, trail, [map = m_map, trail, folder] {
+        folder->setText(usageRowName(*map->folder().row));
+        trail->setVisible(map->canGoBack());
+    });
+    m_mapPane = newPane({.facts = head, .content = m_map, .footer = trail}, &q);
     return m_mapPane;
 }
 
-/// The widths are those of the window without its rail.
-void UsageBreakdown::Private::arrange()
+/// The table has a header only while one of its two fields is in use.
+void UsageBreakdown::Private::showHeader()
 {
-    constexpr int minForMap = 1'040;
-    constexpr int minForAllColumns = 900;
-    constexpr int minField = 220;
-    constexpr int minTitle = 80;
-    const bool hasMap = q.width() >= minForMap;
-    if (FrameRow *const head = hasMap ? m_mapHead : m_tableHead; m_actions->parentWidget() != head) {
-        if (!hasMap && m_mapPane->isAncestorOf(q.focusWidget()))
-            table->setFocus(Qt::OtherFocusReason);
-        head->parts().addWidget(m_actions);
-        m_mapPane->setVisible(hasMap);
-        orderTabsByLayout(q);
-    }
-    m_actions->fitInto(hasMap ? m_mapHead->width() - minTitle
-                              : q.width() - groups->sizeHint().width() - minField);
-    table->setNarrow(q.width() < minForAllColumns);
+    m_tableHead->setVisible(m_isFiltering || !field->text().isEmpty() || !groups->isHidden());
 }
 
-void UsageBreakdown::Private::showMenu(QWidget &view, const QContextMenuEvent &event)
+void UsageBreakdown::Private::fillMenu(QMenu &menu)
 {
-    auto *const menu = new QMenu(&view);
+    if (m_mapPane->isHidden()) // its head has the links
+        menu.addActions(m_actions->all());
+    menu.addAction(m_find);
+    groups->fillMenu(*menu.addMenu(UsageBreakdown::tr("&Group By")));
+    table->addMenus(menu);
+}
+
+void UsageBreakdown::Private::showMenu(const QPoint &place, bool isOfRow)
+{
+    auto *const menu = new QMenu(table);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addActions(m_actions->all());
-    menu->addSeparator();
-    table->addSortMenu(*menu);
-    menu->popup(event.globalPos());
+    if (isOfRow) {
+        menu->addActions(m_actions->all());
+        menu->addSeparator();
+        groups->fillMenu(*menu->addMenu(UsageBreakdown::tr("&Group By")));
+    } else {
+        groups->fillMenu(*menu);
+        menu->addSeparator();
+    }
+    menu->addAction(m_find);
+    table->addMenus(*menu);
+    menu->popup(place);
 }
 
 bool UsageBreakdown::Private::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::ContextMenu && watched != &q && watched != m_mapHead) {
-        showMenu(*static_cast<QWidget *>(watched), *static_cast<QContextMenuEvent *>(event));
+    if (event->type() == QEvent::ContextMenu && watched != &q) {
+        showMenu(static_cast<QContextMenuEvent *>(event)->globalPos(), true);
         return true;
     }
-    if (event->type() == QEvent::Resize && (watched == &q || watched == m_mapHead))
-        arrange();
+    if (event->type() == QEvent::Resize && watched == &q) {
+        constexpr int minForMap = 880;
+        if (q.width() < minForMap && m_mapPane->isAncestorOf(q.focusWidget()))
+            table->setFocus(Qt::OtherFocusReason);
+        m_mapPane->setVisible(q.width() >= minForMap);
+    }
     if (event->type() == QEvent::Show && watched == &q) {
         request();
         table->tick();
@@ -256,11 +264,13 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     QWidget *scope = &q;
     while (scope->parentWidget() && !qobject_cast<Workspace *>(scope))
         scope = scope->parentWidget();
-    const QAction *const find = registry.add(scope, {.id = "usage.filter",
-                                                     .text = UsageBreakdown::tr("Filter Rows"),
-                                                     .group = UsageBreakdown::tr("Usage"),
-                                                     .shortcuts = {QKeySequence::Find}});
-    connect(find, &QAction::triggered, this, [this] {
+    m_find = registry.add(scope, {.id = "usage.filter",
+                                  .text = UsageBreakdown::tr("Filter Rows"),
+                                  .group = UsageBreakdown::tr("Usage"),
+                                  .shortcuts = {QKeySequence::Find}});
+    connect(m_find, &QAction::triggered, this, [this] {
+        m_isFiltering = true;
+        showHeader();
         field->setFocus(Qt::ShortcutFocusReason);
         field->selectAll();
     });
@@ -268,6 +278,8 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     connect(m_sample, &CatalogSample::changed, this, [this] { field->setCatalog(m_sample->catalog()); });
     connect(field, &QueryField::returnPressed, this, &Private::startFilter);
     connect(field, &QueryField::queryChanged, this, [this] {
+        m_isFiltering = field->hasFocus();
+        showHeader();
         if (field->text().isEmpty())
             startFilter();
         else
@@ -275,13 +287,15 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     });
     for (const auto signal : {&QueryField::listRequested, &QueryField::left})
         connect(field, signal, table, qOverload<>(&QWidget::setFocus));
+    connect(field, &QueryField::left, this, [this] {
+        m_isFiltering = false;
+        showHeader();
+    });
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         field->setFocus(Qt::OtherFocusReason);
         field->setQuery(text);
         startFilter();
     });
-    connect(m_note, &NoteLine::linkClicked, this,
-            [this] { usage.setRequest(UsageRequest(usage.request())); });
 }
 
 void UsageBreakdown::Private::startFilter()
@@ -289,6 +303,7 @@ void UsageBreakdown::Private::startFilter()
     const Query &query = field->query();
     if (!query.mistake())
         filter = query.kind() == Query::Kind::Empty ? QueryText() : query.text();
+    showHeader();
     request();
 }
 
@@ -319,16 +334,21 @@ void UsageBreakdown::Private::explain()
     m_line->setFacts(facts);
 
     const UsageSurvey *const survey = usage.survey();
-    if (m_shown && !isAnswered && survey &&
-        (survey->state() == Job::State::Running || survey->state() == Job::State::Waiting))
-        m_note->setText(UsageBreakdown::tr("The rows update once all keys are read."));
-    else if (m_shown && !isAnswered)
-        m_note->setText(UsageBreakdown::tr("The rows still show the previous filter and grouping."),
-                        UsageBreakdown::tr("Retry"));
-    else if (m_shown && filter.isEmpty() && model->rowCount() == 0)
-        m_note->setText(UsageBreakdown::tr("There are no keys, and no old revisions."));
-    else
-        m_note->setText({});
+    // While the keys are read, the page's header says so.
+    const bool isBehind = m_shown && !isAnswered && !(survey && survey->isActive());
+    const bool isEmpty = isAnswered && filter.isEmpty() && model->rowCount() == 0;
+    const QString note = isBehind
+                             ? UsageBreakdown::tr("The rows still show the previous filter and grouping.")
+                         : isEmpty ? UsageBreakdown::tr("There are no keys, and no old revisions.")
+                                   : QString();
+    if (note.isEmpty())
+        return m_note->dismiss();
+    if (!m_note->isHidden() && note == m_note->text())
+        return;
+    m_note->showMessage(isBehind ? Severity::Warning : Severity::Note, note);
+    if (isBehind)
+        connect(m_note->addButton(UsageBreakdown::tr("Retry"), QStringLiteral("usageRowsNoteLink")),
+                &QPushButton::clicked, this, [this] { usage.setRequest(UsageRequest(usage.request())); });
 }
 
 // --- the report and the selection ---
@@ -349,7 +369,6 @@ void UsageBreakdown::Private::followReport()
         model->setReport(shown, usage.rates());
         table->tick();
         selectWanted(isOtherRequest);
-        arrange();
     } else if (revealed) {
         selectWanted(true);
     }
@@ -410,6 +429,11 @@ void UsageBreakdown::focusFirst()
     d->table->setFocus(Qt::OtherFocusReason);
 }
 
+void UsageBreakdown::fillMenu(QMenu &menu)
+{
+    d->fillMenu(menu);
+}
+
 void UsageBreakdown::reveal(const QByteArray &name, bool isFolder)
 {
     d->revealed = {name, isFolder};
@@ -429,6 +453,8 @@ QJsonObject UsageBreakdown::saveState() const
         state.insert(QLatin1String("field"), grouping.subject.text());
     if (!d->filter.isEmpty())
         state.insert(QLatin1String("filter"), d->filter.toJson());
+    if (const QStringList columns = d->table->addedColumns(); !columns.isEmpty())
+        state.insert(QLatin1String("columns"), columns.join(u' '));
     return state;
 }
 
@@ -443,6 +469,8 @@ void UsageBreakdown::restoreState(const QJsonObject &state)
     d->groups->setGrouping(grouping.kind == UsageGrouping::Kind::Subject && !subject ? UsageGrouping()
                                                                                      : grouping);
     d->field->setQuery(QueryText::fromJson(state.value(QLatin1String("filter")).toObject()));
+    d->table->setAddedColumns(
+        state.value(QLatin1String("columns")).toString().split(u' ', Qt::SkipEmptyParts));
     d->startFilter();
 }
 

@@ -6,6 +6,8 @@
 
 #include <memory>
 
+class QMenu;
+
 namespace etcdscope {
 
 class ActionRegistry;
@@ -25,6 +27,8 @@ public:
     ~UsageBreakdown() override;
 
     void focusFirst();
+    /// Adds what filters, groups and sorts the rows, and chooses their columns.
+    void fillMenu(QMenu &menu);
     /// Opens the tree by folder down to this key or folder, and selects it or the nearest row.
     void reveal(const QByteArray &name, bool isFolder);
     [[nodiscard]] QJsonObject saveState() const;

@@ -49,11 +49,13 @@ QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
     case UsageColumn::Old:
         return tr("Old revisions");
     case UsageColumn::Revisions:
-        return tr("Count");
+        return tr("Revisions");
     case UsageColumn::Deleted:
         return tr("Deleted");
     case UsageColumn::Overhead:
         return tr("Overhead");
+    case UsageColumn::Total:
+        return tr("Total");
     case UsageColumn::Keys:
         return tr("Keys");
     case UsageColumn::Writes:
@@ -61,7 +63,7 @@ QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
     case UsageColumn::Deletes:
         return tr("Deletes/s");
     case UsageColumn::Bytes:
-        return tr("Bytes/s");
+        return tr("Written");
     case UsageColumn::Trend:
         return tr("Last 60 min");
     }
@@ -86,7 +88,7 @@ QString UsageCells::explanation(UsageColumn column)
 {
     switch (column) {
     case UsageColumn::Name:
-        break;
+        return tr("Group, sort and choose columns");
     case UsageColumn::Current:
         return tr("Current values of the keys");
     case UsageColumn::Old:
@@ -97,6 +99,8 @@ QString UsageCells::explanation(UsageColumn column)
         return tr("Values of deleted keys");
     case UsageColumn::Overhead:
         return tr("Key names, metadata and unfilled pages");
+    case UsageColumn::Total:
+        return tr("Current values, old revisions, deleted keys and overhead");
     case UsageColumn::Keys:
         return tr("Number of existing keys");
     case UsageColumn::Writes:
@@ -124,6 +128,8 @@ double UsageCells::number(const UsageFigures &figures, const Rate &rate, UsageCo
         return double(figures.deletedBytes);
     case UsageColumn::Overhead:
         return double(figures.overheadBytes);
+    case UsageColumn::Total:
+        return double(figures.storedBytes());
     case UsageColumn::Keys:
         return double(figures.keys);
     case UsageColumn::Writes:
@@ -154,7 +160,7 @@ QString UsageCells::text(const UsageNode &node, const Rate &rate, UsageColumn co
         return formatNumber(qint64(value));
     if (column == UsageColumn::Writes || column == UsageColumn::Deletes)
         return perSecondText(value);
-    return column == UsageColumn::Bytes ? byteRateText(value) : formatSize(qint64(value));
+    return column == UsageColumn::Bytes ? tr("%1/s").arg(byteRateText(value)) : formatSize(qint64(value));
 }
 
 QString UsageCells::details(const UsageNode &node, const Rate &rate, UsageColumn column, bool isExact)

@@ -2,7 +2,9 @@
 #include "ui/usage/usagefacts.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/forecast.h"
 #include "core/usage/sessionusage.h"
+#include "ui/text/cluster/findingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
@@ -102,6 +104,12 @@ QList<Fact> usageFacts(SessionUsage &usage)
         facts += Fact{UsageFacts::tr("leases: %1"), formatNumber(report->leases.value_or(0))};
     if (!usage.cluster())
         return facts;
+    constexpr double year = 365.0 * 24 * 3'600;
+    // A near forecast is in the headline.
+    if (const auto forecast = quotaForecast(*usage.cluster(), steadyNow());
+        forecast && forecast->secondsLeft < year && !usage.cluster()->quotaWarning &&
+        usage.cluster()->alarms.empty())
+        facts += Fact{UsageFacts::tr("full in about %1"), FindingText::timeLeft(forecast->secondsLeft)};
     QStringList calls;
     for (const CallRate &call : usage.cluster()->callsByKind()) {
         if (call.mayWrite() && calls.size() < 3)

@@ -12,10 +12,10 @@
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
 
 #include <algorithm>
 #include <memory>
@@ -26,11 +26,10 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     : QWidget(parent)
     , m_usage(usage)
     , m_target(target)
-    , m_layout(new QBoxLayout(QBoxLayout::LeftToRight, this))
-    , m_compact(new QPushButton(glyphIcon(Glyph::Compact), tr("Compact…"), this))
+    , m_compact(new QAction(glyphIcon(Glyph::Compact), tr("Compact…"), this))
     , m_revision(new QLineEdit(this))
     , m_compactGain(makeSentences(QStringLiteral("usageCompactGain"), this))
-    , m_defragment(new QPushButton(glyphIcon(Glyph::Defragment), tr("Defragment…"), this))
+    , m_defragment(new QAction(glyphIcon(Glyph::Defragment), tr("Defragment…"), this))
     , m_defragmentGain(makeSentences(QStringLiteral("usageDefragmentGain"), this))
 {
     m_compact->setObjectName(QStringLiteral("usageCompact"));
@@ -40,46 +39,29 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     m_revision->setToolTip(tr("Revision to compact to"));
     m_revision->setPlaceholderText(tr("to revision"));
     m_revision->setFixedWidth(fontMetrics().horizontalAdvance(QStringLiteral("0,000,000,000")) + 16);
-    if (usage.isFile()) {
-        m_compact->hide();
-        m_defragment->hide();
-    } else {
+    if (!usage.isFile())
         m_revision->setToolTip(plainToolTip(m_revision->accessibleName() + u'\n' + revisionFieldHint()));
-    }
-    auto *const compaction = new QHBoxLayout;
-    compaction->setSpacing(8);
-    compaction->addWidget(m_compact);
-    compaction->addWidget(m_revision);
-    compaction->addWidget(m_compactGain, 1);
-    auto *const defragmentation = new QHBoxLayout;
-    defragmentation->setSpacing(8);
-    defragmentation->addWidget(m_defragment);
-    defragmentation->addWidget(m_defragmentGain, 1);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->addLayout(compaction, 6);
-    m_layout->addLayout(defragmentation, 5);
-    setNarrow(false);
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 8, 12, 8);
+    row->setSpacing(12);
+    row->addWidget(m_revision);
+    row->addWidget(m_compactGain, 1);
+    row->addWidget(m_defragmentGain, 1);
 
     connect(m_revision, &QLineEdit::textChanged, this, &UsageGains::refresh);
     connect(&target, &WriteTarget::changed, this, &UsageGains::refresh);
-    connect(m_compact, &QPushButton::clicked, this, [this] {
-        if (const auto report = m_usage.whole())
-            Workspace::lead(this, ToCluster{.task = ToCluster::Task::Compact,
-                                            .keepSince = chosenRevision(*report).value_or(0)});
+    connect(m_compact, &QAction::triggered, this, [this] {
+        const std::shared_ptr<const UsageReport> report = m_usage.whole();
+        Workspace::lead(this, ToCluster{.task = ToCluster::Task::Compact,
+                                        .keepSince = report ? chosenRevision(*report).value_or(0) : 0});
     });
-    connect(m_defragment, &QPushButton::clicked, this,
+    connect(m_defragment, &QAction::triggered, this,
             [this] { Workspace::lead(this, ToCluster{ToCluster::Task::Defragment}); });
-}
-
-void UsageGains::setNarrow(bool isNarrow)
-{
-    m_layout->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_layout->setSpacing(isNarrow ? 4 : 16);
 }
 
 std::optional<qint64> UsageGains::chosenRevision(const UsageReport &report) const
 {
-    if (m_revision->text().trimmed().isEmpty())
+    if (isHidden() || m_revision->text().trimmed().isEmpty())
         return report.at.value;
     const qint64 revision = m_reader.read(m_revision->text(), m_target.keys()).revision;
     const bool isThere = revision >= std::max<qint64>(1, report.oldest.value) && revision <= report.at.value;
@@ -102,8 +84,16 @@ QString UsageGains::refillWarning(const UsageReport &report, qint64 revision) co
 void UsageGains::refresh()
 {
     const std::shared_ptr<const UsageReport> report = m_usage.whole();
-    if (!report)
+    const QString refusal = m_target.refusal();
+    const auto offer = [&refusal](QAction *task, bool isPossible, const QString &gain) {
+        task->setEnabled(refusal.isEmpty() && isPossible);
+        task->setToolTip(plainToolTip(refusal.isEmpty() ? gain : refusal));
+    };
+    if (!report) {
+        offer(m_compact, true, {});
+        offer(m_defragment, true, {});
         return;
+    }
     const std::optional<qint64> revision = chosenRevision(*report);
     m_compactGain->setText(
         revision ? QString(compactionSentence(*report, *revision) + u' ' + refillWarning(*report, *revision))
@@ -111,7 +101,8 @@ void UsageGains::refresh()
                  : tr("Enter a revision from %1 to %2.")
                        .arg(formatNumber(std::max<qint64>(1, report->oldest.value)),
                             formatNumber(report->at.value)));
-    if (const TypedRevision typed = m_reader.read(m_revision->text(), m_target.keys()); typed.isTime)
+    if (const TypedRevision typed = m_reader.read(m_revision->text(), m_target.keys());
+        typed.isTime && !isHidden())
         m_compactGain->setText(typed.isRefusedTime() ? typed.note
                                                      : QString(typed.note + u' ' + m_compactGain->text()));
     if (m_usage.isCompactedSince())
@@ -124,14 +115,8 @@ void UsageGains::refresh()
     else
         m_defragmentGain->setText(defragmentationSentence(*report, revision.value_or(0)));
     m_revision->setAccessibleDescription(m_compactGain->text());
-    m_compact->setAccessibleDescription(m_compactGain->text());
-    m_defragment->setAccessibleDescription(m_defragmentGain->text());
-
-    const QString refusal = m_target.refusal();
-    m_compact->setEnabled(refusal.isEmpty() && revision.has_value());
-    m_defragment->setEnabled(refusal.isEmpty());
-    m_compact->setToolTip(plainToolTip(refusal));
-    m_defragment->setToolTip(plainToolTip(refusal));
+    offer(m_compact, revision.has_value(), m_compactGain->text());
+    offer(m_defragment, true, m_defragmentGain->text());
 }
 
 } // namespace etcdscope

@@ -7,10 +7,9 @@
 
 #include <optional>
 
-class QBoxLayout;
+class QAction;
 class QLabel;
 class QLineEdit;
-class QPushButton;
 
 namespace etcdscope {
 
@@ -18,8 +17,8 @@ class SessionUsage;
 class WriteTarget;
 struct UsageReport;
 
-/// What a compaction to a chosen revision and a defragmentation would free. For a cluster, buttons lead to
-/// the sheets that start them.
+/// What a compaction to a chosen revision and a defragmentation would free. It is the footer of
+/// the details. Its two actions lead to the sheets that start them, and tell the same in their tooltips.
 class UsageGains final : public QWidget
 {
     Q_OBJECT
@@ -30,8 +29,7 @@ public:
     UsageGains(const SessionUsage &usage, const WriteTarget &target, QWidget *parent);
 
     void refresh();
-    /// Puts the two parts below each other.
-    void setNarrow(bool isNarrow);
+    [[nodiscard]] QList<QAction *> tasks() const { return {m_compact, m_defragment}; }
 
 private:
     /// std::nullopt = the field names no revision that the report has.
@@ -41,11 +39,10 @@ private:
     const SessionUsage &m_usage;
     const WriteTarget &m_target;
     RevisionReader m_reader;
-    QBoxLayout *m_layout;
-    QPushButton *m_compact;
+    QAction *m_compact;
     QLineEdit *m_revision;
     QLabel *m_compactGain;
-    QPushButton *m_defragment;
+    QAction *m_defragment;
     QLabel *m_defragmentGain;
 };
 

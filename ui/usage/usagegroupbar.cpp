@@ -12,13 +12,10 @@
 #include "ui/usage/usagenode.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 
-#include <QAbstractButton>
 #include <QAbstractItemView>
-#include <QButtonGroup>
 #include <QCompleter>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -28,7 +25,6 @@
 #include <QStringListModel>
 
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -36,12 +32,6 @@
 namespace etcdscope {
 
 namespace {
-
-/// By the ids of the buttons. The last button stands for all other kinds.
-constexpr std::array groupButtonKinds{UsageGrouping::Kind::Folder, UsageGrouping::Kind::ObjectKind,
-                                      UsageGrouping::Kind::Namespace, UsageGrouping::Kind::Writer};
-constexpr int writerButton = 3;
-constexpr int otherGroupButton = 4;
 
 /// One example for each level that the largest keys have.
 QByteArrayList levelExamples(const UsageReport &report)
@@ -61,46 +51,19 @@ UsageGroupBar::UsageGroupBar(CatalogSample &sample, QWidget *parent)
     : QWidget(parent)
     , m_sample(sample)
     , m_report(std::make_shared<UsageReport>())
-    , m_buttons(new QButtonGroup(this))
 {
-    const auto title = [](size_t id) {
-        return UsageCells::title(UsageColumn::Name, {.kind = groupButtonKinds[id]});
-    };
-    QLabel *const label = plainLabel(tr("Group by"), this);
-    label->setForegroundRole(QPalette::PlaceholderText);
-    auto *const row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    row->addWidget(label);
-    row->addLayout(newSegments(*m_buttons,
-                               {{title(0), "usageByFolder"},
-                                {title(1), "usageByKind"},
-                                {title(2), "usageByNamespace"},
-                                {title(3), "usageByWriter"},
-                                {QString(), "usageByOther"}},
-                               this));
-    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    makeFieldRow();
+    makeField();
     connect(&sample, &CatalogSample::changed, this, [this] {
         const bool isOffering = m_field->completer()->popup()->isVisible();
         listFields();
         if (isOffering)
             m_field->completer()->complete();
     });
-    connect(m_buttons, &QButtonGroup::idClicked, this, [this](int id) {
-        if (id == otherGroupButton)
-            offerOthers();
-        else
-            choose({.kind = groupButtonKinds.at(size_t(id))});
-    });
-    refresh();
 }
 
-void UsageGroupBar::makeFieldRow()
+void UsageGroupBar::makeField()
 {
-    auto *const row = new FrameRow(FrameRow::Kind::Head, parentWidget());
-    m_fieldRow = row;
-    m_field = new QLineEdit(row);
+    m_field = new QLineEdit(this);
     m_field->setObjectName(QStringLiteral("usageGroupField"));
     m_field->setAccessibleName(tr("Field or metadata to group by"));
     m_field->setPlaceholderText(m_field->accessibleName());
@@ -110,12 +73,13 @@ void UsageGroupBar::makeFieldRow()
     completer->setFilterMode(Qt::MatchContains);
     m_field->setCompleter(completer);
     m_field->installEventFilter(this);
-    m_fieldNote = new CutLabel(row);
+    m_fieldNote = new CutLabel(this);
     m_fieldNote->setObjectName(QStringLiteral("usageGroupNote"));
-    row->parts().setSpacing(8);
-    row->parts().addWidget(m_field, 2);
-    row->parts().addWidget(m_fieldNote, 3);
-    row->hide();
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_field, 2);
+    row->addWidget(m_fieldNote, 3);
+    hide();
     connect(m_field, &QLineEdit::returnPressed, this, &UsageGroupBar::takeField);
     connect(m_field, &QLineEdit::textEdited, m_fieldNote, &QLabel::clear);
     connect(completer, qOverload<const QString &>(&QCompleter::activated), this, [this](const QString &text) {
@@ -129,34 +93,15 @@ void UsageGroupBar::setGrouping(const UsageGrouping &grouping)
     m_grouping = grouping;
     const bool isTyped = grouping.kind == UsageGrouping::Kind::Subject;
     m_fieldNote->clear();
-    m_fieldRow->setVisible(isTyped);
+    setVisible(isTyped);
     if (isTyped)
         m_field->setText(grouping.subject.text());
-    refresh();
+    emit neededChanged();
 }
 
 void UsageGroupBar::setReport(std::shared_ptr<const UsageReport> report)
 {
     m_report = std::move(report);
-    refresh();
-}
-
-void UsageGroupBar::refresh()
-{
-    const auto chosenId =
-        int(std::ranges::find(groupButtonKinds, m_grouping.kind) - groupButtonKinds.begin());
-    m_buttons->button(chosenId)->setChecked(true);
-    for (int id = 1; id < otherGroupButton; ++id)
-        m_buttons->button(id)->setVisible(m_report->isKubernetes || id == chosenId);
-    QAbstractButton *const writer = m_buttons->button(writerButton);
-    writer->setEnabled(m_report->hasManagers);
-    writer->setToolTip(plainToolTip(
-        m_report->hasManagers ? tr("The newest manager in the managedFields of an object")
-                              : tr("etcd does not record writers, and no object here has managedFields.")));
-    const QString other = m_grouping.kind == UsageGrouping::Kind::Level
-                              ? UsageCells::title(UsageColumn::Name, m_grouping)
-                              : tr("Other");
-    m_buttons->button(otherGroupButton)->setText(other + QStringLiteral(" ▾"));
 }
 
 void UsageGroupBar::choose(const UsageGrouping &grouping)
@@ -165,20 +110,39 @@ void UsageGroupBar::choose(const UsageGrouping &grouping)
     emit chosen();
 }
 
-void UsageGroupBar::offerOthers()
+void UsageGroupBar::fillMenu(QMenu &menu)
 {
-    refresh(); // the button is down only once something is chosen
-    auto *const menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    using enum UsageGrouping::Kind;
+    for (const auto &[kind, name] : {std::pair{Folder, "usageByFolder"},
+                                     {ObjectKind, "usageByKind"},
+                                     {Namespace, "usageByNamespace"},
+                                     {Writer, "usageByWriter"}}) {
+        const UsageGrouping grouping{.kind = kind};
+        if (kind != Folder && kind != m_grouping.kind && !m_report->isKubernetes)
+            continue;
+        QAction *const choice = addChoice(menu, UsageCells::title(UsageColumn::Name, grouping),
+                                          kind == m_grouping.kind, [this, grouping] { choose(grouping); });
+        choice->setObjectName(QLatin1String(name));
+        if (kind != Writer)
+            continue;
+        choice->setEnabled(m_report->hasManagers);
+        choice->setToolTip(
+            plainToolTip(m_report->hasManagers
+                             ? tr("The newest manager in the managedFields of an object")
+                             : tr("etcd does not record writers, and no object here has managedFields.")));
+    }
+    menu.setToolTipsVisible(true);
+    menu.addSeparator();
     int level = 0;
     for (const QByteArray &example : levelExamples(*m_report)) {
         const UsageGrouping grouping{.kind = UsageGrouping::Kind::Level, .level = ++level};
-        addChoice(*menu, tr("Level %1, such as “%2”").arg(QString::number(level), shortName(example)),
+        addChoice(menu, tr("Level %1, such as “%2”").arg(QString::number(level), shortName(example)),
                   grouping == m_grouping, [this, grouping] { choose(grouping); });
     }
-    menu->addSeparator();
-    addChoice(*menu, tr("Field or Metadata…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
-        m_fieldRow->show();
+    menu.addSeparator();
+    addChoice(menu, tr("Field or Metadata…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
+        show();
+        emit neededChanged();
         m_field->setFocus(Qt::OtherFocusReason);
         m_field->selectAll();
         listFields();
@@ -187,8 +151,6 @@ void UsageGroupBar::offerOthers()
         QMetaObject::invokeMethod(
             this, [this] { m_field->completer()->complete(); }, Qt::QueuedConnection);
     });
-    const QAbstractButton *const button = m_buttons->button(otherGroupButton);
-    menu->popup(button->mapToGlobal(QPoint(0, button->height())));
 }
 
 void UsageGroupBar::listFields()
@@ -232,7 +194,7 @@ bool UsageGroupBar::eventFilter(QObject *, QEvent *event)
         listFields();
     if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
         return false;
-    m_buttons->checkedButton()->setFocus(Qt::OtherFocusReason);
+    emit left();
     setGrouping(m_grouping);
     return true;
 }

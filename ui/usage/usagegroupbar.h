@@ -7,17 +7,17 @@
 
 #include <memory>
 
-class QButtonGroup;
 class QLabel;
 class QLineEdit;
+class QMenu;
 class QStringListModel;
 
 namespace etcdscope {
 
 class CatalogSample;
 
-/// "Group by": the usual choices as buttons, the levels of the name in a menu, and a row in which any field
-/// or fact is typed.
+/// "Group By": the choices for a menu, and the field in which any field or fact is typed. It is visible only
+/// while that field is needed.
 class UsageGroupBar final : public QWidget
 {
     Q_OBJECT
@@ -27,8 +27,7 @@ public:
     /// `sample` is borrowed. It is read when the user begins to choose a field.
     UsageGroupBar(CatalogSample &sample, QWidget *parent);
 
-    /// The caller gives it a place. It shows itself when it is needed.
-    [[nodiscard]] QWidget *fieldRow() const { return m_fieldRow; }
+    void fillMenu(QMenu &menu);
     [[nodiscard]] const UsageGrouping &grouping() const { return m_grouping; }
     /// Does not emit chosen().
     void setGrouping(const UsageGrouping &grouping);
@@ -37,23 +36,23 @@ public:
 
 signals:
     void chosen();
+    /// The user has pressed Escape in the field.
+    void left();
+    /// The field is needed now, or no longer.
+    void neededChanged();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void makeFieldRow();
-    void refresh();
+    void makeField();
     void choose(const UsageGrouping &grouping);
-    void offerOthers();
     void listFields();
     void takeField();
 
     CatalogSample &m_sample;
     UsageGrouping m_grouping;
     std::shared_ptr<const UsageReport> m_report;
-    QButtonGroup *m_buttons;
-    QWidget *m_fieldRow = nullptr;
     QLineEdit *m_field = nullptr;
     QLabel *m_fieldNote = nullptr;
     QStringListModel *m_fields = nullptr;

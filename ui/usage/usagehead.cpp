@@ -2,170 +2,152 @@
 #include "ui/usage/usagehead.h"
 
 #include "core/usage/sessionusage.h"
+#include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
-#include "ui/text/usage/usagesentences.h"
-#include "ui/usage/usagefacts.h"
-#include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/itempage.h"
 
 #include <QAction>
 #include <QBoxLayout>
 #include <QDateTime>
-#include <QEvent>
-#include <QLabel>
 #include <QPushButton>
-#include <QToolButton>
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
 
 namespace etcdscope {
 
-UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, QWidget *parent)
-    : QWidget(parent)
+UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QList<QAction *> &tasks,
+                     const std::function<void(QMenu &)> &fillMenu, QWidget *parent)
+    : FrameRow(Kind::Head, parent)
     , m_usage(usage)
-    , m_first(new FrameRow(FrameRow::Kind::Head, this))
-    , m_second(new FrameRow(FrameRow::Kind::Second, this))
-    , m_sentence(makeSentences(QStringLiteral("usageSentence"), this))
-    , m_mark(plainLabel({}, this))
-    , m_facts(new FactsLabel(this))
-    , m_progress(new QWidget(this))
-    , m_step(plainLabel({}, this))
+    , m_size(plainLabel({}, this))
+    , m_mark(new CutLabel(this))
+    , m_step(new CutLabel(this))
     , m_bar(new JobBar(QStringLiteral("usageProgress"), this))
 {
-    makeBold(m_sentence);
-    m_sentence->setTextFormat(Qt::RichText);                         // showSentence() escapes every part
-    m_sentence->setTextInteractionFlags(Qt::LinksAccessibleByMouse); // the keyboard has the action
-    m_sentence->setFocusPolicy(Qt::NoFocus);
-    m_sentence->setContextMenuPolicy(Qt::NoContextMenu);
-    m_sentence->installEventFilter(this);
-    connect(m_sentence, &QLabel::linkActivated, actions.culprit, &QAction::trigger);
+    m_size->setObjectName(QStringLiteral("usageFile"));
+    makeBold(m_size);
     m_mark->setObjectName(QStringLiteral("usageMark"));
-    m_mark->setForegroundRole(QPalette::PlaceholderText);
-    m_first->parts().setSpacing(8);
-    m_first->parts().addWidget(m_sentence, 1);
-    m_first->parts().addWidget(m_mark);
-    if (!usage.isFile())
-        m_first->parts().addWidget(newActionButton(actions.measure, this));
-    m_first->parts().addWidget(newMoreButton(QStringLiteral("usageMore"), tr("More actions for Usage"),
-                                             {actions.refresh, actions.culprit}, this));
-
-    m_facts->setObjectName(QStringLiteral("usageFacts"));
     m_step->setObjectName(QStringLiteral("usageStep"));
-    m_bar->setFixedSize(120, 8);
-    QPushButton *const stop = newActionButton(actions.stop, this);
-    setButtonRole(*stop, ButtonRole::Link);
-    auto *const progress = new QHBoxLayout(m_progress);
-    progress->setContentsMargins(0, 0, 0, 0);
-    progress->addWidget(m_step);
-    progress->addWidget(m_bar);
-    progress->addWidget(stop);
-    m_second->parts().addWidget(m_facts, 1);
-    m_second->parts().addWidget(m_progress);
-
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_first);
-    layout->addWidget(m_second);
-
-    const auto followSurvey = [this] {
-        m_bar->setJob(m_usage.survey());
-        showProgress();
+    m_bar->setFixedSize(80, 8);
+    const auto newLink = [this](QAction *action) {
+        QPushButton *const link = newActionButton(action, this);
+        setButtonRole(*link, ButtonRole::Link);
+        return link;
     };
-    connect(&usage, &SessionUsage::surveyChanged, this, followSurvey);
-    connect(m_bar, &JobBar::ticked, this, &UsageHead::showProgress);
-    followSurvey();
+    m_stop = newLink(actions.stop);
+    m_refresh = newLink(actions.refresh);
+    parts().setSpacing(8);
+    parts().addWidget(m_size);
+    for (QLabel *const label : {m_mark, m_step}) {
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+        label->setMinimumWidth(1);
+    }
+    for (QWidget *const part : QList<QWidget *>{m_mark, m_refresh, m_step, m_bar, m_stop})
+        parts().addWidget(part);
+    parts().addStretch(1);
+    for (QAction *const action : usage.isFile() ? QList<QAction *>() : QList{actions.measure} + tasks) {
+        m_buttons += newHeadButton(action, this);
+        if (action != actions.measure)
+            m_buttons.last()->setObjectName(action->objectName());
+        parts().addWidget(m_buttons.last());
+    }
+    auto *const more = new MenuButton(QStringLiteral("usageMore"), fillMenu, this);
+    more->setAccessibleName(tr("More actions for Usage"));
+    more->setToolTip(plainToolTip(more->accessibleName()));
+    more->setIcon(glyphIcon(Glyph::More));
+    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    parts().addWidget(more);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the buttons drop their words instead
+
+    connect(&usage, &SessionUsage::surveyChanged, this, [this] { m_bar->setJob(m_usage.survey()); });
+    connect(m_bar, &JobBar::ticked, this, &UsageHead::showAge);
+    m_bar->setJob(usage.survey());
 }
 
-void UsageHead::addParts(QWidget *button, QWidget *size, const QList<QWidget *> &forecast)
+bool UsageHead::isOutdated(const SessionUsage &usage)
 {
-    m_first->parts().insertWidget(m_first->parts().indexOf(m_mark) + 1, button);
-    m_second->parts().insertWidget(0, size);
-    for (QWidget *const part : forecast)
-        m_second->parts().insertWidget(m_second->parts().indexOf(m_progress), part);
+    return usage.whole() && (usage.changedSizes() || usage.isCompactedSince());
 }
 
-void UsageHead::refresh(qint64 quota)
+void UsageHead::resizeEvent(QResizeEvent *event)
 {
-    showSentence(quota);
-    m_facts->setFacts(usageFacts(m_usage));
+    FrameRow::resizeEvent(event);
+    constexpr int iconAndMargins = 48;
+    int needed = 48 * fontMetrics().horizontalAdvance(u'0'); // for the size and the age
+    for (const QToolButton *const button : std::as_const(m_buttons))
+        needed += fontMetrics().horizontalAdvance(button->text()) + iconAndMargins;
+    for (QToolButton *const button : std::as_const(m_buttons))
+        button->setToolButtonStyle(width() < needed ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+}
+
+void UsageHead::refresh()
+{
+    showSize();
+    showAge();
+}
+
+void UsageHead::showSize()
+{
     const std::shared_ptr<const UsageReport> report = m_usage.whole();
-    m_mark->setVisible(report != nullptr);
+    const ClusterState *const cluster = m_usage.cluster();
+    const MemberState *const member =
+        report && cluster ? cluster->find(report->memberId) : m_usage.fullestMember();
+    // The report's size may be old, and the header must agree with the Cluster page.
+    const qint64 size = member && member->status ? member->status->databaseSize
+                        : report                 ? report->fileBytes
+                                                 : 0;
+    const double quota = member ? member->now[Figure::Quota] : 0;
+    m_size->setText(size == 0   ? tr("DB size unknown")
+                    : quota > 0 ? tr("%1 of %2").arg(formatSize(size), formatSize(qint64(quota)))
+                                : formatSize(size));
+    QStringList lines{tr("DB size: %1").arg(formatExactSize(size))};
+    if (member) {
+        lines += quota > 0 ? tr("Quota: %1").arg(formatExactSize(qint64(quota))) : tr("Quota unknown");
+        const bool isLargest = cluster->members.size() > 1 && member == m_usage.fullestMember();
+        lines += (isLargest ? tr("Member: %1 (largest)") : tr("Member: %1"))
+                     .arg(MemberText::name(*cluster, member->member.id));
+    }
+    m_size->setToolTip(plainToolTip(size == 0 ? QString() : lines.join(u'\n')));
+    m_size->setAccessibleDescription(size == 0 ? QString() : lines.join(u'\n'));
+}
+
+void UsageHead::showAge()
+{
+    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const UsageSurvey *const survey = m_usage.survey();
+    const bool isReading = survey && survey->isActive();
+    for (QWidget *const part : QList<QWidget *>{m_step, m_bar, m_stop})
+        part->setVisible(isReading);
+    m_mark->setVisible(report && !isReading);
+    m_refresh->setVisible(!isReading && isOutdated(m_usage));
+    if (isReading) {
+        using enum UsageSurvey::Step;
+        m_step->setText(survey->step() == Estimating
+                            ? tr("Estimating, keys read: %1").arg(formatNumber(survey->progress()))
+                        : survey->step() == Receiving
+                            ? tr("Receiving the snapshot: %1").arg(formatSize(survey->progress()))
+                            : tr("Reading the snapshot…"));
+    }
     if (!report)
         return;
-    m_mark->setText(report->isExact ? tr("Exact at r %1").arg(formatNumber(report->at.value))
-                                    : tr("Estimated"));
+    const std::chrono::minutes age((QDateTime::currentMSecsSinceEpoch() - report->time) / 60'000);
+    const QString mark = report->isExact   ? tr("exact at revision %1").arg(formatNumber(report->at.value))
+                         : age.count() < 1 ? tr("estimated just now")
+                                           : tr("estimated %1 ago").arg(formatDuration(age));
+    m_mark->setText(isOutdated(m_usage) ? tr("%1 · outdated").arg(mark) : mark);
     const QString time = formatExactTime(QDateTime::fromMSecsSinceEpoch(report->time));
     m_mark->setToolTip(plainToolTip(
         report->isExact ? tr("Read at %1.").arg(time)
                         : tr("Estimated at %1, from each key's version count and current size.").arg(time)));
-}
-
-void UsageHead::showSentence(qint64 quota)
-{
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
-    const UsageSurvey *const survey = m_usage.survey();
-    CulpritSentence sentence;
-    if (report)
-        sentence = culpritSentence(*report, m_usage.culprit(), quota);
-    else if (survey && survey->isActive())
-        sentence.before = tr("Analyzing database usage…");
-    else
-        sentence.before = tr("Database usage is unknown.");
-    // A name has no blanks at which the line could break.
-    const QString name =
-        m_sentence->fontMetrics().elidedText(sentence.name, Qt::ElideMiddle, std::max(200, width() * 2 / 5));
-    const QString link = QStringLiteral(R"(<a href="culprit" style="text-decoration:none; color:%1">%2</a>)")
-                             .arg(palette().color(QPalette::Link).name(), name.toHtmlEscaped());
-    const QString text = sentence.before.toHtmlEscaped() + (name.isEmpty() ? QString() : link) +
-                         sentence.after.toHtmlEscaped();
-    if (text == m_sentence->text())
-        return;
-    m_sentence->setText(text);
-    m_sentence->setToolTip(plainToolTip(name == sentence.name ? QString() : sentence.name));
-    if (report && m_sentence->accessibleName() != sentence.text())
-        announce(*m_sentence, sentence.text());
-    m_sentence->setAccessibleName(sentence.text());
-    fitSentence();
-}
-
-bool UsageHead::eventFilter(QObject *watched, QEvent *event)
-{
-    // Not at once: the layout is at work.
-    if (event->type() == QEvent::Resize)
-        QMetaObject::invokeMethod(this, &UsageHead::fitSentence, Qt::QueuedConnection);
-    return QWidget::eventFilter(watched, event);
-}
-
-void UsageHead::fitSentence()
-{
-    const int needed = isVisible() ? m_sentence->heightForWidth(m_sentence->width()) + 6 : 0;
-    m_first->setFixedHeight(std::max(FrameRow::heightOf(FrameRow::Kind::Head, fontMetrics()), needed));
-}
-
-void UsageHead::showProgress()
-{
-    const UsageSurvey *const survey = m_usage.survey();
-    m_progress->setVisible(survey && survey->isActive());
-    if (!survey)
-        return;
-    switch (survey->step()) {
-    case UsageSurvey::Step::Estimating:
-        m_step->setText(tr("Estimating, keys read: %1").arg(formatNumber(survey->progress())));
-        break;
-    case UsageSurvey::Step::Receiving:
-        m_step->setText(tr("Receiving the snapshot: %1").arg(formatSize(survey->progress())));
-        break;
-    case UsageSurvey::Step::Reading:
-        m_step->setText(tr("Reading the snapshot…"));
-        break;
-    }
 }
 
 } // namespace etcdscope

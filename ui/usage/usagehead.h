@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QWidget>
+#include "ui/widgets/framerow.h"
+
+#include <functional>
 
 class QAction;
 class QLabel;
+class QMenu;
+class QToolButton;
 
 namespace etcdscope {
 
-class FactsLabel;
-class FrameRow;
 class JobBar;
 class SessionUsage;
 
@@ -22,39 +24,37 @@ struct UsageActions
     QAction *culprit = nullptr;
 };
 
-/// The two rows at the top of Usage: the sentence that names the culprit, whether the sizes are exact, the
-/// facts, and the progress of a survey.
-class UsageHead final : public QWidget
+/// The header of Usage: the present DB size against the quota, the age of the figures below or the progress
+/// of a survey, and the buttons.
+class UsageHead final : public FrameRow
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageHead)
 
 public:
-    /// `usage` is borrowed.
-    UsageHead(SessionUsage &usage, const UsageActions &actions, QWidget *parent);
+    /// Everything is borrowed. `tasks` get buttons after Measure Exactly. `fillMenu` fills the menu "⋯".
+    UsageHead(SessionUsage &usage, const UsageActions &actions, const QList<QAction *> &tasks,
+              const std::function<void(QMenu &)> &fillMenu, QWidget *parent);
 
-    /// `quota` is in bytes; 0 = not known.
-    void refresh(qint64 quota);
-    /// Puts `button` before "Measure Exactly", and `size` and `forecast` around the facts.
-    void addParts(QWidget *button, QWidget *size, const QList<QWidget *> &forecast);
+    /// The file has changed much since the report, or was compacted.
+    [[nodiscard]] static bool isOutdated(const SessionUsage &usage);
+    void refresh();
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void showSentence(qint64 quota);
-    void showProgress();
-    void fitSentence();
+    void showSize();
+    void showAge();
 
     SessionUsage &m_usage;
-    FrameRow *m_first;
-    FrameRow *m_second;
-    QLabel *m_sentence;
+    QLabel *m_size;
     QLabel *m_mark;
-    FactsLabel *m_facts;
-    QWidget *m_progress;
     QLabel *m_step;
     JobBar *m_bar;
+    QWidget *m_stop;
+    QWidget *m_refresh;
+    QList<QToolButton *> m_buttons;
 };
 
 } // namespace etcdscope

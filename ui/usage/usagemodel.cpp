@@ -391,9 +391,10 @@ QVariant UsageModel::headerData(int section, Qt::Orientation orientation, int ro
     switch (role) {
     case Qt::DisplayRole:
         return QString(UsageCells::title(column, m_report->request.grouping) +
-                       (section == m_sortColumn ? arrow : QString()));
+                       (section == m_sortColumn ? arrow : QString()) +
+                       (column == UsageColumn::Name ? QStringLiteral(" ▾") : QString()));
     case Qt::ToolTipRole:
-        return column == UsageColumn::Name ? QString() : plainToolTip(UsageCells::explanation(column));
+        return plainToolTip(UsageCells::explanation(column));
     case Qt::TextAlignmentRole:
         return isNumber ? numberAlignment : int(Qt::AlignLeft) | int(Qt::AlignVCenter);
     case Qt::InitialSortOrderRole:

@@ -14,12 +14,13 @@ namespace etcdscope {
 
 enum class UsageColumn {
     Name,
+    Keys,
     Current,
     Old,
     Revisions,
     Deleted,
     Overhead,
-    Keys,
+    Total,
     Writes,
     Deletes,
     Bytes,

@@ -7,8 +7,10 @@
 #include "core/usage/usagereport.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/itempage.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -17,7 +19,7 @@
 #include <QHBoxLayout>
 #include <QItemSelectionModel>
 #include <QKeySequence>
-#include <QToolButton>
+#include <QPushButton>
 
 #include <memory>
 #include <optional>
@@ -33,19 +35,15 @@ UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selecti
 {
     auto *const buttons = new QHBoxLayout(this);
     buttons->setContentsMargins(0, 0, 0, 0);
-    buttons->setSpacing(4);
+    buttons->setSpacing(8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     const auto add = [&](const char *id, const QString &text, Glyph glyph, Target target) {
         QAction *const action = registry.add(
             scope, {.id = id, .text = text, .group = tr("Usage"), .effect = ActionRegistry::Effect::Reads});
         action->setIcon(glyphIcon(glyph));
         connect(action, &QAction::triggered, this, [this, target] { lead(target); });
-        auto *const button = new QToolButton(this);
-        button->setDefaultAction(action);
-        button->setObjectName(action->objectName() + QLatin1String("Button"));
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        button->setAutoRaise(true);
-        button->setFocusPolicy(Qt::TabFocus);
+        QPushButton *const button = newActionButton(action, this);
+        setButtonRole(*button, ButtonRole::Link);
         buttons->addWidget(button);
         return action;
     };
@@ -66,16 +64,6 @@ UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selecti
 void UsageRowActions::open()
 {
     m_open->trigger();
-}
-
-void UsageRowActions::fitInto(int width)
-{
-    constexpr int iconAndMargins = 40;
-    const QList<QToolButton *> buttons = findChildren<QToolButton *>();
-    for (const QToolButton *button : buttons)
-        width -= fontMetrics().horizontalAdvance(button->text()) + iconAndMargins;
-    for (QToolButton *button : buttons)
-        button->setToolButtonStyle(width < 0 ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 
 UsageNode &UsageRowActions::row() const

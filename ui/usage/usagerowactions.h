@@ -31,8 +31,6 @@ public:
 
     [[nodiscard]] QList<QAction *> all() const { return {m_open, m_history, m_watch, m_copy}; }
     void open();
-    /// The buttons keep only their icons unless their words fit into `width`.
-    void fitInto(int width);
     void refresh();
 
 private:

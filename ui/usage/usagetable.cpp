@@ -3,10 +3,10 @@
 
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
-#include "ui/text/format.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"
@@ -16,6 +16,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPainterPath>
 #include <QScrollArea>
@@ -31,6 +32,28 @@
 namespace etcdscope {
 
 namespace {
+
+struct UsageColumnSpec
+{
+    UsageColumn column;
+    int digits;
+    const char *storedName; ///< null = it is shown without being asked for
+};
+
+/// Without the names. The most important comes first.
+constexpr std::array<UsageColumnSpec, usageColumnCount - 1> usageColumnSpecs{{
+    {UsageColumn::Total, 12, nullptr},
+    {UsageColumn::Keys, 11, nullptr},
+    {UsageColumn::Old, 12, nullptr},
+    {UsageColumn::Current, 12, nullptr},
+    {UsageColumn::Bytes, 13, nullptr},
+    {UsageColumn::Deleted, 12, nullptr},
+    {UsageColumn::Overhead, 12, "overhead"},
+    {UsageColumn::Writes, 10, "writes"},
+    {UsageColumn::Deletes, 10, "deletes"},
+    {UsageColumn::Trend, 12, "trend"},
+    {UsageColumn::Revisions, 11, "revisions"},
+}};
 
 class UsageCellDelegate final : public QStyledItemDelegate
 {
@@ -130,15 +153,16 @@ UsageTable::UsageTable(UsageModel &model, QWidget *parent)
     setAllColumnsShowFocus(true);
     setIndentation(16);
     setTextElideMode(Qt::ElideMiddle);
-    header()->setStretchLastSection(false);
     header()->setSectionsMovable(false);
-    header()->setSectionResizeMode(QHeaderView::Fixed);
     header()->setSectionsClickable(true);
     header()->setSortIndicator(-1, Qt::DescendingOrder);
+    header()->viewport()->installEventFilter(this);
+    new ColumnPolicy(*this, *header(), {});
+    chooseColumns();
 
     connect(header(), &QHeaderView::sortIndicatorChanged, this, [this](int column, Qt::SortOrder order) {
         m_model.sort(column, order);
-        fitColumns();
+        chooseColumns();
     });
     connect(this, &QTreeView::expanded, this,
             [this](const QModelIndex &index) { m_open.insert(m_model.nodeAt(index).id()); });
@@ -152,7 +176,7 @@ UsageTable::UsageTable(UsageModel &model, QWidget *parent)
             [this] { m_scrolledTo = verticalScrollBar()->value(); });
     connect(&model, &UsageModel::modelReset, this, [this] {
         reopen(m_model.nodeAt({}));
-        fitColumns();
+        chooseColumns();
         doItemsLayout();
         verticalScrollBar()->setValue(m_scrolledTo);
     });
@@ -176,7 +200,6 @@ void UsageTable::tick()
          row = indexBelow(row))
         onScreen += row;
     m_model.tick(onScreen, currentIndex());
-    fitColumns();
     viewport()->update();
 }
 
@@ -190,111 +213,90 @@ void UsageTable::showRow(const UsageNode &node)
 
 // --- columns ---
 
-void UsageTable::setNarrow(bool isNarrow)
+bool UsageTable::hasFigures(UsageColumn column) const
 {
-    m_isNarrow = isNarrow;
-    fitColumns();
+    if (column == UsageColumn::Deleted)
+        return m_model.report().root.figures.deletedKeys > 0;
+    return column < UsageColumn::Writes ||
+           (m_model.hasRates() && m_model.report().request.grouping.kind == UsageGrouping::Kind::Folder);
 }
 
-bool UsageTable::saysSomething(UsageColumn column) const
+void UsageTable::chooseColumns()
 {
-    const UsageRow &root = m_model.report().root;
-    if (column >= UsageColumn::Writes && !m_model.hasRates())
-        return false;
-    if (int(column) == m_model.sortColumn())
-        return true;
-    if (column >= UsageColumn::Writes &&
-        m_model.report().request.grouping.kind != UsageGrouping::Kind::Folder)
-        return false;
-    switch (column) {
-    case UsageColumn::Deleted:
-        return root.figures.deletedKeys > 0;
-    case UsageColumn::Overhead: {
-        const auto dominates = [&root](const UsageRow &row) {
-            return row.figures.overheadBytes > row.figures.valueBytes() &&
-                   row.figures.overheadBytes * 10 > root.figures.storedBytes();
-        };
-        return dominates(root) || std::ranges::any_of(root.children, dominates) ||
-               std::ranges::any_of(m_model.report().largestFolders, dominates);
+    QList<ColumnRule> rules(usageColumnCount, {.min = 24, .max = ColumnRule::unlimited});
+    int priority = usageColumnCount;
+    for (const auto &[column, digits, name] : usageColumnSpecs) {
+        const bool sorts = int(column) == m_model.sortColumn();
+        const bool isAdded = name && m_added.contains(QLatin1String(name));
+        --priority;
+        // Total and Keys stay in any case. What the user has added comes before the other usual columns.
+        const bool stays = sorts || column == UsageColumn::Total || column == UsageColumn::Keys;
+        rules[int(column)] = {.min = digits,
+                              .max = digits + 3,
+                              .priority =
+                                  stays ? ColumnRule::essential : priority + (isAdded ? usageColumnCount : 0),
+                              .isWanted = sorts || (hasFigures(column) && (!name || isAdded))};
     }
-    case UsageColumn::Deletes:
-        return !m_isNarrow && m_model.totalRate().hour.deletes > 0;
-    case UsageColumn::Keys:
-    case UsageColumn::Writes:
-        return !m_isNarrow;
-    default:
-        return true;
-    }
+    ColumnPolicy::of(*this)->setRules(rules);
 }
 
-/// Has room for the longest number that the column can get, so that no width changes with the rates.
-int UsageTable::widthOf(UsageColumn column) const
+void UsageTable::setAddedColumns(const QStringList &names)
 {
-    constexpr int padding = 19;
-    const UsageFigures &all = m_model.report().root.figures;
-    QString longest = formatSize(qint64(888) << 20) + u' ';
-    if (column == UsageColumn::Revisions || column == UsageColumn::Keys)
-        longest = formatNumber(column == UsageColumn::Keys ? all.keys : all.oldRevisions);
-    else if (column == UsageColumn::Writes || column == UsageColumn::Deletes)
-        longest = formatNumber(88'888);
-    const QString title = m_model.headerData(int(column), Qt::Horizontal, Qt::DisplayRole).toString();
-    return padding + std::max(fontMetrics().horizontalAdvance(longest),
-                              header()->fontMetrics().horizontalAdvance(title));
+    m_added = names;
+    chooseColumns();
 }
 
-void UsageTable::fitColumns()
+void UsageTable::addMenus(QMenu &menu)
 {
-    using enum UsageColumn;
-    const int minName = 26 * fontMetrics().horizontalAdvance(u'0');
-    std::array<int, usageColumnCount> widths{};
-    int left = viewport()->width();
-    // The most important first. The column that sorts needs no place of its own here.
-    for (const UsageColumn column : {UsageColumn(std::max(m_model.sortColumn(), int(Current))), Current, Old,
-                                     Deleted, Overhead, Bytes, Writes, Revisions, Deletes, Trend, Keys}) {
-        int &width = widths[size_t(column)];
-        if (width > 0 || !saysSomething(column))
-            continue;
-        const bool isNeeded = column == Current || column == Old || int(column) == m_model.sortColumn();
-        if (const int wanted = widthOf(column); isNeeded || left - wanted >= minName)
-            width = wanted;
-        left -= width;
-    }
-    widths[size_t(Name)] = std::max(left, minName / 2);
-    for (int column = 0; column < usageColumnCount; ++column) {
-        const int width = widths[size_t(column)];
-        if (isColumnHidden(column) != (width == 0))
-            setColumnHidden(column, width == 0);
-        if (width > 0)
-            setColumnWidth(column, width);
-    }
-}
-
-void UsageTable::addSortMenu(QMenu &menu)
-{
+    const auto title = [this](UsageColumn column) {
+        return UsageCells::title(column, m_model.report().request.grouping);
+    };
     QMenu &sorts = *menu.addMenu(tr("&Sort By"));
     const int columns = m_model.hasRates() ? usageColumnCount : int(UsageColumn::Writes);
-    for (int column = -1; column < columns; ++column) {
-        const bool isSorted = column == m_model.sortColumn();
-        const bool ascends = isSorted ? header()->sortIndicatorOrder() == Qt::DescendingOrder
-                                      : column == int(UsageColumn::Name);
-        addChoice(sorts,
-                  column < 0 ? tr("Total size")
-                             : UsageCells::title(UsageColumn(column), m_model.report().request.grouping),
-                  isSorted, [this, column, ascends] {
-                      header()->setSortIndicator(column, ascends ? Qt::AscendingOrder : Qt::DescendingOrder);
-                  });
+    const int sorted = m_model.sortColumn() < 0 ? int(UsageColumn::Total) : m_model.sortColumn();
+    for (int column = 0; column < columns; ++column) {
+        const bool ascends = column == sorted ? header()->sortIndicatorOrder() == Qt::DescendingOrder
+                                              : column == int(UsageColumn::Name);
+        addChoice(sorts, title(UsageColumn(column)), column == sorted, [this, column, ascends] {
+            header()->setSortIndicator(column, ascends ? Qt::AscendingOrder : Qt::DescendingOrder);
+        })->setObjectName(QStringLiteral("usageSort%1").arg(column));
+    }
+    QMenu &more = *menu.addMenu(tr("&Columns"));
+    for (const UsageColumnSpec &spec : usageColumnSpecs) {
+        if (!spec.storedName)
+            continue;
+        const QString name = QLatin1String(spec.storedName);
+        QAction *const choice = addChoice(more, title(spec.column), m_added.contains(name), [this, name] {
+            if (!m_added.removeOne(name))
+                m_added += name;
+            chooseColumns();
+        });
+        choice->setObjectName(QLatin1String("usageColumn.") + name);
+        choice->setEnabled(hasFigures(spec.column));
     }
 }
 
 // --- events ---
+
+bool UsageTable::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isPress =
+        event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick;
+    if (!isPress || watched != header()->viewport() || header()->cursor().shape() == Qt::SplitHCursor)
+        return QTreeView::eventFilter(watched, event);
+    const auto *const mouse = static_cast<QMouseEvent *>(event);
+    if (mouse->button() != Qt::LeftButton || header()->logicalIndexAt(mouse->pos()) != int(UsageColumn::Name))
+        return false;
+    emit menuRequested(header()->mapToGlobal(isRightToLeft() ? header()->rect().bottomRight()
+                                                             : header()->rect().bottomLeft()));
+    return true;
+}
 
 bool UsageTable::viewportEvent(QEvent *event)
 {
     const bool isHandled = QTreeView::viewportEvent(event);
     if (event->type() == QEvent::Enter || event->type() == QEvent::Leave)
         m_model.holdOrder(event->type() == QEvent::Enter);
-    else if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
-        fitColumns();
     return isHandled;
 }
 

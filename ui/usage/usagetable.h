@@ -13,7 +13,7 @@ namespace etcdscope {
 
 class UsageModel;
 
-/// The tree table of Usage. It shows the columns that say something and have room. What was open stays open
+/// The tree table of Usage. The user can add columns to the usual ones. What was open stays open
 /// in the next report, and the rows keep their order while the pointer is over them.
 class UsageTable final : public QTreeView
 {
@@ -28,30 +28,33 @@ public:
     void tick();
     /// Opens the tree down to the row, and selects it.
     void showRow(const UsageNode &node);
-    /// A narrow table has neither Keys nor Writes/s, unless it is sorted by them.
-    void setNarrow(bool isNarrow);
-    /// Adds a submenu that sorts without a mouse, also by a column that has no room.
-    void addSortMenu(QMenu &menu);
+    /// Adds the submenus that sort, also by a column that has no room, and that choose columns.
+    void addMenus(QMenu &menu);
+    /// The columns that the user has added, by the names under which they are stored.
+    [[nodiscard]] QStringList addedColumns() const { return m_added; }
+    void setAddedColumns(const QStringList &names);
 
 signals:
     /// The user pressed Enter, or double-clicked a row that has no children.
     void openRequested();
+    /// The user has clicked the head of the names. The place is below it.
+    void menuRequested(const QPoint &globalPlace);
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     bool viewportEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
 private:
     void reopen(UsageNode &parent);
-    [[nodiscard]] bool saysSomething(UsageColumn column) const;
-    [[nodiscard]] int widthOf(UsageColumn column) const;
-    void fitColumns();
+    [[nodiscard]] bool hasFigures(UsageColumn column) const;
+    void chooseColumns();
 
     UsageModel &m_model;
     QSet<QByteArray> m_open; // ids
     int m_scrolledTo = 0;
-    bool m_isNarrow = false;
+    QStringList m_added;
 };
 
 } // namespace etcdscope

@@ -10,8 +10,7 @@
 #include "ui/text/usage/usagesentences.h"
 #include "ui/usage/measuresheet.h"
 #include "ui/usage/usagebreakdown.h"
-#include "ui/usage/usagesummary.h"
-#include "ui/widgets/framerow.h"
+#include "ui/usage/usagepage.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
@@ -83,7 +82,7 @@ void UsageWorkspace::buildActions()
             m_usage->survey()->stop();
     });
     m_actions.culprit = add("culprit", tr("Select &Largest"), Local, [this] { selectRow({}, false); });
-    m_actions.refresh->setIcon(glyphIcon(Glyph::Refresh));
+    m_actions.measure->setIcon(glyphIcon(Glyph::Refresh));
     updateActions();
 }
 
@@ -110,18 +109,8 @@ void UsageWorkspace::buildPage()
 {
     if (m_breakdown)
         return;
-    auto *const page = new QWidget(m_sheets);
-    page->setObjectName(QStringLiteral("usagePage"));
-    auto *const summary = new UsageSummary(m_session, *m_usage, *m_target, m_actions, page);
-    m_breakdown = new UsageBreakdown(m_session, *m_usage, m_registry, page);
-    // The page scrolls only when the table would have fewer than about five rows.
-    m_breakdown->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    m_breakdown->setMinimumHeight(8 * listRowHeight(fontMetrics()));
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(summary);
-    layout->addWidget(m_breakdown, 1);
+    auto *const page = new UsagePage(m_session, *m_usage, *m_target, m_actions, m_registry, m_sheets);
+    m_breakdown = &page->breakdown();
     m_sheets->setPage(page);
     m_breakdown->reveal({}, false);
     if (!m_state.isEmpty())

@@ -129,8 +129,7 @@ private slots:
         QVERIFY(f->tree()->reveal("/app/a"));
         QTRY_VERIFY(head.sectionSize(KeyTreeModel::ValueColumn) > 200);
         const auto valueOf = [this](const QByteArray &key) {
-            return KeyTreeDelegate::cellText(
-                model().indexOfKey(key).siblingAtColumn(KeyTreeModel::ValueColumn));
+            return KeyTreeDelegate::cellText(model().indexOf(key).siblingAtColumn(KeyTreeModel::ValueColumn));
         };
         QTRY_COMPARE(valueOf("/app/a"), u"alpha"_s);
         const int names = head.sectionSize(KeyTreeModel::NameColumn);

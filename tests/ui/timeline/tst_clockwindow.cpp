@@ -172,6 +172,7 @@ private slots:
         QVERIFY(w->type("exportRevision", time) && w->says("exportRevisionNote", "revision 3"));
 
         w->view->showWorkspace("usage");
+        QVERIFY(w->trigger("usageDetails"));
         ETCDSCOPE_SOON(w->says("usageCompactGain", "revision 4"));
         QVERIFY(w->type("usageRevision", time) && w->says("usageCompactGain", "to revision 3"));
 

@@ -167,7 +167,7 @@ private slots:
         QVERIFY(part<QTextEdit>("reportPreview")->toPlainText().contains(u"The SHA-256 matches."));
         part("reportDialog")->close();
         action("maintenance.space")->trigger();
-        ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"Exact at r 6"_s));
+        ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"exact at revision 6"_s));
 
         Workspace::lead(view()->workspace("cluster"), ToPast{.item = "/app/colour", .revision = 2});
         ETCDSCOPE_SOON(part("timeTravelPage") && shows(u"red"_s));

@@ -84,8 +84,19 @@ class TestUsageBreakdown : public QObject
     }
     void filter(const QByteArray &text) const
     {
-        QVERIFY(w->type("usageFilter", text));
+        QVERIFY(w->trigger("usage.filter") && w->type("usageFilter", text));
         QTest::keyClick(w->part("usageFilter"), Qt::Key_Return);
+    }
+    /// Triggers an entry of the menu "⋯" by its object name. False if there is none.
+    [[nodiscard]] bool choose(const QString &name) const
+    {
+        QWidget *const menu = w->click("usageMore") ? QApplication::activePopupWidget() : nullptr;
+        QAction *const entry = menu ? menu->findChild<QAction *>(name) : nullptr;
+        if (menu)
+            menu->close();
+        if (entry)
+            entry->trigger();
+        return entry != nullptr;
     }
     [[nodiscard]] bool lineSays(const QString &text) const
     {
@@ -163,20 +174,38 @@ private slots:
         QTest::mouseClick(head.viewport(), Qt::LeftButton, {},
                           {head.sectionViewportPosition(int(UsageColumn::Old)) + 20, 5});
         QCOMPARE(rows("/app/"), "state/ users/ <b>"_ba);
-        QTest::mouseClick(head.viewport(), Qt::LeftButton, {}, {20, 5});
+        QVERIFY(choose(u"usageSort0"_s));
         QCOMPARE(rows("/app/"), "<b> state/ users/"_ba);
         QCOMPARE(selected(), "/app/users/bob"_ba);
+    }
 
-        QVERIFY(shows(UsageColumn::Writes) && w->part("usageTreemap"));
+    void keysAndTotalAreTheLastColumnsToLeave()
+    {
+        using enum UsageColumn;
+        open();
+        QVERIFY(shows(Keys) && shows(Current) && shows(Old) && shows(Total) && shows(Bytes));
+        QVERIFY(!shows(Revisions) && !shows(Writes) && w->part("usageTreemap"));
+        QVERIFY(choose(u"usageColumn.revisions"_s) && shows(Revisions));
+        auto &breakdown = *w->part<UsageBreakdown>("usageBreakdown");
+        const QJsonObject withRevisions = breakdown.saveState();
+        QVERIFY(choose(u"usageColumn.revisions"_s) && !shows(Revisions));
+        breakdown.restoreState(withRevisions);
+        QVERIFY(shows(Revisions));
+
         w->window.resize(900, 700);
-        ETCDSCOPE_SOON(!w->part("usageTreemap") && !shows(UsageColumn::Keys) && !shows(UsageColumn::Writes));
-        ETCDSCOPE_SOON(w->part("usage.historyButton") && shows(UsageColumn::Bytes));
+        ETCDSCOPE_SOON(!w->part("usageTreemap") && shows(Bytes));
+        QVERIFY(w->click("usageMore") && QApplication::activePopupWidget()->actions().contains(
+                                             w->view->findChild<QAction *>(u"usage.history"_s)));
+        QApplication::activePopupWidget()->close();
+        table()->setFixedWidth(350);
+        ETCDSCOPE_SOON(!shows(Bytes) && !shows(Revisions) && shows(Keys) && shows(Total));
     }
 
     void whatIsWrittenNowGetsARow()
     {
         open();
-        QVERIFY(!shows(UsageColumn::Deletes));
+        QVERIFY(choose(u"usageColumn.deletes"_s));
+        const int names = table()->columnWidth(0);
         for (const char *key : {"/app/jobs/1", "/app/jobs/2"}) {
             put(key, "job");
             m_server->etcdctl({"del", key});
@@ -184,6 +213,7 @@ private slots:
         put("/app/users/bob", "{}");
         ETCDSCOPE_SOON(has("/app/jobs/") && !cell("/app/users/bob", UsageColumn::Writes).isEmpty());
         QVERIFY(shows(UsageColumn::Deletes) && !cell("/app/jobs/", UsageColumn::Deletes).isEmpty());
+        QCOMPARE(table()->columnWidth(0), names);
         QVERIFY(cell("/app/jobs/", UsageColumn::Bytes, Qt::ToolTipRole).contains(u"Last hour"));
         QCOMPARE(cell("/app/state/", UsageColumn::Writes), QString());
 
@@ -226,12 +256,13 @@ private slots:
     void rowsAreGroupedAndFiltered()
     {
         open();
-        QVERIFY(!w->part("usageByKind"));
-        QVERIFY(w->click("usageByOther") && w->pick("Level 2, such as “state”"));
+        QVERIFY(!choose(u"usageByKind"_s));
+        QTest::mouseClick(table()->header()->viewport(), Qt::LeftButton, {}, {20, 5});
+        QVERIFY(w->pick("Level 2, such as “state”"));
         ETCDSCOPE_SOON(rows() == "state users <b>");
         QVERIFY(!model().rateOf(model().nodeAt(model().index(0, 0))));
 
-        QVERIFY(w->click("usageByOther") && w->pick("Field or Metadata…"));
+        QVERIFY(w->click("usageMore") && w->pick("Field or Metadata…"));
         auto *const field = w->part<QLineEdit>("usageGroupField");
         ETCDSCOPE_SOON(field->completer()->popup()->isVisible());
         field->completer()->setCompletionPrefix(u"tea"_s);
@@ -246,8 +277,9 @@ private slots:
         auto &breakdown = *w->part<UsageBreakdown>("usageBreakdown");
         const QJsonObject byTeam = breakdown.saveState();
 
-        QVERIFY(w->click("usageByFolder"));
+        QVERIFY(choose(u"usageByFolder"_s));
         ETCDSCOPE_SOON(selected() == "/app/state/hot");
+        QVERIFY(!w->part("usageFilter"));
         filter("has a and {");
         QVERIFY(lineSays(u"Expected"_s) && model().report().request.isPlain());
         QVERIFY(w->type("usageFilter", "team = red") && lineSays(u"Press Enter"_s));
@@ -260,7 +292,7 @@ private slots:
         breakdown.restoreState(byTeam);
         ETCDSCOPE_SOON(rows() == "red blue");
         Workspace::lead(&breakdown, ToUsage{.item = "/app/users/", .isFolder = true});
-        ETCDSCOPE_SOON(selected() == "/app/users/");
+        ETCDSCOPE_SOON(selected() == "/app/users/" && !w->part("usageFilter"));
     }
 
     void kubernetesHasItsOwnGroups()
@@ -271,11 +303,11 @@ private slots:
                                            "\"time\":\"2024-01-01T00:00:00Z\"}]}}\n");
         put("/registry/namespaces/shop", "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\"}\n");
         open();
-        QVERIFY(w->click("usageByNamespace"));
+        QVERIFY(choose(u"usageByNamespace"_s));
         ETCDSCOPE_SOON(rows() == "shop");
-        QVERIFY(!shows(UsageColumn::Bytes) && w->click("usageByKind"));
+        QVERIFY(!shows(UsageColumn::Bytes) && choose(u"usageByKind"_s));
         ETCDSCOPE_SOON(rows().contains("configmaps namespaces"));
-        QVERIFY(w->click("usageByWriter"));
+        QVERIFY(choose(u"usageByWriter"_s));
         ETCDSCOPE_SOON(rows() == "reporter");
         ETCDSCOPE_SOON(w->view->observers().usage()->managerOf("/registry/configmaps/shop/a") == "reporter");
     }

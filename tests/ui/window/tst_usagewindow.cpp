@@ -46,7 +46,8 @@ class TestUsageWindow : public QObject
     void show() const
     {
         QVERIFY(w->trigger("view.usage"));
-        ETCDSCOPE_SOON(w->says("usageMark", "Estimated"));
+        ETCDSCOPE_SOON(w->says("usageMark", "estimated"));
+        action("usageDetails")->setChecked(true);
     }
     [[nodiscard]] SessionUsage *usage() const { return w->view->observers().usage(); }
     [[nodiscard]] QAction *action(const char *id) const
@@ -94,27 +95,55 @@ private slots:
         QCOMPARE(action("view.log")->shortcut(), QKeySequence(u"Ctrl+3"_s));
 
         show();
-        QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/&lt;b&gt;state"));
-        ETCDSCOPE_SOON(isHotKeySelected() && legendHas(u"Quota 16 MiB"_s));
+        QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/<b>state"));
+        ETCDSCOPE_SOON(isHotKeySelected() && w->says("usageFile", " of 16 MiB"));
         QVERIFY(legendHas(u"Old revisions "_s + formatSize(40 * valueSize)));
         ETCDSCOPE_SOON(w->says("usageFacts", "times/s · since") && w->says("usageFacts", "never compacted"));
 
         w->part<QAbstractItemView>("usageTable")->setCurrentIndex({});
-        emit w->part<QLabel>("usageSentence")->linkActivated({});
+        QVERIFY(w->trigger("usage.culprit"));
         ETCDSCOPE_SOON(isHotKeySelected());
         QCOMPARE(w->window.actions().conflicts().size(), 0);
 
         // Pages that the server has yet to free can hide about 1 MB of the growth.
         writeHotKey(20);
-        ETCDSCOPE_SOON(w->says("usageAge", "DB size is now"));
-        QVERIFY(w->click("usageAgeLink"));
-        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(60 * valueSize)) && !w->part("usageAge"));
+        ETCDSCOPE_SOON(w->says("usageMark", "outdated"));
+        QVERIFY(w->click("usage.refreshButton"));
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(60 * valueSize)) &&
+                       !w->says("usageMark", "outdated"));
 
         // A warning that leads here does not show the old culprit.
         writeHotKey(25);
-        ETCDSCOPE_SOON(w->says("usageAge", "DB size is now"));
+        ETCDSCOPE_SOON(w->says("usageMark", "outdated"));
         w->view->workspace("usage")->showItem(ToUsage());
         ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(85 * valueSize)));
+    }
+
+    void hasOneSizeAndOneHeadline()
+    {
+        open(settingsAt(m_server->port()));
+        QVERIFY(w->trigger("view.usage"));
+        ETCDSCOPE_SOON(w->says("usageMark", "estimated"));
+        QVERIFY(!w->part("usageFacts") && !w->part("usageCompactGain") && !w->part("usageFilter"));
+        QVERIFY(w->part("usageCompact")->toolTip().contains(u"frees"));
+
+        bool fits = true;
+        for (int i = 0; i < 30 && fits; ++i)
+            m_server->etcdctl({"put", hotKey}, QByteArray(10 * valueSize, 'x'), &fits);
+        ETCDSCOPE_SOON(w->says("usageSentence", "NOSPACE") && w->says("usageSentence", "Old revisions"));
+        ETCDSCOPE_SOON(
+            w->says("usageMark", "outdated") &&
+            w->says("usageFile", formatSize(usage()->fullestMember()->status->databaseSize).toUtf8()));
+        QStringList sizes;
+        for (const QLabel *const label : w->part("usagePage")->findChildren<QLabel *>()) {
+            if (label->isVisible() && !label->visibleRegion().isEmpty() && label->text().contains(u"MiB"))
+                sizes += label->objectName();
+        }
+        QCOMPARE(sizes, QStringList{u"usageFile"_s});
+        QCOMPARE(std::ranges::count_if(
+                     w->part("usagePage")->findChildren<MessageBar *>(),
+                     [](const MessageBar *bar) { return bar->isVisible() && bar->maximumHeight() > 0; }),
+                 1);
     }
 
     void leadsToACompactionAndFollowsIt()
@@ -160,21 +189,21 @@ private slots:
         ETCDSCOPE_SOON(w->says("measureEffect", " free)") && w->says("measureEffect", "root") &&
                        w->says("measureEffect", "secrets"));
         QVERIFY(!usage()->survey() && w->confirm("measure"));
-        ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 45") &&
+        ETCDSCOPE_SOON(w->says("usageMark", "exact at revision 45") &&
                        legendHas(u"Deleted keys "_s + formatSize(5'000)));
 
         m_server->etcdctl({"put", "/app/quiet", "2"});
         QVERIFY(w->click("usage.measureButton"));
         QCOMPARE(w->part("measureConfirm") != nullptr, isProduction);
         QVERIFY(!isProduction || w->confirm("measure"));
-        ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 46"));
+        ETCDSCOPE_SOON(w->says("usageMark", "exact at revision 46"));
 
         m_server->etcdctl({"compact", "--physical", "46"});
         m_server->etcdctl({"defrag"});
-        ETCDSCOPE_SOON(w->says("usageAge", "These results are from"));
+        ETCDSCOPE_SOON(w->says("usageMark", "outdated"));
         ETCDSCOPE_SOON(w->says("usageCompactGain", "is unknown"));
         QVERIFY(w->trigger("view.keys") && w->trigger("view.usage"));
-        QVERIFY(!usage()->survey() && w->says("usageMark", "Exact at r 46"));
+        QVERIFY(!usage()->survey() && w->says("usageMark", "exact at revision 46"));
     }
 
     void aMeasurementStopsOrFailsAndTheFiguresStay()
@@ -194,7 +223,7 @@ private slots:
         m_server->kill();
         ETCDSCOPE_SOON(w->part("usageRetry"));
         QVERIFY(w->says("usageMessage", "was not measured"));
-        QVERIFY(w->says("usageMark", "Estimated") && w->says("usageSentence", "Old revisions"));
+        QVERIFY(w->says("usageMark", "estimated") && w->says("usageSentence", "Old revisions"));
     }
 
     void theErrorOfAnOutageGoesWithIt()
@@ -218,7 +247,7 @@ private slots:
         settings.login = {.user = u"ada"_s, .password = u"pw"_s};
         open(settings);
         show();
-        ETCDSCOPE_SOON(w->says("usagePartial", "Only keys that ada may read") && isHotKeySelected());
+        ETCDSCOPE_SOON(w->says("usageSentence", "Only keys that ada may read") && isHotKeySelected());
         QCOMPARE(usage()->whole()->total.keys, 2);
         QVERIFY(w->says("usageCompactGain", "unknown amount") &&
                 !w->says("usageDefragmentGain", "Compact first"));
@@ -239,12 +268,11 @@ private slots:
             const auto *const part = run.window->findChild<QWidget *>(QLatin1String(name));
             return part && part->isVisible() ? part->property("text").toString() : QString();
         };
-        ETCDSCOPE_SOON(text("usageMark") == u"Exact at r 43");
-        // A low window gives its height to the table, until the details are asked for.
-        run.window->resize(1'000, 500);
-        ETCDSCOPE_SOON(text("usageCompactGain").isEmpty() && text("usageFile").contains(u"DB size"));
+        ETCDSCOPE_SOON(text("usageMark") == u"exact at revision 43");
+        QVERIFY(text("usageCompactGain").isEmpty() && text("usageFile").endsWith(u"MiB"));
         run.window->findChild<QAction *>(u"usageDetails"_s)->trigger();
-        QVERIFY(text("usageSentence").contains(u"&gt;state") && text("usageCompactGain").contains(u"MiB"));
+        QVERIFY(run.window->findChild<MessageBar *>(u"usageSentence"_s)->text().contains(u"<b>state"));
+        QVERIFY(text("usageCompactGain").contains(u"MiB"));
         QCOMPARE(text("usageFacts"), u"never compacted"_s);
         QCOMPARE(text("usageCompact") + text("usageDefragment") + text("usage.measureButton"), QString());
     }
@@ -266,3 +294,4 @@ private slots:
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestUsageWindow, QApplication)
 #include "tst_usagewindow.moc"
+#include "ui/widgets/messagebar.h"

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QList>
+#include <QWidget>
+
+class QMenu;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class FactsLabel;
+class MessageBar;
+class Session;
+class SessionUsage;
+class UsageBar;
+class UsageBreakdown;
+class UsageGains;
+class UsageHead;
+class WriteTarget;
+struct UsageActions;
+
+/// The page of Usage: the DB size against its quota, the parts of the file, one headline, and the breakdown.
+/// Details adds a row of facts, and a footer with what would free space. It follows the reports by itself
+/// while it is shown.
+class UsagePage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UsagePage)
+
+public:
+    /// Everything is borrowed. `parent` is in a Workspace.
+    UsagePage(Session &session, SessionUsage &usage, const WriteTarget &target, const UsageActions &actions,
+              ActionRegistry &registry, QWidget *parent);
+
+    [[nodiscard]] UsageBreakdown &breakdown() const { return *m_breakdown; }
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    struct Notice;
+
+    void refresh();
+    [[nodiscard]] QList<Notice> findings() const;
+    [[nodiscard]] Notice readingNotice() const;
+    void showNotice(MessageBar &bar, const Notice &notice);
+
+    Session &m_session;
+    SessionUsage &m_usage;
+    UsageBar *m_bar;
+    UsageBreakdown *m_breakdown;
+    UsageGains *m_gains;
+    FactsLabel *m_facts;
+    QAction *m_details;
+    UsageHead *m_head = nullptr;
+    MessageBar *m_reading;
+    QList<MessageBar *> m_findings; // the headline first
+};
+
+} // namespace etcdscope
