@@ -56,12 +56,13 @@ private slots:
         open(settingsAt(server.port(), transport));
         QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "11") &&
                 !w->part("planConfirm")->isEnabled());
-        QVERIFY(w->choose("planMeaning", "Everything") && w->type("planNumber", "4") &&
-                w->click("planPhysical") && w->confirm("plan"));
+        QVERIFY(!w->part("planCount") && w->type("planNumber", "4") && w->click("planPhysical") &&
+                w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QVERIFY(has("4") && !has("3"));
         for (const char *outcome : {"Done", "Already compacted"}) {
-            QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "3") && w->confirm("plan"));
+            QVERIFY(w->trigger("maintenance.compact") && w->choose("planMeaning", "A number") &&
+                    !w->part("planNumber") && w->type("planCount", "3") && w->confirm("plan"));
             ETCDSCOPE_SOON(w->says("runTitle", "finished") &&
                            w->row("maintenanceSteps", "revision 8").contains(outcome));
             QVERIFY(has("8") && !has("7"));

@@ -20,6 +20,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -55,12 +56,21 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
 {
     if (purpose == Purpose::Compact) {
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
-        const qint64 newest = newestRevision(m_state);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
-                              {tr("Latest revisions"), tr("Everything since a revision or time")});
-        m_number = addLine(tr("&Number or time"), "planNumber",
-                           QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
-        m_number->setToolTip(plainToolTip(revisionFieldHint()));
+                              {tr("Everything since a revision or time"), tr("A number of revisions")});
+        constexpr qint64 usualCount = 1'000;
+        const qint64 newest = newestRevision(m_state);
+        const qint64 count = std::clamp<qint64>(newest, 1, usualCount);
+        m_revision = addLine(tr("&Revision or time"), "planNumber",
+                             QString::number(std::max<qint64>(newest - count + 1, 1)));
+        m_revision->setToolTip(plainToolTip(revisionFieldHint()));
+        // A field of its own, so that a typed revision never turns into a count.
+        m_count = addLine(tr("&Revisions to keep"), "planCount", QString::number(count));
+        setShown(m_count, false);
+        connect(m_meaning, &QComboBox::currentIndexChanged, this, [this](int index) {
+            setShown(m_revision, index == 0);
+            setShown(m_count, index == 1);
+        });
         m_physical = addSwitch(tr("&Wait for physical compaction"), "planPhysical", true);
     } else if (purpose == Purpose::Recover) {
         setWords(tr("Free space in %1 and clear the NOSPACE alarm?").arg(target.text()), tr("Free Space"),
@@ -68,7 +78,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         m_culprit = new NoteLine(Glyph::Usage, QStringLiteral("planCulprit"), this);
         add(m_culprit);
         connect(m_culprit, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToUsage()); });
-        m_number = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
+        m_count = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
     } else {
         setWords(tr("Defragment %1?").arg(target.text()), tr("Defragment"));
     }
@@ -79,7 +89,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     connect(&monitor, &ClusterMonitor::changed, this, &PlanSheet::follow);
     connect(&usage, &SessionUsage::surveyChanged, this, &PlanSheet::follow);
     connect(&usage, &SessionUsage::reportChanged, this, &PlanSheet::follow);
-    if (!m_number)
+    if (!m_count)
         return;
     connect(&usage, &SessionUsage::historySpanRead, this, [this](qint64 oldest) {
         if (std::exchange(m_historyStart, oldest) != oldest)
@@ -92,8 +102,8 @@ void PlanSheet::keepSince(qint64 revision)
 {
     if (!m_meaning)
         return;
-    m_meaning->setCurrentIndex(1);
-    m_number->setText(QString::number(revision));
+    m_meaning->setCurrentIndex(0);
+    m_revision->setText(QString::number(revision));
 }
 
 /// The user may come back from deleting keys, which changes no size. A measurement is too dear to drop for
@@ -160,8 +170,8 @@ EffectSheet::Effect PlanSheet::makePlan()
     Effect effect;
     if (m_purpose == Purpose::Recover)
         showCulprit();
-    const Position position = m_number ? choosePosition(effect) : Position();
-    if (m_number && effect.problem.isEmpty())
+    const Position position = m_count ? choosePosition(effect) : Position();
+    if (m_count && effect.problem.isEmpty())
         sayGain(effect, position);
     if (!effect.problem.isEmpty()) {
         m_plan = {};
@@ -177,8 +187,8 @@ EffectSheet::Effect PlanSheet::makePlan()
             effect.text +=
                 u'\n' + tr("Not waited for, because unreachable from here: %1.").arg(unseen.join(tr(", ")));
     } else {
-        m_plan = m_number ? MaintenancePlan::recovery(m_state, position)
-                          : MaintenancePlan::defragmentation(m_state, m_member);
+        m_plan = m_count ? MaintenancePlan::recovery(m_state, position)
+                         : MaintenancePlan::defragmentation(m_state, m_member);
         judgeMembers(effect);
     }
     if (!strangers().isEmpty())
@@ -194,7 +204,8 @@ EffectSheet::Effect PlanSheet::makePlan()
 Position PlanSheet::choosePosition(Effect &effect) const
 {
     const qint64 newest = newestRevision(m_state);
-    const TypedRevision typed = m_reader.read(m_number->text(), m_keys);
+    const bool isCount = !m_meaning || m_meaning->currentIndex() == 1;
+    const TypedRevision typed = m_reader.read((isCount ? m_count : m_revision)->text(), m_keys);
     const qint64 number = typed.revision;
     if (typed.isRefusedTime()) {
         effect.problem = typed.note;
@@ -206,8 +217,7 @@ Position PlanSheet::choosePosition(Effect &effect) const
         return {};
     }
     // A time is never a count, whatever is chosen above it.
-    const bool isRevision = typed.isTime || (m_meaning && m_meaning->currentIndex() == 1);
-    const qint64 oldest = isRevision ? number : newest - number + 1;
+    const qint64 oldest = isCount && !typed.isTime ? newest - number + 1 : number;
     if (typed.isTime)
         effect.text += typed.note + u'\n';
     effect.text +=

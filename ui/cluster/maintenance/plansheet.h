@@ -63,7 +63,8 @@ private:
     RevisionReader m_reader;
     qint64 m_historyStart = 0; // 0 = not known
     // Null where the purpose does not need them.
-    QLineEdit *m_number = nullptr;
+    QLineEdit *m_revision = nullptr;
+    QLineEdit *m_count = nullptr;
     QComboBox *m_meaning = nullptr;
     QCheckBox *m_physical = nullptr;
     NoteLine *m_culprit = nullptr;
