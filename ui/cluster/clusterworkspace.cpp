@@ -277,6 +277,12 @@ void ClusterWorkspace::refresh()
         const QDateTime now = QDateTime::currentDateTimeUtc();
         setAlert(AlertText::of(state(), now, servesKeys), AlertText::ofForecast(state(), now));
     }
+    for (const MemberState &one : state().members) {
+        for (const QString &url : one.member.peerUrls) {
+            if (m_unlisted.contains(url))
+                m_newcomers[one.member.id] = m_unlisted.take(url);
+        }
+    }
     if (!isVisible())
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
@@ -304,7 +310,7 @@ QString ClusterWorkspace::startCommand(const MemberState &one) const
 {
     if (one.reach != MemberState::Reach::NeverStarted)
         return {};
-    const Newcomer typed = m_newcomers.value(one.member.peerUrls.value(0));
+    const Newcomer typed = m_newcomers.value(one.member.id);
     QUrl usual(one.member.peerUrls.value(0));
     usual.setScheme(m_session.endpointInUse().scheme());
     usual.setPort(2379);

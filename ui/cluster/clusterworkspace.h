@@ -111,7 +111,8 @@ private:
     DiffPage *m_diff = nullptr; // made when it is needed
     quint64 m_opened = 0;       // the member whose page is in front
     QString m_metricsText;
-    QHash<QString, Newcomer> m_newcomers; // by peer address
+    QHash<QString, Newcomer> m_unlisted;  // by peer address, until the member is listed
+    QHash<quint64, Newcomer> m_newcomers; // by ID, which outlasts a change of the address
     QString m_awaitedPeer;                // of the member whose page opens when it is listed
 };
 

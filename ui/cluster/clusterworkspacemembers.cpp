@@ -54,7 +54,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
 {
     const MemberChange change = sheet.change();
     for (const QString &url : change.adds() ? change.peerUrls : QStringList())
-        m_newcomers[url] = {sheet.name(), sheet.clientUrl()};
+        m_unlisted[url] = {sheet.name(), sheet.clientUrl()};
     if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
         m_monitor.trust(leader); // the sheet has named it
     m_sheets->message().dismiss();

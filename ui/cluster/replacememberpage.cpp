@@ -65,6 +65,7 @@ void ReplaceMemberPage::setSuccessor(const QString &name, const QStringList &pee
     if (!name.isEmpty())
         m_name = name;
     m_peerUrls = peerUrls;
+    m_newId = 0;
     refresh();
 }
 
@@ -77,7 +78,7 @@ const MemberState *ReplaceMemberPage::successor() const
 {
     const auto &members = m_monitor.state().members;
     const auto found = std::ranges::find_if(members, [this](const MemberState &one) {
-        return one.member.peerUrls.contains(m_peerUrls.value(0));
+        return one.member.id == m_newId || one.member.peerUrls.contains(m_peerUrls.value(0));
     });
     return found == members.end() ? nullptr : &*found;
 }
@@ -172,6 +173,8 @@ void ReplaceMemberPage::refresh()
 {
     if (m_oldId == 0)
         return;
+    if (step() > Step::Add)
+        m_newId = successor()->member.id; // its peer URLs may still be updated
     const QString problem = obstacle();
     say(tr("Replace %1: step %2 of 5").arg(m_oldName, QString::number(int(step()) + 1)),
         problem.isEmpty() ? instructions() : problem);

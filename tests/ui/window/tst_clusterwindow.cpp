@@ -138,6 +138,27 @@ private slots:
         ETCDSCOPE_SOON(!listed().contains("new one") && state().members.size() == 3);
     }
 
+    void theStartCommandKeepsItsNameAtAnotherPeerUrl()
+    {
+        open(settingsOf(m_cluster.at(0).endpoint()));
+        const auto ports = freeLoopbackPorts(2);
+        const auto command = [this] {
+            const QWidget *const view = w->part("memberCommand");
+            return view ? view->property("plainText").toByteArray() : QByteArray();
+        };
+        const QByteArray first = "http://127.0.0.1:" + QByteArray::number(ports[0]);
+        const QByteArray second = "http://127.0.0.1:" + QByteArray::number(ports[1]);
+        QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", first) &&
+                w->type("memberName", "fourth") && w->click("memberLearner") && confirm());
+        ETCDSCOPE_SOON(command().contains("--name=fourth"));
+        QVERIFY(w->trigger("cluster.update") && w->type("memberPeers", second) && confirm());
+        ETCDSCOPE_SOON(command().contains(second));
+        const QByteArray updated = command();
+        QVERIFY(w->trigger("cluster.remove") && confirm());
+        QVERIFY2(updated.contains("--name=fourth") && updated.contains("fourth=" + second),
+                 updated.constData());
+    }
+
     void aLostAnswerIsSettledByTheList()
     {
         TcpRelay wire(m_cluster.at(0).port());
