@@ -221,7 +221,8 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"it's here.db"_s);
         saveSnapshot(path);
-        ETCDSCOPE_SOON(w->part("restoreSteps"));
+        ETCDSCOPE_SOON(w->part("snapshotOpen"));
+        QVERIFY(!w->part("restoreSteps") && w->click("snapshotRestore") && w->part("restoreSteps"));
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 

@@ -25,10 +25,15 @@ SnapshotPage::SnapshotPage(OpenTabs &openTabs, SnapshotSave &save, const QString
 {
     m_command->setContentsMargins(16, 0, 16, 0);
     m_command->setTask(task);
+    m_command->hide();
     body().addWidget(m_command, 1);
     body().addStretch();
     m_again = addButton(actions.snapshot);
     m_cancel = addButton(tr("Cancel"), "snapshotCancel", [this] { m_save->stop(); });
+    m_restore = addButton(tr("Show Restore Steps"), "snapshotRestore", [this] {
+        m_command->show();
+        m_restore->hide();
+    });
     m_open = addButton(tr("Open Snapshot"), "snapshotOpen", [this] { emit openRequested(m_save->path()); });
 
     m_clock.start();
@@ -69,7 +74,7 @@ void SnapshotPage::refresh()
                               tr("Nothing was written to %1.").arg(QDir::toNativeSeparators(m_save->path())));
     m_cancel->setVisible(m_save->isActive());
     m_again->setVisible(!m_save->isActive());
-    m_command->setVisible(isSaved);
+    m_restore->setVisible(isSaved && m_command->isHidden());
     m_open->setVisible(isSaved);
 }
 
@@ -95,11 +100,11 @@ QString SnapshotPage::explanation() const
         m_save->state() == Job::State::Finished ? driveRightsWarning(m_save->path()) : QString();
     if (!exposed.isEmpty())
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
-                  "the hashes of all passwords. %4\n\nThese steps restore it:")
+                  "the hashes of all passwords. %4")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate, exposed);
     if (m_save->state() == Job::State::Finished)
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
-                  "the hashes of all passwords, so only you may read it.\n\nThese steps restore it:")
+                  "the hashes of all passwords, so only you may read it.")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate);
     if (m_save->state() == Job::State::Stopped)
         return tr("Canceled.");

@@ -16,7 +16,7 @@ class OpenTabs;
 class RestoreCommandsView;
 struct RestoreTask;
 
-/// Shows a SnapshotSave, which goes on while the page is hidden, and then how to restore the file.
+/// Shows a SnapshotSave, which goes on while the page is hidden, and on request how to restore the file.
 class SnapshotPage final : public ToolPage
 {
     Q_OBJECT
@@ -46,6 +46,7 @@ private:
     RestoreCommandsView *m_command;
     QPushButton *m_again;
     QPushButton *m_cancel;
+    QPushButton *m_restore;
     QPushButton *m_open;
 };
 
