@@ -3,9 +3,9 @@
 
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
-#include "ui/cluster/findinglist.h"
 #include "ui/timeline/timelinepage.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
@@ -15,12 +15,13 @@
 #include <QButtonGroup>
 #include <QDateTime>
 #include <QHBoxLayout>
+#include <QPushButton>
 #include <QStringList>
-#include <QTextBoundaryFinder>
 
 #include <algorithm>
 #include <array>
 #include <map>
+#include <utility>
 
 namespace etcdscope {
 
@@ -32,18 +33,15 @@ ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionOb
     , m_show(registry.add(&workspace,
                           {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
     , m_page(new TimelinePage(openTabs, session, observers, registry, &workspace))
-    , m_finding(new FindingList(m_page))
     , m_verdict(new VerdictLabel(QStringLiteral("timelineVerdict"), m_page))
 {
     m_page->hide();
     m_page->addToHead(m_verdict);
     m_page->addToHead(newSwitch(true, m_page));
-    m_page->addBar(m_finding);
-    m_finding->setObjectName(QStringLiteral("timelineFinding"));
-    m_finding->offerUsage();
+    m_page->notice().setObjectName(QStringLiteral("timelineFinding"));
+    m_page->notice().setClosable(false);
     m_show->setIcon(glyphIcon(Glyph::Clock));
     connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
-    connect(m_finding, &FindingList::stepChosen, this, &ClusterTimeline::stepChosen);
 }
 
 /// Each page has a switch of its own, which always shows that page.
@@ -79,14 +77,22 @@ void ClusterTimeline::refresh(const Health &health, const std::vector<FindingTex
     if (!m_page->isVisible())
         return showRecent();
     m_verdict->showHealth(health);
+    MessageBar &notice = m_page->notice();
     if (findings.empty() || findings.front().finding.severity == Severity::Note)
-        return m_finding->setFindings({});
-    // Members has the whole advice. Here it would take the room of the charts.
-    FindingText worst = findings.front();
-    worst.advice =
-        worst.advice.left(QTextBoundaryFinder(QTextBoundaryFinder::Sentence, worst.advice).toNextBoundary())
-            .trimmed();
-    m_finding->setFindings({worst});
+        return notice.dismiss();
+    const FindingText former = std::exchange(m_worst, findings.front());
+    // A new message would be announced again, and would take the focus from its buttons.
+    if (!notice.isHidden() && former.headline == m_worst.headline && former.step == m_worst.step &&
+        former.finding.severity == m_worst.finding.severity)
+        return;
+    notice.showMessage(m_worst.finding.severity, m_worst.headline, m_worst.advice);
+    if (m_worst.step != FindingText::Step::None)
+        connect(notice.addButton(m_worst.button(), QStringLiteral("findingStep")), &QPushButton::clicked,
+                this, [this] { emit stepChosen(FindingText(m_worst)); });
+    if (const FindingText usage{{}, {}, FindingText::Step::ShowUsage};
+        m_worst.step == FindingText::Step::Recover)
+        connect(notice.addButton(usage.button(), QStringLiteral("findingUsage")), &QPushButton::clicked, this,
+                [this, usage] { emit stepChosen(usage); });
 }
 
 void ClusterTimeline::showRecent()

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/cluster/verdictlabel.h"
+#include "ui/text/cluster/findingtext.h"
+
 #include <QObject>
 
 #include <vector>
-
-#include "ui/cluster/verdictlabel.h"
 
 class QAction;
 class QWidget;
@@ -13,14 +14,12 @@ class QWidget;
 namespace etcdscope {
 
 class ActionRegistry;
-class FindingList;
 class NoteLine;
 class OpenTabs;
 class Session;
 class SessionObservers;
 class TimelinePage;
 class TimelineRecorder;
-struct FindingText;
 
 /// The timeline's place in the Cluster workspace: its page, the switch to it, the worst finding above it, and
 /// the line on Members that says what has happened lately. Recording runs for as long as this exists.
@@ -55,9 +54,9 @@ private:
     QAction *m_showMembers;
     QAction *m_show;
     TimelinePage *m_page;
-    FindingList *m_finding;
     VerdictLabel *m_verdict;
     NoteLine *m_note = nullptr;
+    FindingText m_worst; // that the page's notice shows
     qint64 m_recentSince = 0;
 };
 

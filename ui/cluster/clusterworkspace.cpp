@@ -23,6 +23,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/chosenshell.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
@@ -40,7 +41,6 @@
 #include <QShowEvent>
 #include <QStringList>
 #include <QUrl>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -57,9 +57,7 @@ ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, Session
     , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
 {
     setObjectName(QStringLiteral("clusterWorkspace"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_sheets);
+    framePage(*this, {.content = m_sheets});
     buildActions(registry);
     m_timeline = new ClusterTimeline(m_openTabs, session, observers, registry, m_actions.showBoard, *this);
     m_actions.saveReport = m_timeline->page()->reportAction();

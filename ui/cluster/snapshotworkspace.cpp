@@ -28,6 +28,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -72,9 +73,7 @@ SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, Sessi
     m_showUsage->setIcon(glyphIcon(Glyph::Usage));
     m_saveReport->setIcon(glyphIcon(Glyph::Download));
     m_showCommands->setIcon(glyphIcon(Glyph::Undo));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_pages);
+    framePage(*this, {.content = m_pages});
     m_back->setObjectName(QStringLiteral("snapshotBack"));
     m_objectCheck = new ObjectCheckTool(session, observers.apiServerPrefixes(session.firstLink()->keys()),
                                         registry, m_back, *this);
@@ -186,13 +185,10 @@ QWidget *SnapshotWorkspace::withHead(const QString &title, QWidget *body)
     label->setText(title);
     makeBold(label);
     QToolButton *const back = newHeadButton(m_back, head);
-    head->parts().addWidget(label, 1);
+    head->parts().setContentsMargins(8, 0, 8, 1);
     head->parts().addWidget(back);
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(body, 1);
+    head->parts().addWidget(label, 1);
+    framePage(*page, {.header = head, .content = body});
     orderTabsByLayout(*page);
     setFirstFocus(*page, back);
     return page;
@@ -248,10 +244,15 @@ QWidget *SnapshotWorkspace::buildOverview()
     title->setObjectName(QStringLiteral("snapshotFileTitle"));
     title->setText(QDir::toNativeSeparators(m_link.snapshot()->facts().path));
     makeBold(title);
+    if (m_files) {
+        head->parts().setContentsMargins(8, 0, 8, 1);
+        head->parts().addWidget(newHeadButton(m_back, head));
+    }
     head->parts().addWidget(title, 1);
     head->parts().addWidget(newHeadButton(m_showUsage, head));
     head->parts().addWidget(newHeadButton(m_saveReport, head));
-    head->parts().addWidget(newHeadButton(m_files ? m_back : m_showCommands, head));
+    if (!m_files)
+        head->parts().addWidget(newHeadButton(m_showCommands, head));
 
     auto *const section = new FrameRow(FrameRow::Kind::Section, page);
     auto *const caption = new CutLabel(section);
@@ -266,10 +267,10 @@ QWidget *SnapshotWorkspace::buildOverview()
     m_list->setAccessibleName(tr("Members"));
     setFirstFocus(*page, m_list);
 
-    auto *const layout = new QVBoxLayout(page);
+    auto *const content = new QWidget(page);
+    auto *const layout = new QVBoxLayout(content);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(head);
     layout->addWidget(buildLoss(page));
     layout->addWidget(buildFacts(page));
     layout->addWidget(m_objectCheck->newOffer(page));
@@ -277,6 +278,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     layout->addWidget(section);
     layout->addWidget(m_learnerNote);
     layout->addWidget(m_list, 1);
+    framePage(*page, {.header = head, .content = content});
     return page;
 }
 

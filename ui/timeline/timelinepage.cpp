@@ -22,6 +22,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
@@ -151,13 +152,14 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_parts->splitter().setStretchFactor(1, 2);
     m_parts->splitter().setSizes({732, 488});
 
-    m_layout = new QVBoxLayout(this);
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(0);
-    m_layout->addWidget(m_head);
-    m_layout->addWidget(m_logBar->messageBar());
-    m_layout->addWidget(m_charts);
-    m_layout->addWidget(m_parts, 1);
+    auto *const content = new QWidget(this);
+    auto *const column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_charts);
+    column->addWidget(m_parts, 1);
+    m_notice = new MessageBar(this);
+    framePage(*this, {.header = m_head, .notices = {m_notice, m_logBar->messageBar()}, .content = content});
     m_usualState = saveState();
 }
 
@@ -202,11 +204,6 @@ void TimelinePage::addToHead(QWidget *control)
 {
     m_head->parts().insertWidget(0, control);
     m_head->parts().insertSpacing(1, 8);
-}
-
-void TimelinePage::addBar(QWidget *bar)
-{
-    m_layout->insertWidget(1, bar);
 }
 
 void TimelinePage::reachBackTo(qint64 time)

@@ -13,7 +13,6 @@
 class QAction;
 class QLabel;
 class QToolButton;
-class QVBoxLayout;
 
 namespace etcdscope {
 
@@ -23,6 +22,7 @@ class FrameRow;
 class ListAndPage;
 class LogBar;
 class LogSet;
+class MessageBar;
 class MomentPage;
 class OpenTabs;
 class PastKeys;
@@ -57,8 +57,8 @@ public:
 
     /// Takes a control, and puts it first in the head row.
     void addToHead(QWidget *control);
-    /// Takes a bar, and puts it above the charts.
-    void addBar(QWidget *bar);
+    /// For the owner's use.
+    [[nodiscard]] MessageBar &notice() const { return *m_notice; }
 
     /// The span and the charts that the user has chosen; empty if they are the usual ones.
     [[nodiscard]] QJsonObject saveState() const;
@@ -106,7 +106,7 @@ private:
     QAction *m_report = nullptr;
     PastKeys *m_past = nullptr;
     SpanChooser *m_span = nullptr;
-    QVBoxLayout *m_layout = nullptr;
+    MessageBar *m_notice = nullptr;
     FrameRow *m_head = nullptr;
     QLabel *m_since = nullptr;
     QToolButton *m_reportButton = nullptr;

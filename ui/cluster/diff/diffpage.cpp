@@ -22,6 +22,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/savepath.h"
 
 #include <QDir>
@@ -48,9 +49,10 @@ DiffPage::DiffPage(OpenTabs &openTabs, Session &session, QAction *back)
     , m_export(new QPushButton(tr("Export List…"), this))
     , m_run(new QPushButton(this))
     , m_message(new MessageBar(this))
-    , m_gaps(new NoteLine(Glyph::Warning, QStringLiteral("memberDiffGaps"), this))
+    , m_gaps(new MessageBar(this))
     , m_conclusions(new NoteLine(Glyph::Information, QStringLiteral("memberDiffConclusions"), this))
-    , m_belowNotes(newLine(this))
+    , m_facts(new FrameRow(FrameRow::Kind::Second, this))
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
     , m_nothing(new EmptyView(this))
 {
     setObjectName(QStringLiteral("memberDiffPage"));
@@ -59,7 +61,6 @@ DiffPage::DiffPage(OpenTabs &openTabs, Session &session, QAction *back)
             [this] { m_job && m_job->isActive() ? m_job->stop() : start(false); });
     connect(m_nothing, &EmptyView::activated, this, [this] { start(false); });
     connect(m_progress, &JobBar::ticked, this, &DiffPage::showProgress);
-    connect(m_gaps, &NoteLine::linkClicked, this, &DiffPage::followLink);
     connect(m_copy, &QPushButton::clicked, this, &DiffPage::copy);
     connect(m_export, &QPushButton::clicked, this, &DiffPage::exportList);
     ask();
@@ -80,30 +81,30 @@ void DiffPage::buildLayout(QAction *back)
     m_export->setObjectName(QStringLiteral("memberDiffExport"));
     m_run->setObjectName(QStringLiteral("memberDiffRun"));
     m_message->setObjectName(QStringLiteral("memberDiffMessage"));
+    m_gaps->setObjectName(QStringLiteral("memberDiffGaps"));
+    m_gaps->setClosable(false);
     m_nothing->setObjectName(QStringLiteral("memberDiffNothing"));
     m_progress->setFixedSize(160, 8);
 
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().addWidget(m_title, 1);
+    head->parts().setContentsMargins(8, 0, 8, 1);
     head->parts().addWidget(newHeadButton(back, head));
-    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
-    tools->parts().setContentsMargins(head->parts().contentsMargins());
-    tools->parts().addWidget(m_state, 1);
+    head->parts().addWidget(m_title, 1);
+    m_facts->parts().addWidget(m_state, 1);
+    m_buttons->parts().addStretch(1);
     for (QWidget *part : std::initializer_list<QWidget *>{m_progress, m_copy, m_export, m_run})
-        tools->parts().addWidget(part);
-
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(tools);
-    layout->addWidget(m_message);
-    for (NoteLine *note : {m_gaps, m_conclusions}) {
-        note->setContentsMargins(16, 4, 12, 4);
-        layout->addWidget(note);
-    }
-    layout->addWidget(m_belowNotes);
-    layout->addWidget(m_nothing, 1);
+        m_buttons->parts().addWidget(part);
+    m_conclusions->setContentsMargins(16, 4, 12, 4);
+    auto *const result = new QWidget(this);
+    m_result = new QVBoxLayout(result);
+    m_result->setContentsMargins(0, 0, 0, 0);
+    m_result->addWidget(m_conclusions);
+    framePage(*this, {.header = head,
+                      .facts = m_facts,
+                      .notices = {m_message, m_gaps},
+                      .content = result,
+                      .empty = m_nothing,
+                      .footer = m_buttons});
 }
 
 void DiffPage::ask()
@@ -120,7 +121,8 @@ void DiffPage::ask()
     m_title->setText(tr("Find Differing Keys"));
     m_nothing->setContent(tr("The comparison reads all keys and values from every member"),
                           sentences.join(u'\n'), tr("Start Comparison"));
-    m_run->hide();
+    m_facts->hide();
+    m_buttons->hide();
     showBody();
 }
 
@@ -129,7 +131,8 @@ void DiffPage::start(bool usesOwnRevisions)
     if (m_session.state() != Session::State::Open)
         return m_message->showMessage(Severity::Critical, tr("The connection was closed."));
     m_run->setText(tr("Stop"));
-    m_run->show();
+    m_facts->show();
+    m_buttons->show();
     m_run->setFocus(Qt::OtherFocusReason); // the widget that has it may be about to go
     delete std::exchange(m_list, nullptr);
     delete m_job;
@@ -145,7 +148,7 @@ void DiffPage::start(bool usesOwnRevisions)
 
     m_title->setText(tr("Comparing the members…"));
     m_message->dismiss();
-    m_gaps->setText({});
+    m_gaps->dismiss();
     m_conclusions->setText({});
     m_nothing->setContent({}, tr("Keys in which the members differ will be listed here."));
     showBody();
@@ -175,7 +178,11 @@ void DiffPage::showOutcome()
     } else if (std::ranges::any_of(result.members, &ComparedMember::isBehind)) {
         link = tr("Compare Latest Revisions");
     }
-    m_gaps->setText(gaps.join(u'\n'), link);
+    if (!gaps.isEmpty())
+        m_gaps->showMessage(Severity::Warning, gaps.join(u'\n'));
+    if (!gaps.isEmpty() && !link.isEmpty())
+        connect(m_gaps->addButton(link, QStringLiteral("memberDiffGapsLink")), &QPushButton::clicked, this,
+                &DiffPage::followLink);
 
     const QString conclusions = DiffText::conclusions(result).join(u' ');
     if (result.keys.empty()) {
@@ -183,7 +190,7 @@ void DiffPage::showOutcome()
     } else {
         m_conclusions->setText(conclusions);
         m_list = new DiffList(*m_job, m_session.firstLink()->keys().preferences(), this);
-        static_cast<QVBoxLayout *>(layout())->addWidget(m_list, 1);
+        m_result->insertWidget(0, m_list, 1);
         orderTabsByLayout(*this);
     }
     showBody();
@@ -197,7 +204,7 @@ void DiffPage::showOutcome()
 
 void DiffPage::showBody()
 {
-    m_belowNotes->setVisible(!m_gaps->isHidden() || !m_conclusions->isHidden());
+    m_result->parentWidget()->setVisible(m_list);
     m_nothing->setVisible(!m_list);
     m_copy->setVisible(m_list);
     m_export->setVisible(m_list);
@@ -209,7 +216,7 @@ void DiffPage::focusInEvent(QFocusEvent *)
 {
     if (m_list)
         m_list->setFocus(Qt::OtherFocusReason);
-    else if (m_run->isHidden())
+    else if (m_buttons->isHidden())
         m_nothing->focusButton();
     else
         m_run->setFocus(Qt::OtherFocusReason);

@@ -13,11 +13,13 @@ class QAction;
 class QFocusEvent;
 class QLabel;
 class QPushButton;
+class QVBoxLayout;
 
 namespace etcdscope {
 
 class DiffList;
 class EmptyView;
+class FrameRow;
 class JobBar;
 class MemberDiff;
 class MessageBar;
@@ -66,9 +68,11 @@ private:
     QPushButton *m_export;
     QPushButton *m_run; // stops, or compares again
     MessageBar *m_message;
-    NoteLine *m_gaps;
+    MessageBar *m_gaps;
     NoteLine *m_conclusions;
-    QWidget *m_belowNotes; // a line
+    FrameRow *m_facts;
+    FrameRow *m_buttons;
+    QVBoxLayout *m_result = nullptr; // the list, and the conclusions below it
     EmptyView *m_nothing;
     DiffList *m_list = nullptr; // while there are keys to show
     Call<void> m_copying;

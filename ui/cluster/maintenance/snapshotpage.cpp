@@ -6,7 +6,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
-#include "ui/widgets/noteline.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/driverights.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
@@ -46,23 +46,28 @@ SnapshotPage::SnapshotPage(OpenTabs &openTabs, SnapshotSave &save, const QString
 
 void SnapshotPage::tellOfV2(KeySpace &keys)
 {
-    auto *const note = new NoteLine(Glyph::Warning, QStringLiteral("snapshotV2"), this);
-    addNote(note);
-    const auto show = [note, &feed = keys.feed()] {
-        const bool isCounted = feed.isComplete() && feed.ranges() == KeyRanges::prefixes({});
-        if (isCounted && feed.loadedKeys() == 0)
-            return note->setText(tr("A snapshot includes no v2 keys. This cluster lists none."));
-        note->setText(isCounted ? tr("The snapshot does not include the %Ln v2 key(s) of this cluster.",
-                                     nullptr, int(feed.loadedKeys()))
-                                : tr("The snapshot does not include the v2 keys of this cluster."),
-                      tr("Export v2 Keys…"));
-    };
-    show();
-    connect(&keys.feed(), &LiveFeed::stateChanged, note, show);
-    connect(note, &NoteLine::linkClicked, this, [this, &keys] {
+    notice().setObjectName(QStringLiteral("snapshotV2"));
+    const auto exportKeys = [this, &keys] {
         const TransferRequest request{.kind = TransferRequest::Kind::Export, .keys = &keys};
         Workspace::lead(this, ToTransfer{std::make_shared<TransferRequest>(request), Api::V2});
-    });
+    };
+    const auto show = [this, exportKeys, &feed = keys.feed()] {
+        const bool isCounted = feed.isComplete() && feed.ranges() == KeyRanges::prefixes({});
+        const bool hasNone = isCounted && feed.loadedKeys() == 0;
+        const QString text = hasNone ? tr("A snapshot includes no v2 keys. This cluster lists none.")
+                             : isCounted
+                                 ? tr("The snapshot does not include the %Ln v2 key(s) of this cluster.",
+                                      nullptr, int(feed.loadedKeys()))
+                                 : tr("The snapshot does not include the v2 keys of this cluster.");
+        if (text == notice().text())
+            return;
+        notice().showMessage(hasNone ? Severity::Note : Severity::Warning, text);
+        if (!hasNone)
+            connect(notice().addButton(tr("Export v2 Keys…"), QStringLiteral("snapshotV2Link")),
+                    &QPushButton::clicked, this, exportKeys);
+    };
+    show();
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, show);
 }
 
 void SnapshotPage::refresh()

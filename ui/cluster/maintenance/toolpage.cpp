@@ -5,9 +5,11 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QEvent>
@@ -20,16 +22,19 @@ namespace etcdscope {
 ToolPage::ToolPage(const QString &name, QAction *back)
     : m_title(new CutLabel(this))
     , m_state(makeSentences(name + QLatin1String("State"), this))
+    , m_notice(new MessageBar(this))
     , m_top(new QVBoxLayout)
     , m_body(new QVBoxLayout)
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
 {
     m_title->setObjectName(name + QLatin1String("Title"));
+    m_notice->setObjectName(name + QLatin1String("Notice"));
     makeBold(m_title);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     QToolButton *const backButton = newHeadButton(back, head);
-    head->parts().addWidget(m_title, 1);
+    head->parts().setContentsMargins(8, 0, 8, 1);
     head->parts().addWidget(backButton);
+    head->parts().addWidget(m_title, 1);
     backButton->installEventFilter(this);
     setFirstFocus(*this, backButton);
     m_top->setContentsMargins(16, 12, 16, 12);
@@ -37,13 +42,13 @@ ToolPage::ToolPage(const QString &name, QAction *back)
     m_top->addWidget(m_state);
     m_buttons->parts().addStretch(1);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addLayout(m_top);
-    layout->addLayout(m_body, 1);
-    layout->addWidget(m_buttons);
+    auto *const content = new QWidget(this);
+    auto *const column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(m_top);
+    column->addLayout(m_body, 1);
+    framePage(*this, {.header = head, .notices = {m_notice}, .content = content, .footer = m_buttons});
 }
 
 void ToolPage::say(const QString &title, const QString &state)
