@@ -6,8 +6,6 @@ etcdscope_room(
   chartgridpainting.cpp
   chartlegend.cpp
   chartlegend.h
-  checkstrip.cpp
-  checkstrip.h
   clusteractions.h
   clusterboard.cpp
   clusterboard.h
@@ -23,6 +21,8 @@ etcdscope_room(
   diff/diffpage.h
   findinglist.cpp
   findinglist.h
+  healthpane.cpp
+  healthpane.h
   maintenance/alarmspage.cpp
   maintenance/alarmspage.h
   maintenance/downgradepage.cpp

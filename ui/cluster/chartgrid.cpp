@@ -38,19 +38,22 @@ const std::vector<ChartGrid::Chart> &ChartGrid::charts() const
     using enum Figure;
     static const Chart database{DatabaseSize, 0, DatabaseInUse};
     static const std::vector<Chart> ofStatus{database, {Behind}, {RoundTrip}};
+    static const Chart logSync{LogSync, DiskTrend::limit};
+    static const Chart peers{PeerRoundTrip, alertLimits::peerRoundTrip};
+    static const std::vector<Chart> overview{{Calls}, database, logSync, peers};
     static const std::vector<Chart> all{{Calls},
                                         {FailedShare, alertLimits::failedShare},
                                         {Streams},
                                         database,
-                                        {LogSync, DiskTrend::limit},
+                                        logSync,
                                         {Commit, alertLimits::commit},
-                                        {PeerRoundTrip, alertLimits::peerRoundTrip},
+                                        peers,
                                         {LeaderChanges},
                                         {Committed, 0, Applied},
                                         {Pending, 0, FailedProposals},
                                         {Memory},
                                         {Sent, 0, Received}};
-    return m_hasMetrics ? all : ofStatus;
+    return !m_hasMetrics ? ofStatus : m_isOverview ? overview : all;
 }
 
 void ChartGrid::setAlarming(bool isAlarming)
@@ -61,7 +64,10 @@ void ChartGrid::setAlarming(bool isAlarming)
 
 int ChartGrid::columns() const
 {
-    return std::clamp(width() / (34 * fontMetrics().horizontalAdvance(u'0')), 1, m_hasMetrics ? 4 : 3);
+    return std::clamp(width() / (34 * fontMetrics().horizontalAdvance(u'0')), 1,
+                      !m_hasMetrics  ? 3
+                      : m_isOverview ? 2
+                                     : 4);
 }
 
 int ChartGrid::rows() const
@@ -112,6 +118,13 @@ void ChartGrid::setHasMetrics(bool hasMetrics)
 {
     if (std::exchange(m_hasMetrics, hasMetrics) == hasMetrics)
         return;
+    fitHeight();
+    rebuild();
+}
+
+void ChartGrid::setOverview(bool isOverview)
+{
+    m_isOverview = isOverview;
     fitHeight();
     rebuild();
 }

@@ -41,6 +41,8 @@ public:
     void setPaused(bool isPaused);
     /// Without metrics there are only the charts that the status gives.
     void setHasMetrics(bool hasMetrics);
+    /// Shows only the four most important charts.
+    void setOverview(bool isOverview);
     /// A figure above its limit is red only while the verdict is bad: one slow call does not fail a check.
     void setAlarming(bool isAlarming);
     /// The moment whose values stand in the titles, as steadyNow(); 0 = there is no reading yet.
@@ -99,6 +101,7 @@ private:
     bool m_isPaused = false;
     bool m_isAlarming = false;
     bool m_hasMetrics = true;
+    bool m_isOverview = false;
 };
 
 } // namespace etcdscope

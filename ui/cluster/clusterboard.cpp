@@ -5,8 +5,7 @@
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/cluster/checkstrip.h"
-#include "ui/cluster/findinglist.h"
+#include "ui/cluster/healthpane.h"
 #include "ui/cluster/verdictlabel.h"
 #include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
@@ -19,11 +18,13 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QButtonGroup>
 #include <QComboBox>
-#include <QFrame>
+#include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -46,9 +47,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     , m_state(monitor.state())
     , m_verdict(new VerdictLabel(QStringLiteral("clusterVerdict"), this))
     , m_summary(new CutLabel(this))
-    , m_checks(new CheckStrip(m_state, this))
-    , m_findings(new FindingList(this))
-    , m_notes(new FindingList(this))
+    , m_pane(new HealthPane(m_state, this))
     , m_work(new NoteLine(Glyph::Information, QStringLiteral("clusterWork"), this))
     , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("metricsNote"), this))
     , m_metricsField(new QLineEdit(this))
@@ -59,16 +58,17 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
         return one ? MemberText::cell(m_state, m_health, *one, column, m_session.endpointInUse())
                    : ListCell();
     };
-    m_members = new GroupedList(MemberText::columns(), GroupedList::Lines::Two, cell, this);
+    m_members = new GroupedList(MemberText::columns(session.firstLink()->api() == Api::V2),
+                                GroupedList::Lines::Two, cell, this);
     m_members->setObjectName(QStringLiteral("clusterMembers"));
     m_members->setAccessibleName(tr("Members"));
     m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
     m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFirstFocus(*this, m_members);
-    m_notes->setObjectName(QStringLiteral("clusterNotes"));
-    m_notes->hide();
     m_summary->setObjectName(QStringLiteral("clusterSummary"));
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
     m_work->setContentsMargins(12, 4, 12, 4);
+    m_pane->addNote(m_work);
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
     m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
     m_metricsField->setAccessibleName(tr("Metrics URLs"));
@@ -78,9 +78,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     buildLayout(actions);
     m_charts->advance(); // what was recorded before the board was first shown
 
-    connect(m_findings, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
-    connect(m_checks, &CheckStrip::notesToggled, m_notes, &QWidget::setVisible);
-    connect(m_notes, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
+    connect(m_pane, &HealthPane::rowsAdded, this, [this] { orderTabsByLayout(*this); });
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
@@ -99,7 +97,6 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
 {
     auto *const tools = new FrameRow(FrameRow::Kind::Tools, m_chartPanel);
     tools->parts().setContentsMargins(8, 0, 8, 1);
-    tools->parts().addWidget(newHeadButton(actions.pause, tools));
     auto *const span = new QComboBox(tools);
     span->setObjectName(QStringLiteral("chartSpan"));
     span->setAccessibleName(tr("Time range"));
@@ -108,25 +105,32 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     span->addItem(tr("Last hour"), 60 * 60'000);
     span->addItem(tr("Last 6 hours"), ClusterMonitor::historySpan);
     tools->parts().addWidget(span);
+    QToolButton *const paused = newHeadButton(actions.pause, tools);
+    paused->hide(); // it is there to say that the charts stand still, and to end that
+    tools->parts().addWidget(paused);
     m_legend = new ChartLegend(m_state, tools);
     m_shownTime = plainLabel({}, tools);
     m_shownTime->setObjectName(QStringLiteral("chartTime"));
-    tools->parts().addSpacing(8);
     tools->parts().addWidget(m_legend, 1);
     tools->parts().addWidget(m_shownTime);
+    m_chartChoice = new QWidget(tools);
+    auto *const choice = new QButtonGroup(m_chartChoice);
+    m_chartChoice->setLayout(newSegments(
+        *choice, {{tr("Overview"), "chartsOverview"}, {tr("All Charts"), "chartsAll"}}, m_chartChoice));
+    m_chartChoice->layout()->setContentsMargins(0, 0, 0, 0);
+    tools->parts().addWidget(m_chartChoice);
     m_charts = new ChartGrid(m_state, m_chartPanel);
+    m_charts->setOverview(true);
     m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
-    m_charts->addActions({actions.exportCsv, actions.exportPng});
+    m_charts->addActions({actions.pause, actions.exportCsv, actions.exportPng});
 
-    auto *const layout = new QVBoxLayout(m_chartPanel);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(tools);
-    layout->addWidget(m_charts, 1);
+    framePage(*m_chartPanel, {.header = tools, .content = m_charts});
     connect(span, &QComboBox::currentIndexChanged, this,
             [this, span] { m_charts->setSpan(span->currentData().toLongLong()); });
     connect(&m_monitor, &ClusterMonitor::recorded, m_charts, &ChartGrid::advance);
     connect(actions.pause, &QAction::toggled, m_charts, &ChartGrid::setPaused);
+    connect(actions.pause, &QAction::toggled, paused, &QWidget::setVisible);
+    connect(choice->button(0), &QAbstractButton::toggled, m_charts, &ChartGrid::setOverview);
     connect(m_charts, &ChartGrid::pauseRequested, actions.pause, &QAction::trigger);
     connect(m_charts, &ChartGrid::shownTimeChanged, this, &ClusterBoard::showLegend);
 }
@@ -138,46 +142,67 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(m_verdict);
     head->parts().addSpacing(4);
     head->parts().addWidget(m_summary, 1);
-    for (QAction *action : {actions.snapshot, actions.compact, actions.defragment, actions.moveLeader})
+    for (QAction *action : {actions.snapshot, actions.compact, actions.defragment})
         head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
-    head->parts().addWidget(newHeadButton(actions.alarms, head));
-    head->parts().addWidget(newMoreButton(
-        QStringLiteral("clusterMore"), tr("More actions for the cluster"),
-        {actions.add, actions.showMember, actions.promote, actions.update, actions.replace, actions.remove,
-         actions.recoverQuorum, actions.space, actions.downgrade, actions.showWork, actions.compareHashes,
-         actions.findDifferingKeys, actions.readLocally, actions.metrics, actions.exportCsv,
-         actions.exportPng, actions.saveReport},
-        head));
+    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
+                                          {actions.alarms,        actions.moveLeader,
+                                           actions.add,           actions.showMember,
+                                           actions.promote,       actions.update,
+                                           actions.replace,       actions.remove,
+                                           actions.recoverQuorum, actions.space,
+                                           actions.downgrade,     actions.showWork,
+                                           actions.compareHashes, actions.findDifferingKeys,
+                                           actions.readLocally,   actions.metrics,
+                                           actions.pause,         actions.exportCsv,
+                                           actions.exportPng,     actions.saveReport},
+                                          head));
 
-    auto *const content = new QWidget;
-    auto *const column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_checks, m_work, m_findings, m_notes, m_members,
-                                                          m_metricsNote, m_metricsField})
-        column->addWidget(part);
-    column->addWidget(m_chartPanel, 1);
-    auto *const scrolled = inScrollArea(content, this);
-    // Queued, because a new page gets the focus before it is laid out.
-    connect(
-        qApp, &QApplication::focusChanged, scrolled,
-        [scrolled, members = m_members](QWidget *, QWidget *now) {
-            if (now == members && members->visibleRegion().isEmpty())
-                scrolled->ensureWidgetVisible(now);
-        },
-        Qt::QueuedConnection);
-
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(scrolled, 1);
+    auto *const lower = new QWidget;
+    m_lower = new QVBoxLayout(lower);
+    m_lower->setContentsMargins(0, 0, 0, 0);
+    m_lower->setSpacing(0);
+    m_lower->addWidget(m_metricsField);
+    m_lower->addWidget(m_chartPanel, 1);
+    m_lower->addWidget(m_metricsNote);
+    auto *const content = new QWidget(this);
+    auto *const scrolled = inScrollArea(lower, content);
+    m_side = inScrollArea(m_pane, content);
+    m_side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_line = newLine(content);
+    m_line->setMaximumHeight(QWIDGETSIZE_MAX);
+    m_line->setFixedWidth(1);
+    auto *const grid = new QGridLayout(content);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(0);
+    grid->addWidget(m_members, 0, 0);
+    grid->addWidget(scrolled, 1, 0);
+    grid->addWidget(m_line, 0, 1, 2, 1);
+    grid->addWidget(m_side, 0, 2, 2, 1);
+    grid->setColumnStretch(0, 1);
+    grid->setRowStretch(1, 1);
+    framePage(*this, {.header = head, .content = content});
 }
 
-void ClusterBoard::addNote(QWidget *note)
+void ClusterBoard::placePane()
 {
-    auto *const column = static_cast<QVBoxLayout *>(m_members->parentWidget()->layout());
-    column->insertWidget(column->indexOf(m_members), note);
+    constexpr int leastForMembers = 716; // with the rail and the pane, that is a window of 1100 pixels
+    const int paneWidth = std::max(320, 40 * fontMetrics().horizontalAdvance(u'0'));
+    const bool isWide = width() >= leastForMembers + paneWidth;
+    m_side->setFixedWidth(paneWidth);
+    if (isWide == !m_side->isHidden())
+        return;
+    QWidget *const focused = QApplication::focusWidget();
+    if (isWide)
+        m_side->setWidget(m_pane);
+    else
+        m_lower->insertWidget(0, m_side->takeWidget());
+    m_pane->show();
+    m_side->setVisible(isWide);
+    m_line->setVisible(isWide);
+    orderTabsByLayout(*this);
+    if (m_pane->isAncestorOf(focused))
+        focused->setFocus(Qt::OtherFocusReason); // a new parent takes it away
+    m_pane->setTall(isWide);
 }
 
 void ClusterBoard::addToHead(QWidget *control)
@@ -185,11 +210,6 @@ void ClusterBoard::addToHead(QWidget *control)
     QHBoxLayout &head = static_cast<FrameRow *>(m_verdict->parentWidget())->parts();
     head.insertWidget(0, control);
     head.insertSpacing(1, 8);
-}
-
-const std::vector<FindingText> &ClusterBoard::findings() const
-{
-    return m_findings->findings();
 }
 
 quint64 ClusterBoard::selected() const
@@ -224,19 +244,17 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     m_health = Health::of(m_state);
     std::vector<ClusterFinding> findings = m_health.findings;
     findings.insert(findings.end(), notes.begin(), notes.end());
-    std::vector<FindingText> bars;
+    std::vector<FindingText> problems;
     std::vector<FindingText> noteTexts;
     for (const Cause &cause : groupByCause(findings)) {
         const ClusterFinding &finding = cause.finding;
         const MemberState *const one = m_state.find(finding.memberId);
         const FindingText text = FindingText::of(
             cause, m_state, one && m_session.settings().login.isSet() && !m_monitor.isTrusted(one->endpoint));
-        const bool explainsTable = finding.is(FindingTraits::Prominent) && bars.empty();
-        (finding.severity != Severity::Note || explainsTable ? bars : noteTexts).push_back(text);
+        const bool explainsTable = finding.is(FindingTraits::Prominent) && problems.empty();
+        (finding.severity != Severity::Note || explainsTable ? problems : noteTexts).push_back(text);
     }
-    m_checks->showHealth(m_health, int(noteTexts.size()));
-    m_findings->setFindings(std::move(bars));
-    m_notes->setFindings(std::move(noteTexts));
+    m_pane->showHealth(m_health, std::move(problems), std::move(noteTexts));
     m_charts->setAlarming(m_health.isAlarming());
     showVerdict();
 
@@ -244,7 +262,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     for (const MemberState &one : m_state.members)
         ids.push_back(QByteArray::number(one.member.id));
     m_members->setRows(std::move(ids));
-    m_members->setFixedHeight(m_members->fullHeight());
+    m_members->fitToRows();
     if (const auto first = std::ranges::find_if(m_state.members, &MemberState::answers);
         selected() == 0 && first != m_state.members.end())
         select(first->member.id);
@@ -265,9 +283,11 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
                                : tr("Metrics are not reachable at %1. %2")
                                      .arg(addresses.join(tr(", ")), errorSentence(errors.begin()->second)),
                            tr("Set Metrics URLs…"));
-    m_charts->setHasMetrics(
+    const bool hasMetrics =
         errors.empty() ||
-        std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.metrics.empty(); }));
+        std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.metrics.empty(); });
+    m_charts->setHasMetrics(hasMetrics);
+    m_chartChoice->setVisible(hasMetrics);
 }
 
 void ClusterBoard::showVerdict()
@@ -276,8 +296,6 @@ void ClusterBoard::showVerdict()
     QStringList parts;
     if (m_health.time != 0)
         parts += tr("checked %1", "2 s ago").arg(HealthText::age(m_health.time));
-    if (m_state.isListed)
-        parts += tr("%n voting member(s)", nullptr, m_state.quorum().voters);
     if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
         parts += tr("changing members requires the root role");
     m_summary->setText(parts.join(tr(" · ")));
@@ -292,7 +310,8 @@ void ClusterBoard::showLegend()
 
 void ClusterBoard::resizeEvent(QResizeEvent *)
 {
-    constexpr int digitsForWords = 150;
+    placePane();
+    constexpr int digitsForWords = 125;
     const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
     for (QToolButton *button : m_tools)
         button->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);

@@ -4,7 +4,6 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/health.h"
 #include "ui/cluster/clusteractions.h"
-#include "ui/text/cluster/findingtext.h"
 
 #include <QImage>
 #include <QWidget>
@@ -13,20 +12,22 @@
 
 class QLabel;
 class QLineEdit;
+class QScrollArea;
 class QToolButton;
+class QVBoxLayout;
 
 namespace etcdscope {
 
 class ChartGrid;
 class ChartLegend;
-class CheckStrip;
-class FindingList;
 class GroupedList;
+class HealthPane;
 class NoteLine;
 class Session;
 class VerdictLabel;
 
-/// The cluster at a glance: the verdict with its checks, the findings, a row for each member, and the charts.
+/// The cluster at a glance: the verdict, a row for each member, the charts, and a HealthPane. The pane is at
+/// the right, or in a narrow window above the charts, so that nothing in it moves the members.
 class ClusterBoard final : public QWidget
 {
     Q_OBJECT
@@ -40,12 +41,9 @@ public:
     void refresh(const std::vector<ClusterFinding> &notes);
     /// Says how maintenance stands, with a link to its page. Empty = there is none.
     void setWork(const QString &headline);
-    /// Takes a line, and puts it between the findings and the members.
-    void addNote(QWidget *note);
+    [[nodiscard]] HealthPane &pane() const { return *m_pane; }
     /// Takes a control, and puts it first in the head row.
     void addToHead(QWidget *control);
-    /// As of the last refresh(), worst first.
-    [[nodiscard]] const std::vector<FindingText> &findings() const;
     [[nodiscard]] const Health &health() const { return m_health; }
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
@@ -56,7 +54,6 @@ public:
 
 signals:
     void selectionChanged();
-    void stepChosen(const etcdscope::FindingText &finding);
     void metricsAddressesEntered(const QString &text);
 
 protected:
@@ -66,6 +63,7 @@ protected:
 private:
     void buildCharts(const ClusterActions &actions);
     void buildLayout(const ClusterActions &actions);
+    void placePane();
     void showVerdict();
     void showLegend();
 
@@ -75,15 +73,17 @@ private:
     Health m_health;
     VerdictLabel *m_verdict;
     QLabel *m_summary;
-    CheckStrip *m_checks;
-    FindingList *m_findings;
-    FindingList *m_notes;
+    HealthPane *m_pane;
     GroupedList *m_members;
     NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;
     QWidget *m_chartPanel;
     std::vector<QToolButton *> m_tools; // in a narrow window they keep only their icons
+    QScrollArea *m_side = nullptr;      // has the pane in a wide window
+    QVBoxLayout *m_lower = nullptr;     // has the charts, and the pane in a narrow window
+    QWidget *m_line = nullptr;          // beside m_side
+    QWidget *m_chartChoice = nullptr;
     ChartLegend *m_legend = nullptr;
     QLabel *m_shownTime = nullptr;
     ChartGrid *m_charts = nullptr;

@@ -3,10 +3,11 @@
 
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
+#include "ui/cluster/healthpane.h"
 #include "ui/timeline/timelinepage.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
 
@@ -61,15 +62,13 @@ QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
     return control;
 }
 
-QWidget *ClusterTimeline::newNote(QWidget *parent)
+void ClusterTimeline::reportTo(HealthPane &pane)
 {
-    m_note = new NoteLine(Glyph::Clock, QStringLiteral("clusterRecent"), parent);
-    m_note->setContentsMargins(12, 4, 12, 4);
-    connect(m_note, &NoteLine::linkClicked, this, [this] {
+    m_pane = &pane;
+    connect(m_pane, &HealthPane::timelineRequested, this, [this] {
         m_page->reachBackTo(m_recentSince);
         m_show->trigger();
     });
-    return m_note;
 }
 
 void ClusterTimeline::refresh(const Health &health, const std::vector<FindingText> &findings)
@@ -134,11 +133,8 @@ void ClusterTimeline::showRecent()
         parts += tr("%n cluster ID change(s)", nullptr, otherClusters);
     if (const int count = counts[CheckFailed])
         parts += tr("%n failed check(s)", nullptr, count);
-    if (m_note)
-        m_note->setText(parts.isEmpty() ? QString()
-                                        : tr("Recently: %1. The latest was noticed at %2.")
-                                              .arg(parts.join(tr(", ")), momentText(last)),
-                        tr("Show Timeline"));
+    if (m_pane)
+        m_pane->showRecent(parts.join(tr(", ")), momentText(last));
 }
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ class QWidget;
 namespace etcdscope {
 
 class ActionRegistry;
-class NoteLine;
+class HealthPane;
 class OpenTabs;
 class Session;
 class SessionObservers;
@@ -22,7 +22,7 @@ class TimelinePage;
 class TimelineRecorder;
 
 /// The timeline's place in the Cluster workspace: its page, the switch to it, the worst finding above it, and
-/// the line on Members that says what has happened lately. Recording runs for as long as this exists.
+/// the recent events on Members. Recording runs for as long as this exists.
 class ClusterTimeline final : public QObject
 {
     Q_OBJECT
@@ -35,11 +35,12 @@ public:
 
     /// Hidden until the workspace shows it.
     [[nodiscard]] TimelinePage *page() const { return m_page; }
-    /// Both are for the page of the members, and are made once.
+    /// For the page of the members.
     [[nodiscard]] QWidget *newSwitch(QWidget *parent) { return newSwitch(false, parent); }
-    [[nodiscard]] QWidget *newNote(QWidget *parent);
+    /// Keeps the recent events of `pane` up to date. It is borrowed.
+    void reportTo(HealthPane &pane);
 
-    /// Brings the note and the bar up to date. `findings` are those of the cluster, worst first.
+    /// Brings the recent events and the notice up to date. `findings` are those of the cluster, worst first.
     void refresh(const Health &health, const std::vector<FindingText> &findings);
 
 signals:
@@ -55,7 +56,7 @@ private:
     QAction *m_show;
     TimelinePage *m_page;
     VerdictLabel *m_verdict;
-    NoteLine *m_note = nullptr;
+    HealthPane *m_pane = nullptr;
     FindingText m_worst; // that the page's notice shows
     qint64 m_recentSince = 0;
 };

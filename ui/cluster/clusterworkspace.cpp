@@ -9,6 +9,7 @@
 #include "ui/cluster/clusterboard.h"
 #include "ui/cluster/clustertimeline.h"
 #include "ui/cluster/diff/diffpage.h"
+#include "ui/cluster/healthpane.h"
 #include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/replacememberpage.h"
@@ -204,14 +205,14 @@ ClusterBoard &ClusterWorkspace::board()
 {
     if (!m_board) {
         m_board = new ClusterBoard(m_session, m_monitor, m_actions);
-        m_board->addNote(m_objectCheck->newOffer(m_board));
-        m_board->addNote(m_timeline->newNote(m_board));
+        m_board->pane().addNote(m_objectCheck->newOffer(m_board));
+        m_timeline->reportTo(m_board->pane());
         m_board->addToHead(m_timeline->newSwitch(m_board));
         m_sheets->setPage(m_board);
         if (m_front)
             m_sheets->setPage(m_front);
         connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
-        connect(m_board, &ClusterBoard::stepChosen, this, &ClusterWorkspace::takeStep);
+        connect(&m_board->pane(), &HealthPane::stepChosen, this, &ClusterWorkspace::takeStep);
         connect(m_board, &ClusterBoard::metricsAddressesEntered, this,
                 &ClusterWorkspace::setMetricsAddresses);
     }
@@ -285,7 +286,7 @@ void ClusterWorkspace::refresh()
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
-    m_timeline->refresh(board().health(), board().findings());
+    m_timeline->refresh(board().health(), board().pane().problems());
     updateActions();
     for (const MemberState &one : state().members) {
         if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/findinglist.h"
 
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -33,24 +34,31 @@ public:
         makeBold(m_headline);
         m_usage->setObjectName(QStringLiteral("findingUsage"));
         m_button->setObjectName(QStringLiteral("findingStep"));
-        auto *const texts = new QVBoxLayout;
-        texts->setSpacing(1);
-        for (QLabel *label : {m_headline, m_advice, m_details.text, m_fix.text}) {
-            label->setMinimumWidth(200); // a long name must not widen the board
-            texts->addWidget(label);
-        }
-        auto *const layout = new QHBoxLayout(this);
-        layout->setContentsMargins(0, 6, 8, 7);
-        layout->addSpacing(36);
-        layout->addLayout(texts, 1);
-        for (QPushButton *one : {m_details.button, m_fix.button, m_usage, m_button})
-            layout->addWidget(one, 0, Qt::AlignTop);
+        m_advice->setForegroundRole(QPalette::PlaceholderText);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its buttons must not widen the pane
+        m_steps->setSpacing(6);
+        for (QPushButton *one : {m_button, m_usage})
+            m_steps->addWidget(one, 0, Qt::AlignLeft);
+        m_steps->addStretch(1);
+        auto *const links = new QHBoxLayout;
+        for (QPushButton *one : {m_details.button, m_fix.button})
+            links->addWidget(one);
+        links->addStretch(1);
+        auto *const layout = new QVBoxLayout(this);
+        layout->setContentsMargins(isRightToLeft() ? 12 : 36, 10, isRightToLeft() ? 36 : 12, 10);
+        layout->setSpacing(5);
+        layout->addWidget(m_headline);
+        layout->addWidget(m_advice);
+        layout->addLayout(m_steps);
+        layout->addLayout(links);
+        layout->addWidget(m_details.text);
+        layout->addWidget(m_fix.text);
     }
 
     [[nodiscard]] QPushButton *button() const { return m_button; }
     [[nodiscard]] QPushButton *usageButton() const { return m_usage; }
 
-    void setFinding(const FindingText &text)
+    void setFinding(const FindingText &text, bool offersUsage)
     {
         m_headline->setText(text.headline);
         m_advice->setText(text.source.isEmpty() ? text.advice : text.advice + u'\n' + text.source);
@@ -63,11 +71,15 @@ public:
         m_button->setText(text.button());
         m_button->setAccessibleDescription(text.headline);
         m_button->setVisible(text.step != FindingText::Step::None);
+        m_usage->setVisible(offersUsage && text.step == FindingText::Step::Recover);
+        fitSteps();
         if (std::exchange(m_severity, text.finding.severity) != text.finding.severity)
             update();
     }
 
 protected:
+    void resizeEvent(QResizeEvent *) override { fitSteps(); }
+
     void paintEvent(QPaintEvent *) override
     {
         constexpr std::array looks{std::pair{Glyph::Error, Tone::Error},
@@ -75,12 +87,10 @@ protected:
                                    std::pair{Glyph::Information, Tone::Information}};
         const auto [glyph, tone] = looks[size_t(m_severity)];
         QPainter painter(this);
-        painter.fillRect(rect(), tone == Tone::Information ? palette().color(QPalette::Base)
-                                                           : toneBackground(palette(), tone));
-        painter.fillRect(QStyle::visualRect(layoutDirection(), rect(), {0, 0, 3, height()}),
-                         toneText(palette(), tone));
+        painter.fillRect(rect(), palette().base());
         painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
-        paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), {12, 0, 16, height()}), glyph,
+        const QRect place(12, m_headline->y(), 16, fontMetrics().height());
+        paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), glyph,
                    toneText(palette(), tone));
     }
 
@@ -92,13 +102,21 @@ private:
         QLabel *text;
     };
 
+    void fitSteps()
+    {
+        const int needed = m_button->sizeHint().width() + m_steps->spacing() + m_usage->sizeHint().width();
+        const bool fits =
+            m_usage->isHidden() || needed <= rect().marginsRemoved(layout()->contentsMargins()).width();
+        m_steps->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    }
+
     Disclosure newDisclosure(const QString &title, const QString &name)
     {
         const Disclosure part{new QPushButton(title, this),
                               makeSentences(name + QLatin1String("Text"), this)};
         part.button->setObjectName(name);
         part.button->setCheckable(true);
-        part.text->setContentsMargins(0, 6, 0, 0);
+        setButtonRole(*part.button, ButtonRole::Link);
         part.text->hide();
         connect(part.button, &QPushButton::toggled, part.text, &QWidget::setVisible);
         return part;
@@ -110,6 +128,7 @@ private:
     Disclosure m_fix;
     QPushButton *m_usage;
     QPushButton *m_button;
+    QBoxLayout *m_steps = new QHBoxLayout;
     Severity m_severity = Severity::Note;
 };
 
@@ -151,8 +170,10 @@ void FindingList::showRows()
         FindingText shown = m_findings[i];
         if (i > 0 && shown.advice == m_findings[i - 1].advice)
             shown.advice.clear();
-        m_rows[i]->setFinding(shown);
-        m_rows[i]->usageButton()->setVisible(m_offersUsage && shown.step == FindingText::Step::Recover);
+        m_rows[i]->setFinding(shown, m_offersUsage);
+        setButtonRole(*m_rows[i]->button(), i == 0 && shown.finding.severity == Severity::Critical
+                                                ? ButtonRole::Main
+                                                : ButtonRole::Ordinary);
     }
 }
 

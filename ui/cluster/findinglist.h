@@ -13,7 +13,7 @@ namespace etcdscope {
 
 class FindingRow;
 
-/// The findings, each in a row with its next step.
+/// The findings, each with its next step below it. It suits a narrow pane.
 class FindingList final : public QWidget
 {
     Q_OBJECT

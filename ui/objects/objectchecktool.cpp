@@ -51,11 +51,10 @@ QWidget *ObjectCheckTool::newOffer(QWidget *parent)
 {
     auto *const offer = new NoteLine(Glyph::Information, QStringLiteral("objectCheckOffer"), parent);
     offer->setContentsMargins(12, 4, 12, 4);
+    offer->setToolTip(tr("Check the Kubernetes objects for problems that break an API server, and see "
+                         "how Secrets are encrypted."));
     const auto update = [offer, prefixes = &m_prefixes] {
-        offer->setText(prefixes->prefixes().isEmpty()
-                           ? QString()
-                           : tr("Check the Kubernetes objects for problems that break an API server, and see "
-                                "how Secrets are encrypted."),
+        offer->setText(prefixes->prefixes().isEmpty() ? QString() : tr("Contains Kubernetes objects."),
                        tr("Check Objects"));
     };
     connect(&m_prefixes, &ApiServerPrefixes::changed, offer, update);

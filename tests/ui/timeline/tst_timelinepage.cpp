@@ -78,7 +78,8 @@ private slots:
         QVERIFY(m_server.restart());
         ETCDSCOPE_SOON(w->says("clusterRecent", "1 restart"));
         QCOMPARE(page()->span().end, whenHidden.end);
-        QVERIFY(w->click("clusterRecentLink") && w->select("timelineEvents", "restarted"));
+        QVERIFY(w->click("recentToggle") && w->click("clusterRecentLink") &&
+                w->select("timelineEvents", "restarted"));
         QVERIFY(w->says("timelineTitle", "restarted"));
     }
 

@@ -186,7 +186,8 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     ETCDSCOPE_SOON(w.says("findings", "This tab is signed out.") && w.says("clusterVerdict", "not checked"));
     // Older servers tell their status to anybody.
     ETCDSCOPE_SOON(w.row("clusterMembers", "not signed in").contains("Role unknown") ||
-                   w.row("clusterMembers", "term").contains("Leader"));
+                   (!w.row("clusterMembers", "Leader").isEmpty() &&
+                    !w.row("clusterMembers", "Leader").contains("not signed in")));
     QVERIFY(!w.says("findings", "may not read the status") && !w.says("findings", "no longer valid"));
     QVERIFY(w.trigger("view.keys") && w.trigger("keys.save") && w.click("saveConfirm"));
     ETCDSCOPE_SOON(w.says("keyMessage", "Sign in and retry"));

@@ -90,6 +90,14 @@ private slots:
         QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 100 ms"),
                  qPrintable(charts));
         QCOMPARE(w->part("chartLegend")->accessibleDescription(), u"m1, m2 (selected), m3"_s);
+        const auto chartCount = [this] {
+            return w->part("clusterCharts")->accessibleDescription().count(u'\n');
+        };
+        QCOMPARE(chartCount(), 4);
+        QVERIFY(w->click("chartsAll"));
+        QCOMPARE(chartCount(), 12);
+        QVERIFY(w->click("chartsOverview"));
+        QCOMPARE(chartCount(), 4);
         w->window.resize(911, 600);
         ETCDSCOPE_SOON(w->part<QToolButton>("maintenance.compactButton")->toolButtonStyle() ==
                        Qt::ToolButtonIconOnly);

@@ -96,8 +96,8 @@ private slots:
                        state().leaderId != state().members[1].member.id);
         QVERIFY(w->trigger("view.cluster") && w->says("clusterVerdict", "Unhealthy"));
         ETCDSCOPE_SOON(w->says("findings", "m2 belongs to a different cluster. One more failure"));
-        QVERIFY(w->click("check.oneCluster") && w->row("checkEvidence", "m2|").contains("|failed|") &&
-                w->row("checkEvidence", "m3|").contains("|passed|"));
+        QVERIFY(w->click("checksToggle") && w->click("check.oneCluster") &&
+                w->says("checkEvidence", "m2: failed") && w->says("checkEvidence", "m3: passed"));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
         ETCDSCOPE_SOON(w->says("clusterRecent", "failed check"));
 

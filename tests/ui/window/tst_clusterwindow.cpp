@@ -54,7 +54,7 @@ private slots:
         settings.readOnly = true;
         open(settings);
         ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") &&
-                       rowOf(m_cluster.at(leader)).contains("quota 2 GiB"));
+                       rowOf(m_cluster.at(leader)).contains("of 2 GiB"));
         QVERIFY(rowOf(m_cluster.at(leader)).contains("Leader"));
         QVERIFY(rowOf(m_cluster.at((leader + 1) % 3)).contains("connected here"));
         ETCDSCOPE_SOON(w->view->summary().endpoint.endsWith(
@@ -253,7 +253,7 @@ private slots:
             server.etcdctl({"put", "/large"}, QByteArray(200'000, 'x'), &fits);
         open(settingsOf(server.endpoint()));
         ETCDSCOPE_SOON(w->says("findings", "NOSPACE") && rowOf(server).contains("NOSPACE") &&
-                       rowOf(server).contains("quota"));
+                       rowOf(server).contains("of 1.9 MiB"));
         QVERIFY(w->click("findingStep") && w->click("planCopy") && w->click("planCancel"));
         OtherClient shell(u"sh"_s, {u"-c"_s, QGuiApplication::clipboard()->text()});
         ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));
@@ -269,7 +269,7 @@ private slots:
         SessionSettings settings = settingsOf(server.url().toEncoded());
         settings.tls.authorityFile = certificates.caFile();
         open(settings);
-        ETCDSCOPE_SOON(rowOf(server).contains("quota"));
+        ETCDSCOPE_SOON(rowOf(server).contains("of 2 GiB"));
         ETCDSCOPE_SOON(w->says("findings", "expires in"));
         QVERIFY(w->trigger("cluster.metrics") &&
                 w->type("metricsAddresses", metrics.toLatin1() + ' ' + m_cluster.at(0).endpoint() + '\r'));
@@ -314,7 +314,7 @@ private slots:
         m_cluster.at(1).freeze();
         ETCDSCOPE_SOON(rowOf(m_cluster.at(1)).contains("Unreachable, for") &&
                        w->says("findings", "One more failure"));
-        QVERIFY(rowOf(m_cluster.at(1)).contains("in use")); // its last figures
+        QVERIFY(rowOf(m_cluster.at(1)).contains("of 2 GiB")); // its last figures
         QVERIFY(w->select("clusterMembers", m_cluster.at(2).endpoint()) && w->trigger("cluster.remove"));
         QVERIFY(w->says("memberEffect", "Without quorum") && !w->part("memberConfirm")->isEnabled());
         QVERIFY(w->type("memberTyped", own.endpoint()) && w->part("memberConfirm")->isEnabled() &&

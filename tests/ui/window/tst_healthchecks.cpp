@@ -39,6 +39,55 @@ private slots:
                        w->part("findings")->findChildren<QLabel *>(u"findingHeadline"_s).size() == 2);
     }
 
+    void aProblemIsNamedAndMovesNoMember_data()
+    {
+        QTest::addColumn<int>("width");
+        QTest::newRow("pane at the right") << 1'100;
+        QTest::newRow("pane above the charts") << 1'080;
+    }
+    void aProblemIsNamedAndMovesNoMember()
+    {
+        QFETCH(const int, width);
+        const bool isWide = width >= 1'100;
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        w->window.resize(width, 768);
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));
+        QCOMPARE(w->says("check.reachable", "Reachable"), isWide);
+        const auto placeOf = [this](const char *name) {
+            return QRect(w->part(name)->mapTo(&w->window, QPoint()), w->part(name)->size());
+        };
+        const QRect members = placeOf("clusterMembers");
+
+        cluster.killMember(2);
+        ETCDSCOPE_SOON(w->says("findings", "m3 is unreachable") &&
+                       w->says("clusterProblemCount", "1 problem"));
+        QVERIFY(!w->part("check.reachable") && w->click("checksToggle"));
+        ETCDSCOPE_SOON(w->says("check.reachable", "1 unreachable") &&
+                       w->says("check.leader", "2 of 3 checked"));
+        QCOMPARE(placeOf("clusterMembers"), members);
+        const auto isPlaced = [&] {
+            const QRect pane = placeOf("clusterHealth");
+            return isWide ? pane.left() > members.right()
+                          : pane.top() > members.bottom() && pane.bottom() < placeOf("clusterCharts").top();
+        };
+        ETCDSCOPE_SOON(isPlaced());
+    }
+
+    void aRowNamesItsAlarmOnce()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|"));
+        QVERIFY(awaited(link().maintenance()->setAlarm({state().members[0].member.id, "NOSPACE"}, true)));
+        ETCDSCOPE_SOON(w->row("clusterMembers", "NOSPACE").count("NOSPACE") == 1 && w->part("findingUsage"));
+        QVERIFY(!w->row("clusterMembers", "NOSPACE").contains("Full"));
+        QVERIFY(w->click("checksToggle") && w->says("check.alarms", "NOSPACE alarm"));
+    }
+
     void anAlarmOfARemovedMemberSaysSo()
     {
         EtcdServer server;

@@ -76,6 +76,7 @@ MaintenanceTools::MaintenanceTools(OpenTabs &openTabs, Session &session, Cluster
         emit pageRequested(workPage());
     });
     actions.snapshot->setIcon(glyphIcon(Glyph::Download));
+    actions.alarms->setIcon(glyphIcon(Glyph::Bell));
     actions.space->setIcon(glyphIcon(Glyph::Usage));
     actions.compact->setIcon(glyphIcon(Glyph::Compact));
     actions.defragment->setIcon(glyphIcon(Glyph::Defragment));
@@ -118,11 +119,6 @@ void MaintenanceTools::updateActions(quint64 selected)
     offer(m_actions.cancelDowngrade,
           {unasked, {m_downgrade && m_downgrade->isKnownToBeOff(), tr("No downgrade is enabled.")}});
     offer(m_actions.showWork, {{!workPage(), tr("No maintenance has run in this tab.")}});
-
-    const bool isCalm = m_state.alarms.empty();
-    m_actions.alarms->setIcon(isCalm ? glyphIcon(Glyph::Bell) : glyphIcon(Glyph::Bell, Tone::Error));
-    m_actions.alarms->setIconText(isCalm ? ActionRegistry::plainTextOf(m_actions.alarms)
-                                         : tr("%n alarm(s)", nullptr, int(m_state.alarms.size())));
 }
 
 Maintenance &MaintenanceTools::maintenance() const

@@ -10,6 +10,9 @@
 #include <QLocale>
 #include <QStringList>
 
+#include <algorithm>
+#include <optional>
+
 namespace etcdscope {
 
 QString HealthText::verdict(const Health &health)
@@ -53,6 +56,51 @@ QString HealthText::name(Health::Kind kind)
     const QStringList names{tr("Reachable"), tr("One cluster"), tr("Leader"), tr("Reads"), tr("Replication"),
                             tr("Revisions"), tr("Alarms"),      tr("Space"),  tr("Disk"),  tr("Hashes")};
     return names.value(qsizetype(kind));
+}
+
+QString HealthText::label(const Health::Check &check, const ClusterState &state)
+{
+    using enum Health::Outcome;
+    using Kind = ClusterFinding::Kind;
+    std::optional<ClusterFinding> worst = check.failure;
+    for (const Health::MemberResult &one : check.members) {
+        if (one.failure && (!worst || one.failure->kind < worst->kind))
+            worst = one.failure;
+    }
+    if (worst) {
+        const auto down = std::ranges::count_if(check.members, [](const Health::MemberResult &one) {
+            return one.failure && one.failure->kind == Kind::MemberDown;
+        });
+        return worst->kind == Kind::MemberDown        ? tr("%1 unreachable", "a number of members").arg(down)
+               : worst->kind == Kind::NoSpace         ? tr("NOSPACE alarm")
+               : worst->kind == Kind::Corrupt         ? tr("CORRUPT alarm")
+               : worst->kind == Kind::CertificateEnds ? tr("Expired certificate")
+                                                      : FindingText::of(*worst, state, false).word;
+    }
+    if (check.outcome != NotChecked)
+        return name(check.kind);
+    const auto passed = std::ranges::count(check.members, Passed, &Health::MemberResult::outcome);
+    const auto open = std::ranges::count(check.members, NotChecked, &Health::MemberResult::outcome);
+    return passed > 0 && state.isListed
+               ? tr("%1: %2 of %3 checked").arg(name(check.kind)).arg(passed).arg(passed + open)
+               : tr("%1: %2").arg(name(check.kind), outcome(check.outcome));
+}
+
+QString HealthText::tally(const Health &health)
+{
+    using enum Health::Outcome;
+    const auto incomplete = std::ranges::count_if(health.checks, [](const Health::Check &check) {
+        return check.outcome == NotChecked &&
+               std::ranges::count(check.members, Passed, &Health::MemberResult::outcome) > 0;
+    });
+    QStringList parts;
+    if (const auto count = std::ranges::count(health.checks, Passed, &Health::Check::outcome))
+        parts += tr("%1 passed", "a number of checks").arg(count);
+    if (const auto count = std::ranges::count(health.checks, Failed, &Health::Check::outcome))
+        parts += tr("%1 failed", "a number of checks").arg(count);
+    if (incomplete > 0)
+        parts += tr("%1 incomplete", "a number of checks").arg(incomplete);
+    return parts.isEmpty() ? outcome(NotChecked) : parts.join(tr(", "));
 }
 
 QString HealthText::purpose(Health::Kind kind)

@@ -17,6 +17,10 @@ public:
     /// "Healthy", or "1 of 3 members checked".
     [[nodiscard]] static QString verdict(const Health &health);
     [[nodiscard]] static QString name(Health::Kind kind);
+    /// The name of a check that has passed. A failed one is named by what is wrong, such as "1 unreachable".
+    [[nodiscard]] static QString label(const Health::Check &check, const ClusterState &state);
+    /// "6 passed, 3 failed". It leaves out the checks that have no result at all.
+    [[nodiscard]] static QString tally(const Health &health);
     /// One sentence on what the check requires.
     [[nodiscard]] static QString purpose(Health::Kind kind);
     [[nodiscard]] static QString outcome(Health::Outcome outcome);

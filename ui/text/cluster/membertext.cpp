@@ -23,7 +23,7 @@ namespace etcdscope {
 namespace {
 
 /// In the order of MemberText::columns().
-enum class MemberColumn { Name, Status, Role, Version, Revision, Applied, Database, LogSync };
+enum class MemberColumn { Name, Status, Role, Version, Revision, Database, LogSync };
 
 } // namespace
 
@@ -147,15 +147,14 @@ QString MemberText::missingVoters(const ClusterState &state, quint64 except)
                                  .arg(names.join(tr(", ")));
 }
 
-QList<ListColumn> MemberText::columns()
+QList<ListColumn> MemberText::columns(bool isV2)
 {
     return {{tr("Member")},
             {tr("Status"), 22},
             {tr("Role"), 12},
             {tr("Version"), 9, true},
-            {tr("Revision"), 13, false, true},
-            {tr("Applied index"), 16, false, true},
-            {tr("DB size"), 36},
+            {isV2 ? tr("Index") : tr("Revision"), 14, false, true},
+            {tr("DB size"), 21},
             {title(Figure::LogSync), 15, true, true}};
 }
 
@@ -171,9 +170,7 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
                                                                      : tr("Voter");
     if (!one.answers())
         return {.text = kind, .tone = Tone::Muted};
-    return {.text = kind,
-            .second = one.status->term != 0 ? tr("term %1").arg(one.status->term) : QString(),
-            .isBold = leads};
+    return {.text = kind, .isBold = leads};
 }
 
 ListCell MemberText::status(const ClusterState &state, const Health &health, const MemberState &one)
@@ -196,13 +193,14 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
     } else if (one.answers() && state.isLeaderless()) {
         cell.text = tr("No leader");
     } else if (hasFinding) {
-        cell.text = FindingText::of(*worst, state, false).word;
+        cell.text = worst->kind == Kind::NoSpace ? QStringLiteral("NOSPACE")
+                                                 : FindingText::of(*worst, state, false).word;
         if (worst->severity == Severity::Warning) {
             cell.tone = Tone::Warning;
             cell.glyph = Glyph::Warning;
         }
     } else if (std::ranges::count(health.checkedMembers, one.member.id) > 0) {
-        cell = {.text = tr("Healthy"), .glyph = Glyph::Check, .glyphTone = Tone::Good};
+        cell = {.text = tr("Up", "a member is running"), .glyph = Glyph::Check, .glyphTone = Tone::Good};
     } else {
         const bool isSignedOut = one.error && one.error->kind == ErrorKind::Unauthenticated;
         cell = {.text = one.isKnownToRun() ? tr("Partly checked") : tr("Not checked"),
@@ -220,11 +218,11 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         return cell;
     const QString roundTrip = figure(Figure::RoundTrip, one.now[Figure::RoundTrip]);
     if (state.link.isRemote) {
-        cell.second = tr("%1 from here").arg(roundTrip);
-        cell.toolTip = tr("This time includes your connection to the cluster, which takes at least %1.")
+        cell.toolTip = tr("%1 from here").arg(roundTrip) + u'\n' +
+                       tr("This time includes your connection to the cluster, which takes at least %1.")
                            .arg(figure(Figure::RoundTrip, state.link.roundTrip / 1'000.0));
     } else {
-        cell.second = tr("responds in %1").arg(roundTrip);
+        cell.toolTip = tr("responds in %1").arg(roundTrip);
     }
     return cell;
 }
@@ -242,11 +240,8 @@ ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
         return {.text = shortName(other.version)};
     case MemberColumn::Revision:
         return {.text = formatNumber(other.position.value), .tone = Tone::Error};
-    case MemberColumn::Applied:
-        return {.text = other.appliedIndex > 0 ? formatNumber(other.appliedIndex) : QString()};
     case MemberColumn::Database:
-        return {.text =
-                    other.databaseSize > 0 ? tr("total %1").arg(formatSize(other.databaseSize)) : QString()};
+        return {.text = other.databaseSize > 0 ? formatSize(other.databaseSize) : QString()};
     default:
         return {};
     }
@@ -255,20 +250,22 @@ ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
 ListCell MemberText::database(const ClusterState &state, const MemberState &one)
 {
     using enum Figure;
-    QStringList parts;
-    for (const Alarm &alarm : state.alarms) {
-        if (alarm.memberId == one.member.id)
-            parts += shortName(alarm.kind);
-    }
     const double filled = one.now[DatabaseSize] / one.now[Quota];
-    const bool isAlarming = !parts.isEmpty() || filled > alertLimits::quotaShare;
+    const bool isAlarming =
+        filled > alertLimits::quotaShare || std::ranges::any_of(state.alarms, [&one](const Alarm &alarm) {
+            return alarm.memberId == one.member.id && alarm.kind == "NOSPACE";
+        });
+    QStringList parts;
     for (const auto &[which, words] : {std::pair{DatabaseInUse, tr("%1 in use")},
                                        {DatabaseSize, tr("total %1")},
                                        {Quota, tr("quota %1")}}) {
         if (!qIsNaN(one.now[which]))
             parts += words.arg(figure(which, one.now[which]));
     }
-    ListCell cell{.text = parts.join(tr(" · ")),
+    const QString size =
+        qIsNaN(one.now[DatabaseSize]) ? QString() : figure(DatabaseSize, one.now[DatabaseSize]);
+    ListCell cell{.text = qIsNaN(filled) ? size : tr("%1 of %2").arg(size, figure(Quota, one.now[Quota])),
+                  .toolTip = parts.join(tr(" · ")),
                   .tone = isAlarming ? std::optional(Tone::Error) : std::nullopt};
     if (!qIsNaN(filled)) {
         cell.share = std::fmin(one.now[DatabaseInUse] / one.now[Quota], filled);
@@ -298,8 +295,14 @@ ListCell MemberText::cell(const ClusterState &state, const Health &health, const
             second += tr("connected here");
         if (one.answers() && !one.unreachableUrls.isEmpty())
             second += tr("not reachable at %1").arg(shortName(one.unreachableUrls.first().toUtf8()));
-        second += QString::number(one.member.id, 16);
-        return {.text = name(state, one.member.id), .second = second.join(tr(" · ")), .isBold = true};
+        const QString address = second.join(tr(" · "));
+        return {
+            .text = name(state, one.member.id),
+            .second = address,
+            .toolTip =
+                QStringList{name(state, one.member.id), address, tr("ID %1").arg(one.member.id, 0, 16)}.join(
+                    u'\n'),
+            .isBold = true};
     }
     case Status:
         return status(state, health, one);
@@ -309,12 +312,8 @@ ListCell MemberText::cell(const ClusterState &state, const Health &health, const
         cell.text = one.status ? shortName(one.status->version) : QString();
         break;
     case Revision:
-        cell.text = one.status && !state.isV2 ? formatNumber(one.status->position.value) : QString();
-        cell.tone = toneOf(Health::Kind::Revisions);
-        break;
-    case Applied:
-        cell.text = one.appliedIndex() > 0 ? formatNumber(one.appliedIndex()) : QString();
-        cell.tone = toneOf(Health::Kind::Replication);
+        cell.text = one.status ? formatNumber(one.status->position.value) : QString();
+        cell.tone = toneOf(Health::Kind::Revisions) ? Tone::Error : toneOf(Health::Kind::Replication);
         if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
             cell.second = tr("%1 % replicated").arg(int(*progress * 100));
         else if (one.now[Figure::Behind] > 0)
@@ -351,11 +350,7 @@ Statistics MemberText::certificates(const ClusterState &state, const MemberState
 
 Statistics MemberText::details(const ClusterState &state, const MemberState &one)
 {
-    const ListCell standing = role(state, one);
-    Statistics all{{tr("ID"), QString::number(one.member.id, 16)},
-                   {tr("Role"), standing.second.isEmpty()
-                                    ? standing.text
-                                    : tr("%1, %2").arg(standing.text, standing.second)}};
+    Statistics all{{tr("ID"), QString::number(one.member.id, 16)}, {tr("Role"), role(state, one).text}};
     all.emplace_back(tr("Status"), status(state, Health::of(state), one).text);
     if (one.error)
         all.emplace_back(tr("Last attempt"), errorText(*one.error));

@@ -31,7 +31,7 @@ public:
     /// Says that voters other than `except` do not run, and what helps; empty if all run.
     [[nodiscard]] static QString missingVoters(const ClusterState &state, quint64 except);
 
-    [[nodiscard]] static QList<ListColumn> columns();
+    [[nodiscard]] static QList<ListColumn> columns(bool isV2);
     /// `inUse` is the endpoint of the session.
     [[nodiscard]] static ListCell cell(const ClusterState &state, const Health &health,
                                        const MemberState &one, int column, const QUrl &inUse);
