@@ -4,8 +4,11 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
 
 #include <QAction>
@@ -33,6 +36,10 @@ MemberPage::MemberPage(const ClusterActions &actions)
     m_table->setObjectName(QStringLiteral("memberFigures"));
     m_table->setAccessibleName(tr("Metrics"));
     heading().setAccessibleName(tr("Member"));
+    // Back comes first, as on the other pages that take the place of the board.
+    QHBoxLayout &head = static_cast<FrameRow *>(heading().parentWidget())->parts();
+    head.setContentsMargins(8, 0, 8, 1);
+    head.insertItem(0, head.takeAt(1));
     m_note->setContentsMargins(16, 6, 12, 6);
     m_command->setObjectName(QStringLiteral("memberCommand"));
     m_command->setAccessibleName(tr("Command"));
