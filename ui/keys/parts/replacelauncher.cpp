@@ -65,8 +65,8 @@ void ReplaceLauncher::createPage()
     });
 }
 
-/// Gives the page the search results, the selected rows, or the current folder. Returns false, and says why,
-/// if the results cannot be used.
+/// Gives the page the search results, the selected rows, the selected folder, or else all keys. An open key
+/// limits nothing. Returns false, and says why, if the results cannot be used.
 bool ReplaceLauncher::takeScope()
 {
     const ResultScope results =
@@ -79,8 +79,7 @@ bool ReplaceLauncher::takeScope()
         results.query.isEmpty() ? m_navigator.selection() : searchedKeys(results, m_link.keys());
     if (results.query.isEmpty() && selected.rows <= 1) {
         const KeyTarget target = m_navigator.currentTarget();
-        m_page->setScope(
-            target.isKey() ? parentOf(target.bytes, m_link.keys().index().separator()) : target.bytes, {});
+        m_page->setScope(target.isKey() ? QByteArray() : target.bytes, {});
         return true;
     }
     std::vector<KeyRange> ranges;
