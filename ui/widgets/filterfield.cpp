@@ -5,15 +5,35 @@
 #include "ui/widgets/keyhint.h"
 #include "ui/widgets/palette.h"
 
+#include <QAction>
+#include <QApplication>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QStyle>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
+
 constexpr int filterLensSide = 14;
+
+/// Whether the innermost widget around the focus that handles Ctrl+F also holds `field`.
+bool findLeadsTo(const QWidget &field)
+{
+    const auto finds = [](const QAction *action) {
+        return action->isEnabled() && action->shortcuts().contains(QKeySequence(QKeySequence::Find));
+    };
+    for (const QWidget *around = field.window()->focusWidget(); around; around = around->parentWidget()) {
+        if (around->property(FilterField::takesFindProperty).toBool() ||
+            std::ranges::any_of(around->actions(), finds))
+            return around->isAncestorOf(&field);
+    }
+    return false;
 }
+
+} // namespace
 
 FilterField::FilterField(QWidget *parent)
     : QLineEdit(parent)
@@ -31,6 +51,10 @@ void FilterField::showFindShortcut()
     m_hint = new KeyHint(
         QKeySequence(QKeyCombination(Qt::CTRL, Qt::Key_F)).toString(QKeySequence::NativeText), this);
     m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
+    connect(qApp, &QApplication::focusChanged, this, [this] {
+        if (isVisible())
+            arrange();
+    });
     arrange();
 }
 
@@ -60,7 +84,7 @@ void FilterField::arrange()
     if (m_hint) {
         end -= 2;
         put(*m_hint);
-        m_hint->setVisible(text().isEmpty() &&
+        m_hint->setVisible(text().isEmpty() && findLeadsTo(*this) &&
                            lead + 12 + fontMetrics().horizontalAdvance(placeholderText()) < end);
     }
     const QMargins margins = isRightToLeft() ? QMargins(tail, 0, lead, 0) : QMargins(lead, 0, tail, 0);
@@ -86,7 +110,7 @@ bool FilterField::event(QEvent *event)
             event->accept();
     }
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest ||
-        event->type() == QEvent::LayoutDirectionChange)
+        event->type() == QEvent::LayoutDirectionChange || event->type() == QEvent::Show)
         arrange();
     return QLineEdit::event(event);
 }

@@ -15,7 +15,11 @@ class FilterField : public QLineEdit
 public:
     explicit FilterField(QWidget *parent = nullptr);
 
-    /// Shows at its end that Ctrl+F leads here, while the field is empty and has room.
+    /// Set this property on a widget that handles Ctrl+F in itself without having an action for it.
+    static constexpr const char *takesFindProperty = "takesFind";
+
+    /// Shows at its end that Ctrl+F leads here, while the field is empty and has room, and while that is true
+    /// at the keyboard focus.
     void showFindShortcut();
     /// Keeps room at its end for `controls`, such as the options of a search, and takes them.
     void setControls(QWidget *controls);
