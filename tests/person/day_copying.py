@@ -106,11 +106,13 @@ def copy_a_key_and_go_to_it(me, name):
     me.sees_value("right")
 
 
-def copy_a_key_with_its_button(me):
+def copy_a_key_from_its_menu(me):
     me.has("one", "1")
     me.opens("one")
     me.has("two", "2")
-    me.clicks("Copy Key", "button")
+    me.clicks("More actions for the key", "button")
+    me.sees("Copy Key", "menu item")
+    me.presses("c")
     me.opens("two")
     me.presses("ctrl+l", "ctrl+a", "ctrl+v", "Return")
     me.sees_value("1")

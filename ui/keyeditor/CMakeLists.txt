@@ -20,12 +20,12 @@ etcdscope_room(
   external/externalfile.h
   filebases.cpp
   filebases.h
+  keyfacts.cpp
+  keyfacts.h
   keyfooter.cpp
   keyfooter.h
   keyformat.cpp
   keyformat.h
-  keyheader.cpp
-  keyheader.h
   keymessages.cpp
   keymessages.h
   keypage.cpp
@@ -45,6 +45,8 @@ etcdscope_room(
   objectpanel.h
   popover.cpp
   popover.h
+  remark.cpp
+  remark.h
   savesheet.cpp
   savesheet.h
   targetname.h

@@ -4,20 +4,20 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {
 
 ChangeNote::ChangeNote(OpenKey &key, QWidget *parent)
-    : NoteLine(Glyph::Changes, QStringLiteral("keyChange"), parent)
+    : Remark(QStringLiteral("keyChange"), parent)
     , m_key(key)
 {
-    setContentsMargins(16, 4, 12, 4);
     connect(&key, &OpenKey::opened, this, &ChangeNote::follow);
     connect(&key.keys().stage(), &Stage::changed, this, &ChangeNote::follow);
-    connect(this, &NoteLine::linkClicked, this, [this] {
+    connect(this, &Remark::linkClicked, this, [this] {
         const Api api = m_key.keys().store().api();
-        Workspace::lead(this,
+        Workspace::lead(bar(),
                         m_deletion != 0 ? Destination(ToUndo{m_deletion, api}) : ToStage{m_key.key(), api});
     });
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/noteline.h"
-
 #include <QWidget>
+
+#include "ui/keyeditor/remark.h"
 
 namespace etcdscope {
 
@@ -11,7 +11,7 @@ class OpenKey;
 
 /// Says on the page of a key that a change of it is staged, and leads to Changes. Otherwise, it says that
 /// this program has just deleted the key, and offers Undo.
-class ChangeNote final : public NoteLine
+class ChangeNote final : public Remark
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ChangeNote)

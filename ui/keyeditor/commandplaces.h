@@ -5,6 +5,7 @@
 
 class QAction;
 class QMenu;
+class QToolButton;
 class QWidget;
 
 namespace etcdscope {
@@ -30,12 +31,10 @@ enum class CommandPlace {
     Stage,
     Discard,
     Delete,
-    CopyKey,
     Favorite,
     History,
     ShowTable,
     SaveFile,
-    Export,
     LoadOnDemand,
     ShowValues,
     FitNames,
@@ -55,6 +54,9 @@ public:
     /// Makes one of the KeyMenus for the current target, with the commands of `more` added. The menu deletes
     /// itself when it closes.
     [[nodiscard]] virtual QMenu *makeMenu(QWidget *parent, const QList<CommandPlace> &more) const = 0;
+    /// Makes the "…" button that opens such a menu.
+    [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent,
+                                                      const QList<CommandPlace> &more) const = 0;
 };
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/expirypanel.h"
 
-#include "ui/keyeditor/keyheader.h"
 #include "ui/keyeditor/popover.h"
 #include "ui/text/format.h"
 #include "ui/widgets/flatstyle.h"
@@ -46,11 +45,12 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     , m_keep(new QCheckBox(tr("Keep alive while open"), m_popover))
     , m_newExpiry(new FieldNote(m_field))
     , m_fieldProblem(makeSentences(QStringLiteral("timeToLiveProblem"), m_popover))
-    , m_message(new MessageBar(this))
+    , m_message(new MessageBar(parent))
 {
     setObjectName(QStringLiteral("timeToLive"));
     m_left->setObjectName(QStringLiteral("timeToLiveLeft"));
     m_left->setTextFormat(Qt::PlainText);
+    m_opener->setAccessibleDescription(m_set->text());
     m_opener->setObjectName(QStringLiteral("timeToLiveOpen"));
     setButtonRole(*m_opener, ButtonRole::Link);
     setButtonRole(*m_set, ButtonRole::Main);
@@ -124,15 +124,10 @@ void ExpiryPanel::buildLayout()
     form->addLayout(buttons);
     form->addWidget(m_note);
     orderTabsByLayout(*m_popover);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_message);
-}
-
-void ExpiryPanel::addTo(KeyHeader &header)
-{
-    header.addBesideFacts(m_left);
-    header.addBesideFacts(m_opener);
+    auto *const layout = new QHBoxLayout(this);
+    layout->setContentsMargins(4, 0, 0, 0);
+    layout->addWidget(m_left);
+    layout->addWidget(m_opener);
 }
 
 void ExpiryPanel::open()
@@ -235,8 +230,12 @@ void ExpiryPanel::check()
         (m_field->isEnabled() ? static_cast<QWidget *>(m_field) : m_popover)->setFocus(Qt::OtherFocusReason);
     else if (hasFocus && !refusal.isEmpty() && m_field->isEnabled())
         m_popover->setFocus(Qt::OtherFocusReason);
-    m_opener->setText(now.isRefreshing ? tr("Keeping Alive…") : tr("Set TTL…"));
-    m_opener->setVisible(now.exists && (now.expires || refusal.isEmpty()));
+    m_opener->setText(now.isRefreshing ? tr("Keeping Alive…") : now.expires ? tr("Set TTL…") : tr("no TTL"));
+    m_opener->setVisible(now.exists);
+    m_opener->setEnabled(now.expires || refusal.isEmpty());
+    m_opener->setToolTip(now.expires         ? QString()
+                         : refusal.isEmpty() ? tr("Set TTL…")
+                                             : plainToolTip(refusal));
     m_set->setEnabled(now.exists && notSo.isEmpty());
     m_set->setToolTip(plainToolTip(notSo));
     m_remove->setVisible(now.expires);

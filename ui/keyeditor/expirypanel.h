@@ -20,7 +20,6 @@ class QShowEvent;
 namespace etcdscope {
 
 class FieldNote;
-class KeyHeader;
 class KeySpace;
 class MessageBar;
 class Popover;
@@ -31,16 +30,15 @@ class WriteTarget;
 /// for both APIs. TimeToLivePanel and LeasePanel carry them out. The owner reads the key; the panel only
 /// writes.
 ///
-/// The time left stands in the header of the key, and the controls are in a popover. The widget itself holds
-/// only the messages, which outlast the popover, and has no height without one.
+/// The widget has the time left and a link, for the row of facts. The link opens a popover with the controls.
+/// The page places message(), which outlasts the popover.
 class ExpiryPanel : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ExpiryPanel)
 
 public:
-    /// Puts the time left and the link that opens the popover beside the metadata.
-    void addTo(KeyHeader &header);
+    [[nodiscard]] MessageBar &message() const { return *m_message; }
     /// Opens the popover, with the focus in its field.
     void open();
 
@@ -84,7 +82,6 @@ protected:
 
     [[nodiscard]] Popover &popover() const { return *m_popover; }
     [[nodiscard]] TimeToLiveField &field() const { return *m_field; }
-    [[nodiscard]] MessageBar &message() const { return *m_message; }
 
 private:
     void buildLayout();

@@ -50,6 +50,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     : FrameRow(Kind::Actions, parent)
     , m_key(key)
     , m_editor(&editor)
+    , m_formats(new QHBoxLayout)
     , m_note(new CutLabel(this))
     , m_status(new CutLabel(this))
     , m_secondStatus(new CutLabel(this))
@@ -75,6 +76,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     stage->setObjectName(QStringLiteral("stageButton"));
     parts().addWidget(m_note, 100); // up to the width of its text; the status gets the rest
     parts().addLayout(status, 1);
+    parts().addLayout(m_formats, 1);
     parts().addWidget(revert);
     parts().addWidget(stage);
     parts().addWidget(save);
@@ -121,7 +123,7 @@ void KeyFooter::updateStatus()
         facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
     }
     // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
-    const qsizetype inFirstLine = width() < 52 * fontMetrics().height() ? 2 : facts.size();
+    const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? 2 : facts.size();
     const QString gap(4, u' ');
     m_status->setText(facts.first(inFirstLine).join(gap));
     m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));

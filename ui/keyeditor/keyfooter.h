@@ -33,6 +33,9 @@ public:
     /// Describes another editor from now on. It is borrowed, and the former one still exists.
     void setEditor(ValueEditor &editor);
 
+    /// Where the editors put their format, see ValueEditor::lendControls().
+    [[nodiscard]] QHBoxLayout &formats() const { return *m_formats; }
+
     /// Says for four seconds what just happened. An unsaved edit hides this note.
     void sayPassing(const QString &text);
     /// Forgets the passing note; the next updateNote() shows that.
@@ -62,6 +65,7 @@ private:
     qsizetype m_changed = 0; // 0 = not known
     Call<void> m_counting;
     QTimer m_statusUpdate;
+    QHBoxLayout *m_formats;
     CutLabel *m_note;
     CutLabel *m_status;
     CutLabel *m_secondStatus; // the second line in a narrow footer

@@ -8,6 +8,7 @@
 #include "ui/values/encryptionchooser.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/valueeditor.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/ignoredchecksdialog.h"
 
 #include <QMenu>
@@ -15,11 +16,10 @@
 namespace etcdscope {
 
 KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent)
-    : NoteLine(Glyph::Columns, QStringLiteral("keySlot"), parent)
+    : Remark(QStringLiteral("keySlot"), parent)
     , m_key(key)
 {
-    setContentsMargins(16, 4, 12, 4);
-    connect(this, &NoteLine::linkClicked, &showTable, &QAction::trigger);
+    connect(this, &Remark::linkClicked, &showTable, &QAction::trigger);
     connect(&key, &OpenKey::opened, this, [this] {
         const QByteArray slot = slotOf(m_key.key());
         setText(slot.isEmpty() ? QString()
@@ -49,8 +49,9 @@ void KeyFormat::setEditor(ValueEditor &editor)
             [this] { askForEncryptionFile(m_key.keys().preferences(), *m_editor); });
     connect(&editor, &ValueEditor::formatsRequested, this, [this](QMenu *menu) {
         menu->addAction(tr("Schema and Key Pattern…"), this, &KeyFormat::editRule);
-        menu->addAction(tr("Ignored Checks…"), this,
-                        [this] { IgnoredChecksDialog::open(m_key.keys().preferences(), this); });
+        menu->addAction(tr("Ignored Checks…"), this, [this] {
+            IgnoredChecksDialog::open(m_key.keys().preferences(), bar()->parentWidget());
+        });
     });
 }
 
@@ -71,7 +72,7 @@ void KeyFormat::editRule()
                   u'*';
     // A character set alone suits the other keys better than with the format of this one.
     const Encoding proposed = encoding().isAutomatic() ? m_editor->encoding() : encoding();
-    (new FormatDialog(preferences, key, {pattern, proposed}, parentWidget()))->open();
+    (new FormatDialog(preferences, key, {pattern, proposed}, bar()->parentWidget()))->open();
 }
 
 } // namespace etcdscope

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/values/encoding.h"
-#include "ui/widgets/noteline.h"
+#include "ui/keyeditor/remark.h"
 
 #include <QAction>
 #include <QWidget>
@@ -13,8 +13,8 @@ class OpenKey;
 class ValueEditor;
 
 /// Gives the editor the encoding that the connection's rules have for the open key, and keeps what the user
-/// chooses there. As a line on the page, it leads from a row of a typed table to that table.
-class KeyFormat final : public NoteLine
+/// chooses there. As a notice, it leads from a row of a typed table to that table.
+class KeyFormat final : public Remark
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyFormat)

@@ -12,9 +12,9 @@
 #include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/filebases.h"
+#include "ui/keyeditor/keyfacts.h"
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
-#include "ui/keyeditor/keyheader.h"
 #include "ui/keyeditor/keymessages.h"
 #include "ui/keyeditor/leasenote.h"
 #include "ui/keyeditor/leasepanel.h"
@@ -30,20 +30,23 @@
 #include "ui/values/valuefiles.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
+#include <QBoxLayout>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QPointer>
 #include <QPushButton>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -55,7 +58,10 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
-    , m_header(new KeyHeader(key.keys().index().separator(), this))
+    , m_header(new FrameRow(FrameRow::Kind::Head, this))
+    , m_history(newHeadButton(actions.actionAt(CommandPlace::History), this))
+    , m_title(new KeyLabel(this))
+    , m_facts(new KeyFacts(key.keys(), this))
     , m_message(new MessageBar(this))
     , m_messages(new KeyMessages(key, *m_message, this))
     , m_body(new PageStack(this))
@@ -78,61 +84,23 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     for (QWidget *page : std::initializer_list<QWidget *>{m_cover, m_save, m_notice})
         m_body->addWidget(page);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_header);
-    m_header->addHeadButton(actions.actionAt(CommandPlace::History));
-    m_header->addHeadButton(actions.actionAt(CommandPlace::Favorite))
-        ->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_header->setFeatures(key.features());
-    m_header->useClockOf(key.keys().feed());
-    connect(m_header, &KeyHeader::menuRequested, this, [this](const QPoint &place) {
-        m_actions.makeMenu(this, {CommandPlace::ValueMenu})->popup(place);
-    });
-    connect(m_header, &KeyHeader::copyRequested, actions.actionAt(CommandPlace::CopyKey), &QAction::trigger);
     if (key.features().timeToLive) {
         m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
-        m_timeToLive->addTo(*m_header);
-        layout->addWidget(m_timeToLive);
         connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
     }
     if (link.leases() && !link.leases()->countsDown()) {
         m_leaseNote = new LeaseNote(*link.leases(), this);
-        layout->addWidget(m_leaseNote);
     } else if (link.leaseBoard()) {
         m_lease = new LeasePanel(link, target, this);
-        m_lease->addTo(*m_header);
-        layout->addWidget(m_lease);
         connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
     }
     m_lock = new LockNote(link.lockObserver(), this);
-    layout->addWidget(m_lock);
     m_format = new KeyFormat(key, *m_editor, *actions.actionAt(CommandPlace::ShowTable), this);
-    layout->addWidget(m_format);
-    auto *const object = new ObjectPanel(key, this);
-    m_cover->addTool(object->linkOfSecret());
-    layout->addWidget(object);
     m_links = new AppLinks(key.keys(), this);
     connect(m_links, &AppLinks::appChanged, this, [this] { m_editor->problems().recheckApps(); });
-    layout->addWidget(m_links);
     new AppCompleter(key.keys(), *m_editors, [&key] { return key.key(); });
-    layout->addWidget(new ChangeNote(key, this));
-    auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
-    stale->setContentsMargins(16, 4, 12, 4);
-    layout->addWidget(stale);
-    connect(&link.pulse(), &StorePulse::changed, stale,
-            [stale, &link] { stale->setText(localReadText(link)); });
-    layout->addWidget(m_message);
-    layout->addWidget(m_fileMessage);
-    layout->addWidget(m_refusal);
-    m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
-    layout->addWidget(m_body, 1);
-    layout->addWidget(m_footer);
-
-    orderTabsByLayout(*this);
+    buildLayout(link);
     connectEditor();
-    connect(m_editors, &EditorStack::added, this, [this] { orderTabsByLayout(*this); });
     connect(m_editors, &EditorStack::currentChanged, this, [this] {
         m_editor->disconnect(this);
         m_editor = &m_editors->current();
@@ -191,6 +159,63 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     showKey();
 }
 
+void KeyPage::buildLayout(Link &link)
+{
+    auto *const valueTools = new QWidget(this);
+    auto *const tools = new QHBoxLayout(valueTools);
+    tools->setContentsMargins(4, 0, 4, 0);
+    tools->setSpacing(0);
+    m_cover->lendButton(*tools);
+    connect(m_body, &QStackedWidget::currentChanged, valueTools,
+            [valueTools](int page) { valueTools->setVisible(page == EditorPage); });
+    m_header->setObjectName(QStringLiteral("keyHeader"));
+    m_header->parts().addStretch(0); // for want of tabs
+    m_header->parts().addWidget(valueTools);
+    m_header->parts().addWidget(m_history);
+    m_header->parts().addWidget(m_actions.makeMenuButton(this, {CommandPlace::ValueMenu}));
+
+    m_title->setObjectName(QStringLiteral("keyTitle"));
+    m_title->setSeparator(m_key.keys().index().separator());
+    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
+    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
+    facts->parts().addWidget(m_title);
+    facts->parts().addWidget(m_facts->label(), 1);
+
+    auto *const object = new ObjectPanel(m_key, this);
+    auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
+    connect(&link.pulse(), &StorePulse::changed, stale,
+            [stale, &link] { stale->setText(localReadText(link)); });
+    QList<MessageBar *> notices{m_lock->bar(), m_format->bar(), object->defect(),
+                                (new ChangeNote(m_key, this))->bar(), stale->bar()};
+    if (m_leaseNote)
+        notices += m_leaseNote->bar();
+    for (ExpiryPanel *const expiry : std::initializer_list<ExpiryPanel *>{m_timeToLive, m_lease}) {
+        if (expiry) {
+            facts->parts().addWidget(expiry);
+            notices += &expiry->message();
+        }
+    }
+    notices += {m_message, m_fileMessage, m_refusal};
+    m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
+    framePage(*this, {.header = m_header,
+                      .facts = facts,
+                      .content = newPane({.content = m_body, .footer = object}, this),
+                      .footer = newPane({.facts = m_links, .notices = notices, .content = m_footer}, this)});
+
+    const auto placeControls = [this, tools](ValueEditor &editor) {
+        editor.lendControls(*tools, m_footer->formats());
+        orderTabsByLayout(*this);
+    };
+    placeControls(*m_editor);
+    connect(m_editors, &EditorStack::added, this, placeControls);
+}
+
+void KeyPage::resizeEvent(QResizeEvent *)
+{
+    const bool isNarrow = width() < 42 * fontMetrics().height(); // the tabs need the room
+    m_history->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+}
+
 void KeyPage::loadFile()
 {
     m_files->askLoad();
@@ -216,7 +241,7 @@ void KeyPage::editFormat()
 
 void KeyPage::showKey()
 {
-    if (m_header->key() != m_key.key()) {
+    if (m_title->key() != m_key.key()) {
         m_files->leave();
         m_cover->reset();
         m_refusal->dismiss();
@@ -230,7 +255,7 @@ void KeyPage::showKey()
     } else {
         flush(); // what was typed last is part of the draft that is shown
     }
-    m_header->setKey(m_key.key());
+    m_title->setKey(m_key.key());
     m_links->setKey(m_key.key());
     const OpenKey::State state = m_key.state();
     coverSecret();
@@ -321,7 +346,8 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 {
     auto *const bar = new MessageBar(this);
     bar->setObjectName(name);
-    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_refusal), bar);
+    auto *const notices = static_cast<QBoxLayout *>(m_refusal->parentWidget()->layout());
+    notices->insertWidget(notices->indexOf(m_refusal), bar);
     orderTabsByLayout(*this);
     return bar;
 }
@@ -356,7 +382,7 @@ void KeyPage::showFacts()
                                                                           : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");
-    m_header->setFacts(m_key.current(), words);
+    m_facts->setFacts(m_key.current(), words);
     if (state == OpenKey::State::Failed || (state == OpenKey::State::Absent && !m_key.hasValue()))
         showNotice(); // the rights of the user, or the end of the lease, may be known by now
     if (m_timeToLive)
@@ -590,8 +616,6 @@ void KeyPage::updateFooter()
 {
     const bool editing = m_body->currentIndex() == EditorPage;
     m_footer->setVisible(editing);
-    // The diff names the revision and the sizes itself, and needs the room.
-    m_header->setFactsVisible(m_body->currentIndex() != SavePage);
     m_footer->updateNote();
     updateRefusals();
 }

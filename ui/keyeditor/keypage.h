@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QStackedWidget;
+class QToolButton;
 
 namespace etcdscope {
 
@@ -15,9 +16,11 @@ class AppLinks;
 class CommandPlaces;
 class EditorStack;
 class EmptyView;
+class FrameRow;
+class KeyFacts;
 class KeyFooter;
 class KeyFormat;
-class KeyHeader;
+class KeyLabel;
 class KeyMessages;
 class LeaseNote;
 class LeasePanel;
@@ -33,8 +36,9 @@ class ValueFiles;
 class WriteTarget;
 struct WriteOutcome;
 
-/// Shows the open key: its head, its value in an editor, and the outcome of edits and saves. OpenKey has all
-/// state. The page shows that state and passes on what the person does.
+/// Shows the open key: its facts, its value in an editor, and the outcome of edits and saves. OpenKey has all
+/// state. The page shows that state and passes on what the person does. Its notices are below the value, so
+/// that none moves the text under the cursor.
 class KeyPage final : public QWidget
 {
     Q_OBJECT
@@ -57,6 +61,8 @@ public:
     KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
             QWidget *parent = nullptr);
 
+    /// The owner puts the key tabs at its start.
+    [[nodiscard]] FrameRow &header() const { return *m_header; }
     [[nodiscard]] const Refusals &refusals() const { return m_refusals; }
     /// Shows the change and asks the person to confirm the save. A conflict leads to Resolve Conflicts.
     void startSave();
@@ -84,7 +90,7 @@ public:
     void setPreviewKey(const QByteArray &key);
     /// The tab of this key was closed. Its draft stays.
     void releaseEditor(const QByteArray &key);
-    /// Adds a bar above the value, for the messages of another feature. The page owns it.
+    /// Adds a notice, for the messages of another feature. The page owns it.
     [[nodiscard]] MessageBar *addMessageBar(const QString &name);
     /// Also shows the values of a Secret, unless `unmasks` is false.
     void focusValue(bool unmasks = true);
@@ -107,9 +113,11 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     enum Page { EditorPage, SavePage, NoticePage };
+    void buildLayout(Link &link);
     void showKey();
     void openEditor();
     void connectEditor();
@@ -141,7 +149,10 @@ private:
     bool m_isResolving = false;
     bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
-    KeyHeader *m_header;
+    FrameRow *m_header;
+    QToolButton *m_history;
+    KeyLabel *m_title;
+    KeyFacts *m_facts;
     TimeToLivePanel *m_timeToLive = nullptr; // where keys have one
     LeasePanel *m_lease = nullptr;           // where keys have leases
     LeaseNote *m_leaseNote = nullptr;        // in place of m_lease, in a snapshot

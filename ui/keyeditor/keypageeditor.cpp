@@ -8,10 +8,10 @@
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
-#include "ui/keyeditor/keyheader.h"
 #include "ui/keyeditor/keymessages.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QAction>
@@ -53,7 +53,7 @@ void KeyPage::connectEditor()
 void KeyPage::openEditor()
 {
     const bool isKnown = m_editors->showEditor(m_key.key());
-    m_editor->setAccessibleName(m_header->spokenKey());
+    m_editor->setAccessibleName(m_title->accessibleName());
     const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible();
     if (takesFocus) {
         // Orca is silent about a text whose cursor has moved before it got the focus.

@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -175,7 +176,8 @@ void KeyTabBar::describe(int index)
 QSize KeyTabBar::tabSizeHint(int index) const
 {
     const int text = fontMetrics().size(Qt::TextShowMnemonic, tabText(index)).width();
-    return {text + tabPadding + tabCloseSide + 10, std::max(30, fontMetrics().height() + 12)};
+    return {text + tabPadding + tabCloseSide + 10,
+            FrameRow::heightOf(FrameRow::Kind::Head, parentWidget()->fontMetrics())};
 }
 
 QSize KeyTabBar::minimumSizeHint() const

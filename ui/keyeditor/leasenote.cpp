@@ -2,6 +2,7 @@
 #include "ui/keyeditor/leasenote.h"
 
 #include "ui/text/storetext.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/workspace.h"
 
 #include <utility>
@@ -9,11 +10,10 @@
 namespace etcdscope {
 
 LeaseNote::LeaseNote(Leases &leases, QWidget *parent)
-    : NoteLine(Glyph::Clock, QStringLiteral("keyLease"), parent)
+    : Remark(QStringLiteral("keyLease"), parent)
     , m_leases(leases)
 {
-    setContentsMargins(16, 4, 12, 4);
-    connect(this, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLease{m_id}); });
+    connect(this, &Remark::linkClicked, this, [this] { Workspace::lead(bar(), ToLease{m_id}); });
 }
 
 void LeaseNote::setLease(qint64 id)

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "core/store/leases.h"
-#include "ui/widgets/noteline.h"
+#include "ui/keyeditor/remark.h"
 
 namespace etcdscope {
 
 /// Names the lease of a key in a snapshot, where no time runs and nothing can be changed. Hidden for a key
 /// without a lease.
-class LeaseNote final : public NoteLine
+class LeaseNote final : public Remark
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LeaseNote)

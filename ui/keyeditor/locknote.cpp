@@ -3,16 +3,16 @@
 
 #include "core/coordination/lockobserver.h"
 #include "core/store/lockrecipe.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {
 
 LockNote::LockNote(const LockObserver *locks, QWidget *parent)
-    : NoteLine(Glyph::Locked, QStringLiteral("keyLock"), parent)
+    : Remark(QStringLiteral("keyLock"), parent)
     , m_locks(locks)
 {
-    setContentsMargins(16, 4, 12, 4);
-    connect(this, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLock{m_id}); });
+    connect(this, &Remark::linkClicked, this, [this] { Workspace::lead(bar(), ToLock{m_id}); });
 }
 
 void LockNote::setEntry(const std::optional<Entry> &entry)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/store/entry.h"
-#include "ui/widgets/noteline.h"
+#include "ui/keyeditor/remark.h"
 
 #include <QWidget>
 
@@ -13,7 +13,7 @@ namespace etcdscope {
 class LockObserver;
 
 /// Says that the open key belongs to a lock or an election, and leads there. Hidden for other keys.
-class LockNote final : public NoteLine
+class LockNote final : public Remark
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LockNote)

@@ -6,10 +6,10 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
+#include "ui/keyeditor/remark.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/workspace.h"
 
@@ -30,45 +30,33 @@ constexpr int maxOwnerLinkWidth = 320;
 ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
-    , m_relations(new QWidget(this))
-    , m_ownerLink(new QPushButton(m_relations))
-    , m_ownerText(new CutLabel(m_relations))
-    , m_owned(new QPushButton(tr("Show Dependents"), m_relations))
-    , m_ownedBySecret(new QPushButton(m_owned->text(), this))
-    , m_defect(new NoteLine(Glyph::Warning, QStringLiteral("objectDefect"), this))
+    , m_ownerLink(new QPushButton(this))
+    , m_ownerText(new CutLabel(this))
+    , m_owned(new QPushButton(tr("Show Dependents"), this))
+    , m_defect(new Remark(QStringLiteral("objectDefect"), parent, Severity::Warning))
 {
     setObjectName(QStringLiteral("objectPanel"));
     m_ownerLink->setObjectName(QStringLiteral("objectOwnerLink"));
     m_ownerText->setObjectName(QStringLiteral("objectOwner"));
     m_owned->setObjectName(QStringLiteral("objectOwned"));
     m_owned->setToolTip(tr("Finds the objects with an ownerReference to this one."));
-    m_ownedBySecret->setObjectName(QStringLiteral("secretOwned"));
-    m_ownedBySecret->setToolTip(m_owned->toolTip());
-    m_ownedBySecret->hide();
-    for (QPushButton *const link : {m_ownerLink, m_owned, m_ownedBySecret}) {
+    for (QPushButton *const link : {m_ownerLink, m_owned}) {
         setButtonRole(*link, ButtonRole::Link);
         link->setAutoDefault(false);
     }
     m_ownerLink->setMinimumWidth(1); // a long name must not widen the page
-    auto *const row = new QHBoxLayout(m_relations);
+    auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(16, 2, 12, 2);
     row->addWidget(m_ownerLink);
     row->addWidget(m_ownerText, 1);
     row->addWidget(m_owned);
-    m_defect->setContentsMargins(16, 4, 12, 4);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_relations);
-    layout->addWidget(m_defect);
-    m_relations->hide();
+    hide();
 
     connect(m_ownerLink, &QPushButton::clicked, this, &ObjectPanel::goToOwner);
     connect(m_owned, &QPushButton::clicked, this, [this] {
         if (m_object)
             Workspace::lead(this, ToResults{ownedObjectsQuery(*m_object), m_key.keys().store().api()});
     });
-    connect(m_ownedBySecret, &QPushButton::clicked, m_owned, &QPushButton::click);
     connect(&key, &OpenKey::opened, this, &ObjectPanel::followKey);
     connect(&key, &OpenKey::factsChanged, this, &ObjectPanel::followKey);
     connect(&key.keys().preferences(), &Preferences::changed, this, &ObjectPanel::followKey);
@@ -87,6 +75,11 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, scheduleRecheck);
 }
 
+MessageBar *ObjectPanel::defect() const
+{
+    return m_defect->bar();
+}
+
 void ObjectPanel::followKey()
 {
     if (m_key.key() != m_shownKey) {
@@ -99,7 +92,7 @@ void ObjectPanel::followKey()
         m_defect->setText({});
         showOwners();
     }
-    // The lines keep their room meanwhile, so that the value does not jump from one object to the next.
+    // The line stays meanwhile, so that it does not flicker from one object to the next.
     if (m_key.state() == OpenKey::State::Reading)
         return;
     const QByteArray value = m_key.current() ? m_key.current()->value : QByteArray();
@@ -122,11 +115,7 @@ void ObjectPanel::present(const std::optional<PlacedObject> &object)
 {
     m_object = object;
     m_reading.cancel();
-    const bool hasUid = object && !object->head.uid.isEmpty();
-    const bool isSecret = hasUid && object->head.kind == "Secret" && object->head.apiVersion == "v1";
-    m_owned->setVisible(!isSecret);
-    m_ownedBySecret->setVisible(isSecret);
-    m_relations->setVisible(hasUid && (!isSecret || !object->head.owners.empty()));
+    setVisible(object && !object->head.uid.isEmpty());
     // The editor names any other defect, because it cannot decode the value.
     const std::optional<ObjectDefect> defect = object ? object->head.defect : std::nullopt;
     m_defect->setText(defect && defect->kind == ObjectDefect::Kind::InvalidQuantity

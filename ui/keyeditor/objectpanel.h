@@ -18,12 +18,12 @@ class QPushButton;
 namespace etcdscope {
 
 class CutLabel;
-class NoteLine;
+class MessageBar;
 class OpenKey;
+class Remark;
 
-/// The lines above the value of a stored Kubernetes object: its owners, a link to what it owns, and a
-/// quantity that breaks it. It is empty for any other value. It follows the key, the owners and the
-/// encryption keys.
+/// The line below the value of a stored Kubernetes object: its owners, and a link to what it owns. It is
+/// hidden for any other value. It follows the key, the owners and the encryption keys.
 class ObjectPanel final : public QWidget
 {
     Q_OBJECT
@@ -33,8 +33,8 @@ public:
     /// `key` is borrowed.
     ObjectPanel(OpenKey &key, QWidget *parent);
 
-    /// The link to what a Secret owns. The caller puts it into the row of Show Values, which saves a row.
-    [[nodiscard]] QPushButton *linkOfSecret() const { return m_ownedBySecret; }
+    /// Names a quantity that breaks the object. The caller places it.
+    [[nodiscard]] MessageBar *defect() const;
 
 private:
     void followKey();
@@ -47,12 +47,10 @@ private:
     [[nodiscard]] static QString ownerText(const ObjectOwner &owner);
 
     OpenKey &m_key;
-    QWidget *m_relations;
     QPushButton *m_ownerLink;
     CutLabel *m_ownerText;
     QPushButton *m_owned;
-    QPushButton *m_ownedBySecret;
-    NoteLine *m_defect;
+    Remark *m_defect;
 
     // What is shown was read from these.
     QByteArray m_shownKey;

@@ -24,6 +24,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/recoveredkeys.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -44,6 +45,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -70,6 +72,7 @@ KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &ta
     , m_target(target)
     , m_snapshot(snapshot)
     , m_matching(matching)
+    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_title(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
     , m_slider(new VersionSlider(m_versions, this))
@@ -129,42 +132,49 @@ void KeyHistoryPage::buildLayout()
     m_travel->setVisible(m_key.features().history);
     setButtonRole(*m_travel, ButtonRole::Link);
     setButtonRole(*m_restore, ButtonRole::Main);
-    const auto row = [this](FrameRow::Kind kind, const QList<QWidget *> &parts) {
-        auto *const made = new FrameRow(kind, this);
-        for (QWidget *const part : parts)
-            made->parts().addWidget(part, part == parts.first());
-        return made;
-    };
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
     const std::shared_ptr<const MemberFiles> files = memberFilesOf(m_snapshot);
-    QList<QWidget *> head{m_title, new FullWidthButton(this),
-                          newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })};
+    QHBoxLayout &head = m_header->parts();
+    head.addStretch(0); // for want of tabs
+    QWidget *const version = m_view->lendControls(head);
     if (files)
-        head.insert(1, m_copy);
-    layout->addWidget(row(FrameRow::Kind::Head, head));
-    layout->addWidget(row(FrameRow::Kind::Second, {m_facts, m_travel}));
-    layout->addWidget(m_slider);
-    layout->addWidget(m_note);
-    layout->addWidget(m_view, 1);
-    layout->addWidget(m_leaseEffect);
+        head.addWidget(m_copy);
+    head.addWidget(new FullWidthButton(this));
+    head.addWidget(newButton(tr("Back to Value"), "historyBack", [this] { emit left(); }));
+    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
+    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
+    facts->parts().addWidget(m_title);
+    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_facts->setMinimumWidth(12 * fontMetrics().height());
+    facts->parts().addWidget(m_facts, 1);
+    facts->parts().addWidget(m_travel);
     m_question->setObjectName(QStringLiteral("historyQuestion"));
-    layout->addWidget(m_question);
+
+    // The notes differ from version to version. Here they move neither the diff's first line nor the slider.
+    QList<QWidget *> parts{m_view, m_note, m_leaseEffect, m_question, version, m_slider};
+    QWidget *footer = nullptr;
     if (files) { // nothing is restored into files, but into a cluster
         for (QWidget *const unused : QList<QWidget *>{m_effect, m_stage, m_restore})
             unused->hide();
         m_request = new NoteLine(Glyph::History, QStringLiteral("historyRequest"), this);
         m_request->setContentsMargins(m_note->contentsMargins());
-        layout->insertWidget(layout->indexOf(m_note), m_request);
+        parts.insert(1, m_request);
         connect(m_request, &NoteLine::linkClicked, this,
                 [this] { Workspace::lead(this, ToWalEntry{m_log->stepOf(*chosen())->row}); });
-        m_recovered =
+        footer = m_recovered =
             new RecoveredKeysBar(m_openTabs, QStringLiteral("historyRecovered"), files->clusterId, this);
-        layout->addWidget(m_recovered);
     } else {
-        layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
+        auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
+        for (QWidget *const part : QList<QWidget *>{m_effect, m_copy, m_stage, m_restore})
+            buttons->parts().addWidget(part, part == m_effect);
+        footer = buttons;
     }
+    auto *const content = new QWidget(this);
+    auto *const column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (QWidget *const part : std::as_const(parts))
+        column->addWidget(part, part == m_view);
+    framePage(*this, {.header = m_header, .facts = facts, .content = content, .footer = footer});
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_slider);
 }
@@ -317,8 +327,7 @@ void KeyHistoryPage::showSummary()
     for (const KeyVersion &one : m_versions)
         counts[size_t(one.source)] +=
             one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion && !one.isVoid;
-    QList<Fact> facts{{QStringLiteral("%1"), tr("History")},
-                      {m_key.features().changes ? tr("versions: %1 in the cluster")
+    QList<Fact> facts{{m_key.features().changes ? tr("versions: %1 in the cluster")
                        : m_log                  ? tr("versions: %1 in the database")
                                                 : tr("versions: %1 in the snapshot"),
                        formatNumber(counts[0])}};

@@ -20,6 +20,7 @@ class QShowEvent;
 namespace etcdscope {
 
 class FactsLabel;
+class FrameRow;
 class KeyLabel;
 class LogHistory;
 class NoteLine;
@@ -46,6 +47,9 @@ public:
     KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot,
                    OutcomeMatching *matching, QWidget *parent);
     ~KeyHistoryPage() override;
+
+    /// The owner puts the key tabs at its start.
+    [[nodiscard]] FrameRow &header() const { return *m_header; }
 
     /// Begins anew, with the key that is open now.
     void present();
@@ -98,6 +102,7 @@ private:
     std::unique_ptr<KeyHistory> m_history;
     std::unique_ptr<LogHistory> m_log; // only in a data directory
     std::vector<KeyVersion> m_versions;
+    FrameRow *m_header;
     KeyLabel *m_title;
     FactsLabel *m_facts;
     VersionSlider *m_slider;

@@ -12,6 +12,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/filterfield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
@@ -73,6 +74,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     connect(&present.apply(), &StageApply::finished, this, [this] { choose(m_revision, 0); });
     connect(m_number, &QLineEdit::returnPressed, this, &TimeTravelPage::takeTyped);
     connect(m_back, &BackToResults::clicked, this, &TimeTravelPage::backToResults);
+    setProperty(FilterField::takesFindProperty, true);
     auto *const find = new QShortcut(this);
     find->setKeys({QKeySequence(QKeySequence::Find), QKeySequence(Qt::CTRL | Qt::Key_L)});
     find->setContext(Qt::WidgetWithChildrenShortcut);
@@ -122,7 +124,7 @@ void TimeTravelPage::buildLayout()
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{head, m_slider, m_message, m_back, sides, m_outdated})
+    for (QWidget *const part : QList<QWidget *>{head, m_back, sides, m_outdated, m_message, m_slider})
         layout->addWidget(part, part == sides);
     setFirstFocus(*this, m_slider);
 }

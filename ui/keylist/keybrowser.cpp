@@ -165,6 +165,11 @@ void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
     m_head->addWidget(m_listButtons);
 }
 
+void KeyBrowser::setApiSwitch(QWidget &choice)
+{
+    m_head->insertWidget(0, &choice);
+}
+
 void KeyBrowser::connectApps(KeySpace *present)
 {
     Apps &apps = Apps::of(m_keys);

@@ -71,6 +71,8 @@ public:
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.
     void setHeadActions(QAction &create, const QList<QAction *> &more);
+    /// Puts the choice of the API before the field, and owns it until another browser takes it.
+    void setApiSwitch(QWidget &choice);
     [[nodiscard]] KeyTarget currentTarget() const;
     /// All selected rows. Of more than 10,000 results only the number is given.
     [[nodiscard]] SelectedKeys selection() const;

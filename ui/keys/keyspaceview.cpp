@@ -33,13 +33,13 @@
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QHeaderView>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -95,26 +95,16 @@ KeySpaceView::~KeySpaceView()
 void KeySpaceView::buildLayout(ActionRegistry &registry)
 {
     auto *const right = new QWidget(this);
-    auto *const column = new QVBoxLayout(right);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
     auto *const back = new BackToResults(right);
-    column->addWidget(back);
-    column->addWidget(reasonBar(registry, "keyReason", right));
-    column->addWidget(m_panel, 1);
+    framePage(*right,
+              {.header = back, .content = m_panel, .footer = reasonBar(registry, "keyReason", right)});
     auto *const left = new QWidget(this);
-    auto *const list = new QVBoxLayout(left);
-    list->setContentsMargins(0, 0, 0, 0);
-    list->setSpacing(0);
-    list->addWidget(reasonBar(registry, "listReason", left));
-    list->addWidget(m_browser, 1);
+    framePage(*left, {.content = m_browser, .footer = reasonBar(registry, "listReason", left)});
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
     connect(m_parts, &ListAndPage::coversListChanged, back,
             [this, back] { back->setVisible(m_parts->coversList()); });
     connect(back, &BackToResults::clicked, this, [this] { m_navigator->focusList(); });
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_parts);
+    framePage(*this, {.content = m_parts});
 }
 
 void KeySpaceView::makeHelpers(OpenTabs &openTabs)

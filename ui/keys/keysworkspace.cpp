@@ -16,16 +16,17 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/restoredtree.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QJsonArray>
+#include <QKeyEvent>
+#include <QLayout>
 #include <QMenu>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <memory>
@@ -36,20 +37,15 @@ namespace etcdscope {
 KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
     : Workspace(parent)
     , m_tab(tab)
-    , m_head(new FrameRow(FrameRow::Kind::Tools, this))
-    , m_api(new ApiSwitch(tab.session, QStringLiteral("keysApi"), m_head))
+    , m_api(new ApiSwitch(tab.session, QStringLiteral("keysApi"), this))
     , m_stack(new PageStack(this))
 {
     setObjectName(QStringLiteral("keysWorkspace"));
-    m_head->parts().setContentsMargins(12, 0, 8, 1);
-    m_head->parts().addWidget(m_api);
-    m_head->parts().addStretch();
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_head);
-    layout->addWidget(m_stack);
+    framePage(*this, {.content = m_stack});
     addJoined();
+    openView().browser().setApiSwitch(*m_api);
+    if (parent)
+        parent->installEventFilter(this);
     m_restoreNamespace = tab.actions.add(
         this, {.id = "keys.restoreNamespace",
                .text = tr("Restore Namespace…"),
@@ -69,6 +65,20 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
 }
 
 KeysWorkspace::~KeysWorkspace() = default;
+
+/// Ctrl+L works on every page of the tab. A second shortcut for the whole tab would be ambiguous within this
+/// page, so the key is taken only when nothing else has wanted it.
+bool KeysWorkspace::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress)
+        return false;
+    auto *const goTo =
+        openView().findChild<QAction *>(QStringLiteral("keys.goto"), Qt::FindDirectChildrenOnly);
+    if (goTo->shortcut() != QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination()))
+        return false;
+    goTo->trigger(); // the window turns to the page of a chosen action
+    return true;
+}
 
 QString KeysWorkspace::title() const
 {
@@ -310,7 +320,6 @@ void KeysWorkspace::add(Link &link)
         connect(&m_tab.observers.apiServerPrefixes(link.keys()), &ApiServerPrefixes::changed, this,
                 &KeysWorkspace::offerNamespaces);
     connect(&link.keys().feed(), &LiveFeed::stateChanged, this, &KeysWorkspace::openWhereKeysAre);
-    m_head->setVisible(m_views.size() > 1);
     if (m_views.size() == 1)
         return;
     added->takeLayout(openView());
@@ -354,8 +363,13 @@ void KeysWorkspace::open(int number)
     KeySpaceView &next = *m_views[size_t(number)];
     if (&before != &next) {
         next.takeLayout(before);
+        const bool isOnSwitch = m_api->isAncestorOf(window()->focusWidget());
         m_stack->setCurrentWidget(&next);
-        m_api->setCurrentIndex(number);
+        m_api->setCurrentIndex(number); // first: when it is shown again, it follows the session's choice
+        next.browser().setApiSwitch(*m_api);
+        m_api->show();
+        if (isOnSwitch)
+            m_api->setFocus(Qt::OtherFocusReason);
         emit frontChanged();
     }
 }

@@ -16,7 +16,6 @@ class QStackedWidget;
 namespace etcdscope {
 
 class ApiSwitch;
-class FrameRow;
 class KeySpace;
 class KeySpaceView;
 class Link;
@@ -63,6 +62,9 @@ public:
     void goToKey(const QByteArray &key);
     [[nodiscard]] const OpenKey &current() const;
 
+protected:
+    bool eventFilter(QObject *tab, QEvent *event) override;
+
 private:
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
@@ -78,8 +80,7 @@ private:
     void open(int number);
 
     const TabContext m_tab;
-    FrameRow *m_head;
-    ApiSwitch *m_api;
+    ApiSwitch *m_api; // in the header of the open view
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
     TimeTravelPage *m_past = nullptr;      // in place of m_stack; null = the present is shown

@@ -125,9 +125,10 @@ bool KeyTreeView::expandAllBelow()
     return waiting.empty();
 }
 
-void KeyTreeView::collapseAllBelow()
+void KeyTreeView::collapseAll(const QModelIndex &top)
 {
-    const std::vector<DirectoryId> open = m_rows.openBelow(m_model.directoryAt(currentIndex()));
+    const std::vector<DirectoryId> open =
+        m_rows.openBelow(top.isValid() ? m_model.directoryAt(top) : rootDirectory);
     for (auto directory = open.crbegin(); directory != open.crend(); ++directory) {
         if (*directory != rootDirectory)
             setExpanded(m_model.indexOfRow(m_rows.placeOf(*directory)), false);

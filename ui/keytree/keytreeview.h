@@ -54,7 +54,9 @@ public:
     bool expandAllBelow();
     /// The prefixes of those that are open, outer ones first, at most so many.
     [[nodiscard]] QByteArrayList openDirectories(qsizetype most) const;
-    void collapseAllBelow();
+    void collapseAllBelow() { collapseAll(currentIndex()); }
+    /// Closes a directory and all below it; by default the whole tree.
+    void collapseAll(const QModelIndex &top = {});
     /// Whether a directory that holds nothing but one directory shares a line with it; false at first. Switch
     /// this on when all keys are there, so that few lines change afterwards.
     void setJoinsDirectories(bool joins);

@@ -39,6 +39,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     , m_keys(keys)
     , m_isEditable(!isPast && keys.store().features().changes)
     , m_stager(keys)
+    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_facts(new FactsLabel(this))
     , m_filter(new QueryField(this))
     , m_tables(new MenuButton(
@@ -122,26 +123,38 @@ void AppPanel::buildLayout()
     m_filter->setObjectName(QStringLiteral("appFilter"));
     m_filter->setAccessibleName(tr("Search rows"));
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
-    m_filter->setMaximumWidth(560);
     m_problems->setContentsMargins(16, 4, 12, 4);
     m_stagedProblems->setVisible(m_isEditable);
     for (NoteLine *const note : {m_note, m_staged})
         note->setContentsMargins(16, 3, 12, 3);
-    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
-    facts->parts().addWidget(m_facts, 1);
-    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
-    tools->parts().addWidget(m_filter, 100);
-    tools->parts().addStretch(1);
-    tools->parts().addWidget(m_tables);
+    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_facts->setMinimumWidth(6 * fontMetrics().height());
+    m_tables->setFixedHeight(FrameRow::heightOf(FrameRow::Kind::Second, fontMetrics()) - 1);
+    auto *const facts = new QHBoxLayout(new QWidget(this));
+    facts->setContentsMargins(0, 0, 0, 0);
+    facts->addWidget(m_facts, 1);
+    facts->addWidget(m_tables);
+    m_header->parts().addWidget(m_filter, 2);
+    m_header->parts().addWidget(facts->parentWidget(), 3);
     auto *const head = new FrameRow(FrameRow::Kind::Second, this);
     head->parts().addWidget(plainLabel(tr("Problems"), this));
     m_problemsHead = head;
     auto *const column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{facts, tools, m_message, m_view, m_note, head, m_problems,
-                                                m_staged, m_stagedProblems})
+    for (QWidget *const part :
+         QList<QWidget *>{m_header, m_view, m_message, m_note, head, m_problems, m_staged, m_stagedProblems})
         column->addWidget(part, part == m_view ? 1 : 0);
+}
+
+void AppPanel::lendControls()
+{
+    m_header->hide();
+}
+
+QWidget &AppPanel::facts() const
+{
+    return *m_facts->parentWidget();
 }
 
 void AppPanel::addCommands()

@@ -13,6 +13,7 @@ namespace etcdscope {
 class AppReader;
 class AppTableModel;
 class FactsLabel;
+class FrameRow;
 class MenuButton;
 class MessageBar;
 class NoteLine;
@@ -37,6 +38,10 @@ public:
     void open(const QByteArray &folder);
     /// "Traefik Routers"; empty if the folder has no table.
     [[nodiscard]] QString title() const;
+    /// Replaces the rows above the table: the caller places filter() and facts() itself.
+    void lendControls();
+    [[nodiscard]] QueryField &filter() const { return *m_filter; }
+    [[nodiscard]] QWidget &facts() const;
     void focusFilter();
     /// The key or the folder of the current row if the keyboard is in the table; otherwise empty.
     [[nodiscard]] QByteArray focusedRow() const;
@@ -73,6 +78,7 @@ private:
     AppTable::Source m_source;    // only what the user has chosen
     QPointer<AppReader> m_reader; // while the panel is visible
     RowStager m_stager;
+    FrameRow *m_header;
     FactsLabel *m_facts;
     QueryField *m_filter;
     MenuButton *m_tables;

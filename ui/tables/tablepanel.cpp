@@ -100,7 +100,6 @@ void TablePanel::buildLayout()
     auto *const column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_tools);
     column->addWidget(m_line);
     column->addWidget(halves, 1);
     for (NoteLine *const note :
@@ -170,8 +169,17 @@ void TablePanel::connectParts()
         Workspace::lead(this, ToResults{query, m_keys.store().api()});
     });
     connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
-    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
+    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft}) {
         connect(m_sheets, signal, m_actions, &TableActions::refresh);
+        // The tools lie outside of the sheets. Queued, so that the sheet has the focus by then.
+        connect(
+            m_sheets, signal, m_tools,
+            [this] {
+                m_tools->setEnabled(!m_sheets->sheet());
+                m_tools->choices().setEnabled(m_tools->isEnabled());
+            },
+            Qt::QueuedConnection);
+    }
     connect(m_progress, &NoteLine::linkClicked, this, [this, focusRows] {
         focusRows();
         std::function<void()>{m_progressLink}();

@@ -50,6 +50,8 @@ public:
     /// nothing while the table is hidden or has no filter.
     [[nodiscard]] bool exportMatches();
     [[nodiscard]] const FolderTable &table() const { return m_table; }
+    /// The owner places these.
+    [[nodiscard]] TableTools &tools() const { return *m_tools; }
     [[nodiscard]] TableActions &rowActions() const { return *m_actions; }
 
 signals:

@@ -9,14 +9,10 @@
 #include "ui/text/keytext.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/formatmenu.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 
 #include <QHBoxLayout>
 #include <QList>
-#include <QResizeEvent>
-#include <QSizePolicy>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -24,8 +20,7 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     : QWidget(parent)
     , m_table(table)
     , m_preferences(preferences)
-    , m_first(new FrameRow(FrameRow::Kind::Tools, this))
-    , m_second(new FrameRow(FrameRow::Kind::Section, this))
+    , m_choices(new QWidget(parent))
     , m_filter(new QueryField(this))
     , m_keyType(new MenuButton(
           QStringLiteral("tableKeyType"), [this](QMenu &menu) { fillKeyTypes(menu); }, this))
@@ -39,24 +34,18 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_filter->setToolTip(tr("Searches names and decoded values. Conditions work as in Keys."));
     m_filter->setMinimumWidth(100);
-    m_filter->setMaximumWidth(560);
     m_columns->setWords(tr("Columns"));
-    m_first->parts().addWidget(m_filter, 100);
-    m_first->parts().addWidget(m_filter->makeStar(preferences, this));
-    m_first->parts().addStretch(1);
+    auto *const search = new QHBoxLayout(this);
+    search->setContentsMargins(0, 0, 0, 0);
+    search->setSpacing(4);
+    search->addWidget(m_filter, 1);
+    search->addWidget(m_filter->makeStar(preferences, this));
+    auto *const choices = new QHBoxLayout(m_choices);
+    choices->setContentsMargins(0, 0, 0, 0);
     for (QWidget *const button : {m_keyType, m_format, m_columns})
-        m_first->parts().addWidget(button);
-    m_second->parts().addStretch(1);
-    m_second->hide();
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_first);
-    column->addWidget(m_second);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+        choices->addWidget(button);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         m_table.setQuery({m_filter->query().text(), m_table.query().sorted, m_table.query().isDescending});
-        placeChoices();
     });
     connect(m_filter, &QueryField::catalogWanted, this,
             [this] { m_filter->setCatalog(m_table.contents()->catalog); });
@@ -74,26 +63,6 @@ void TableTools::refresh()
         m_filter->setCatalog(m_table.contents()->catalog);
     if (m_filter->text() != m_table.query().filter.pattern.text)
         m_filter->setQuery(QueryText(m_table.query().filter));
-    placeChoices();
-}
-
-void TableTools::resizeEvent(QResizeEvent *)
-{
-    placeChoices();
-}
-
-void TableTools::placeChoices()
-{
-    constexpr int filterCharacters = 36; // with the room for its glyphs, its star and the margins
-    int needed = filterCharacters * fontMetrics().horizontalAdvance(u'0');
-    for (const QWidget *const button : {m_keyType, m_format, m_columns})
-        needed += button->sizeHint().width();
-    FrameRow *const row = width() < needed && !m_filter->text().isEmpty() ? m_second : m_first;
-    if (m_columns->parentWidget() == row)
-        return;
-    for (QWidget *const button : {m_keyType, m_format, m_columns})
-        row->parts().addWidget(button);
-    m_second->setVisible(row == m_second);
 }
 
 void TableTools::fillKeyTypes(QMenu &menu)

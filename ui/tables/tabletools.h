@@ -4,19 +4,15 @@
 #include <QMenu>
 #include <QWidget>
 
-class QResizeEvent;
-
 namespace etcdscope {
 
-class CutLabel;
 class FolderTable;
-class FrameRow;
 class MenuButton;
 class Preferences;
 class QueryField;
 
-/// The row above a table: the search field, and the choices of key type, format and columns. In a
-/// narrow table, the choices go to a second row while there is a filter.
+/// The search field of a table, and its choices of key type, format and columns. The widget has the field.
+/// The page places it and choices().
 class TableTools final : public QWidget
 {
     Q_OBJECT
@@ -27,21 +23,17 @@ public:
     TableTools(FolderTable &table, Preferences &preferences, QWidget *parent);
 
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
-
-protected:
-    void resizeEvent(QResizeEvent *event) override;
+    [[nodiscard]] QWidget &choices() const { return *m_choices; }
 
 private:
     void refresh();
-    void placeChoices();
     void fillKeyTypes(QMenu &menu);
     void fillFormats(QMenu &menu);
     void fillColumns(QMenu &menu);
 
     FolderTable &m_table;
     Preferences &m_preferences;
-    FrameRow *m_first;
-    FrameRow *m_second;
+    QWidget *m_choices;
     QueryField *m_filter;
     MenuButton *m_keyType;
     MenuButton *m_format;

@@ -44,8 +44,8 @@ SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
 {
     m_rows->setObjectName(name + QStringLiteral("CoveredRows"));
     m_rows->setAccessibleName(tr("Secret with masked values"));
-    m_tools->parts().addWidget(m_button);
-    m_tools->parts().addStretch(1);
+    m_tools->layout()->addWidget(m_button);
+    m_tools->layout()->setAlignment(m_button, Qt::AlignLeft);
     m_button->show();
     m_stack->addWidget(editor);
     m_stack->addWidget(m_rows);
@@ -82,9 +82,14 @@ void SecretCover::present(const QByteArray &value, const Encoding &chosen)
         });
 }
 
-void SecretCover::addTool(QWidget *tool)
+void SecretCover::lendButton(QBoxLayout &header)
 {
-    m_tools->parts().addWidget(tool);
+    auto *const holder = new QWidget;
+    header.addWidget(holder);
+    (new QHBoxLayout(holder))->addWidget(m_button);
+    holder->layout()->setContentsMargins(0, 0, 4, 0);
+    delete std::exchange(m_tools, holder);
+    arrange();
 }
 
 void SecretCover::uncover()

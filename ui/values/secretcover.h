@@ -9,11 +9,11 @@
 #include <QList>
 #include <QWidget>
 
+class QBoxLayout;
 class QStackedWidget;
 
 namespace etcdscope {
 
-class FrameRow;
 class SecretButton;
 
 /// The lines of a value with masks, and with managedFields folded; none if it has no secret. Call it on a
@@ -39,8 +39,8 @@ public:
     void uncover();
     /// Gives the focus to the masked lines. False if the editor is shown instead.
     [[nodiscard]] bool focusMasked();
-    /// Puts a widget at the far end of the row of Show Values, and owns it.
-    void addTool(QWidget *tool);
+    /// Replaces the row above the value: Show Values goes to the end of `header`.
+    void lendButton(QBoxLayout &header);
     /// Another key is opened.
     void reset();
 
@@ -48,7 +48,7 @@ private:
     void arrange();
 
     QWidget *m_editor;
-    FrameRow *m_tools;
+    QWidget *m_tools; // holds m_button
     SecretButton *m_button;
     QStackedWidget *m_stack;
     RowTextView *m_rows;

@@ -3,54 +3,30 @@
 
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
+#include "ui/workspace/itempage.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
 #include <QMenu>
-#include <QStyleOptionToolButton>
 #include <QToolButton>
 
 namespace etcdscope {
 
-namespace {
-
-/// Opens its menu without the arrow, for which there is no room beside the dots.
-class DotsButton final : public QToolButton
-{
-public:
-    using QToolButton::QToolButton;
-
-protected:
-    void initStyleOption(QStyleOptionToolButton *option) const override
-    {
-        QToolButton::initStyleOption(option);
-        option->features &= ~QStyleOptionToolButton::HasMenu;
-    }
-};
-
-} // namespace
-
 ValueBar::ValueBar(const QString &name, QWidget *parent)
     : FrameRow(Kind::Tools, parent)
+    , m_name(name)
+    , m_choice(new QWidget(this))
+    , m_format(new QWidget(this))
     , m_encoding(new MenuButton(
           name + QLatin1String("Format"), [this](QMenu &menu) { emit formatsRequested(&menu); }, this))
     , m_remark(new CutLabel(this))
-    , m_more(new DotsButton(this))
 {
     m_remark->setObjectName(name + QLatin1String("Remark"));
     m_encoding->setToolTip(tr("Shows the value in another format without changing it."));
-    m_more->setObjectName(name + QLatin1String("More"));
-    m_more->setIcon(glyphIcon(Glyph::More));
-    m_more->setAutoRaise(true);
-    m_more->setToolTip(tr("More actions for the value"));
-    m_more->setAccessibleName(m_more->toolTip());
-    m_more->setPopupMode(QToolButton::InstantPopup);
-    m_more->setFocusPolicy(Qt::StrongFocus);
-    m_more->hide();
 
-    QHBoxLayout *const row = &parts();
+    auto *const row = new QHBoxLayout(m_choice);
+    row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
     auto *const group = new QButtonGroup(this); // one of them is checked
     for (const ValueViewer &viewer : valueViewers()) {
@@ -61,12 +37,12 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
         row->addWidget(button);
     }
     joinButtons(group->buttons());
-    row->addSpacing(8);
-    row->addWidget(m_encoding);
-    row->addSpacing(8);
-    row->addWidget(m_remark, 1);
-    row->addSpacing(4);
-    row->addWidget(m_more);
+    auto *const format = new QHBoxLayout(m_format);
+    format->setContentsMargins(0, 0, 0, 0);
+    format->addWidget(m_encoding);
+    format->addWidget(m_remark, 1);
+    parts().addWidget(m_choice);
+    parts().addWidget(m_format, 1);
     setViewer(viewerOf(textViewer));
 }
 
@@ -77,7 +53,7 @@ QToolButton *ValueBar::makeButton(const ValueViewer &viewer)
     button->setAccessibleName(viewer.name());
     button->setCheckable(true);
     button->setFocusPolicy(Qt::StrongFocus);
-    button->setMinimumWidth(56);
+    button->setMinimumWidth(48);
     connect(button, &QToolButton::toggled, button, [button](bool checked) {
         QFont font = button->font();
         font.setBold(checked);
@@ -94,16 +70,16 @@ void ValueBar::setViewer(const ValueViewer &viewer)
 
 void ValueBar::setMenuActions(const QList<QAction *> &actions)
 {
-    auto *const menu = new QMenu(m_more);
-    menu->setToolTipsVisible(true); // why something is not available
-    menu->addActions(actions);
-    m_more->setMenu(menu);
-    m_more->show();
+    QToolButton *const more =
+        newMoreButton(m_name + QLatin1String("More"), tr("More actions for the value"), actions, this);
+    parts().addWidget(more);
+    setTabOrder(m_encoding, more);
 }
 
 void ValueBar::setEncoding(const QString &encoding, const QString &format)
 {
     m_encoding->setWords(encoding);
+    m_encoding->setAccessibleName(tr("Format: %1").arg(encoding));
     m_viewers.value(decodedViewer)->setText(format);
     m_viewers.value(decodedViewer)->setAccessibleName(format);
     m_viewers.value(decodedViewer)->setVisible(!format.isEmpty());

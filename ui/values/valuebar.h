@@ -26,13 +26,17 @@ public:
     /// Object names of the parts begin with `name`: "valueAsText".
     explicit ValueBar(const QString &name, QWidget *parent = nullptr);
 
+    /// The buttons of the viewers, and the format with the remark. A page may take them out of the bar.
+    [[nodiscard]] QWidget *choice() const { return m_choice; }
+    [[nodiscard]] QWidget *format() const { return m_format; }
+
     void setViewer(const ValueViewer &viewer);
     /// `encoding` is named on the button with the menu, and `format` on that of the decoded viewer,
     /// which is hidden if `format` is empty.
     void setEncoding(const QString &encoding, const QString &format);
     /// Says what goes on with the value ("loading 40 %"), or what it is. It may be empty.
     void setRemark(const QString &remark);
-    /// The "…" button offers these actions, which are borrowed.
+    /// Adds a "…" button that offers these actions, which are borrowed.
     void setMenuActions(const QList<QAction *> &actions);
 
 signals:
@@ -44,10 +48,12 @@ signals:
 private:
     [[nodiscard]] QToolButton *makeButton(const ValueViewer &viewer);
 
+    const QString m_name;
     QHash<QByteArray, QToolButton *> m_viewers; // by id
+    QWidget *m_choice;
+    QWidget *m_format;
     MenuButton *m_encoding;
     CutLabel *m_remark;
-    QToolButton *m_more;
 };
 
 } // namespace etcdscope

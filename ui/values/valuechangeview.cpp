@@ -72,6 +72,12 @@ void ValueChangeView::addTool(QWidget *tool)
     m_tools->parts().insertWidget(m_tools->parts().count() - 1, tool);
 }
 
+QWidget *ValueChangeView::lendControls(QBoxLayout &header)
+{
+    header.addLayout(m_tools->parts().takeAt(m_tools->parts().count() - 1)->layout());
+    return m_tools;
+}
+
 void ValueChangeView::present(const QString &title, const std::optional<QByteArray> &before,
                               const std::optional<QByteArray> &after, const Encoding &encoding,
                               bool isReversed)

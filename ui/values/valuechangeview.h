@@ -8,6 +8,7 @@
 
 #include <optional>
 
+class QBoxLayout;
 class QButtonGroup;
 class QStackedWidget;
 
@@ -40,6 +41,9 @@ public:
     void showNothing(const QString &title, const QString &explanation = {});
     /// Adds a widget behind the title.
     void addTool(QWidget *tool);
+    /// Moves the choice of Diff or Value to the end of `header`, and returns the rest of the row above the
+    /// value, for the caller to place. Add all tools first.
+    [[nodiscard]] QWidget *lendControls(QBoxLayout &header);
 
 private:
     void arrange();

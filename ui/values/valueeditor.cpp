@@ -13,6 +13,7 @@
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/filterfield.h"
 #include "ui/widgets/findbar.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
@@ -56,6 +57,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_problemList(new ProblemList(name, this))
 {
     setObjectName(name + QLatin1String("Editor"));
+    setProperty(FilterField::takesFindProperty, true);
     m_noteBar->setObjectName(name + QLatin1String("Note"));
     m_text->setObjectName(name + QLatin1String("Text"));
     m_text->setAccessibleName(tr("Value as text"));
@@ -78,9 +80,6 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_bar);
-    layout->addWidget(m_noteBar);
-    layout->addWidget(m_objectNote);
-    m_objectNote->setContentsMargins(16, 4, 12, 4);
     layout->addWidget(m_findBar);
     m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
     layout->addWidget(m_stack, 1);
@@ -90,6 +89,9 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_problemList->setAutoFillBackground(true);
     layout->addWidget(m_inspector);
     m_inspector->hide();
+    m_objectNote->setContentsMargins(16, 4, 12, 4);
+    layout->addWidget(m_objectNote); // notes are below the value, so that they never move its text
+    layout->addWidget(m_noteBar);
 
     m_commit.setSingleShot(true);
     m_commit.setInterval(commitPause);
@@ -140,7 +142,24 @@ void ValueEditor::connectViewers()
     connect(m_hex, &HexView::redoExhausted, this, &ValueEditor::redoReplacement);
 }
 
-ValueEditor::~ValueEditor() = default;
+ValueEditor::~ValueEditor()
+{
+    for (const QPointer<QWidget> &part : std::as_const(m_lent))
+        delete part.data();
+}
+
+void ValueEditor::lendControls(QBoxLayout &header, QBoxLayout &footer)
+{
+    m_bar->hide();
+    header.addWidget(m_bar->choice());
+    footer.addWidget(m_bar->format());
+    m_lent = {m_bar->choice(), m_bar->format()};
+    for (QWidget *const part : std::as_const(m_lent)) {
+        part->setVisible(isVisible());
+        part->setProperty(FilterField::takesFindProperty, true);
+        part->installEventFilter(this); // Ctrl+Z on these buttons must not take back a write
+    }
+}
 
 void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, const Encoding &encoding)
 {

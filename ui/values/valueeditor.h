@@ -11,6 +11,7 @@
 #include "ui/widgets/editorcommand.h"
 
 #include <QByteArray>
+#include <QPointer>
 #include <QSet>
 #include <QTimer>
 #include <QWidget>
@@ -20,6 +21,7 @@
 #include <vector>
 
 class QAction;
+class QBoxLayout;
 class QDropEvent;
 class QKeyEvent;
 class QMenu;
@@ -141,6 +143,9 @@ public:
     /// The same as find(), with the controls for replacing.
     void findAndReplace();
 
+    /// Replaces the row above the value: the view choice goes to the end of `header`, and the format to the
+    /// end of `footer`. Both are shown, hidden and deleted with the editor.
+    void lendControls(QBoxLayout &header, QBoxLayout &footer);
     /// The "…" button offers these actions, which are borrowed.
     void setMenuActions(const QList<QAction *> &actions);
     /// From now on, the note of an encrypted value has a button for encryptionFileRequested().
@@ -247,6 +252,7 @@ private:
     ValueAnalysis *m_analysis;
 
     ValueBar *m_bar;
+    QList<QPointer<QWidget>> m_lent; // of m_bar
     MessageBar *m_noteBar;
     NoteLine *m_objectNote;
     FindBar *m_findBar;

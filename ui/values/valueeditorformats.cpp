@@ -287,8 +287,9 @@ void ValueEditor::updateDetection()
     const bool isOnlyTried = formatted == "json" && hasNoFormat(encoding()) && named.format != "json" &&
                              m_detection.format != ValueFormat::Json && richContent() == RichContent::None &&
                              m_viewer.id != decodedViewer;
-    m_bar->setEncoding(isDetected ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
-                                  : tr("chosen: %1").arg(name),
+    m_bar->setEncoding(!isDetected         ? tr("chosen: %1").arg(name)
+                       : m_value.isEmpty() ? tr("empty")
+                                           : name,
                        isOnlyTried ? QString() : format);
     m_reader->setAccessibleName(m_viewer.id == recodedViewer ? m_text->accessibleName()
                                                              : tr("Value as formatted %1").arg(format));

@@ -9,11 +9,19 @@
 #include <QMimeData>
 #include <QUrl>
 
+#include <utility>
+
 namespace etcdscope {
 
-/// From the buttons around the viewer, which leave these keys to their parents.
+/// Keys come from the buttons around the viewer, which leave them to their parents.
 bool ValueEditor::event(QEvent *event)
 {
+    if ((event->type() == QEvent::Show || event->type() == QEvent::Hide) && !event->spontaneous()) {
+        for (QWidget *const part : std::as_const(m_lent)) {
+            if (part)
+                part->setVisible(event->type() == QEvent::Show);
+        }
+    }
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     return (isKey && handleKey(*static_cast<QKeyEvent *>(event))) || QWidget::event(event);
 }

@@ -40,8 +40,7 @@ void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::opti
     } else if (viewer.decodes() && m_reader.error()) {
         sayNotDecoded();
     } else if (isLocked) {
-        if (say(tr(
-                "Read-only: the Kubernetes API server owns this object. An edit here bypasses its checks.")))
+        if (say(tr("Read-only: an edit here bypasses the Kubernetes API server.")))
             connect(m_bar.addButton(tr("Edit Anyway"), QStringLiteral("noteUnlock")), &QPushButton::clicked,
                     this, &ValueNote::unlockRequested);
     } else if (isText && m_text.isTruncated()) {

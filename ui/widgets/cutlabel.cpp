@@ -10,6 +10,9 @@
 #include <QStyle>
 #include <QToolTip>
 
+#include <algorithm>
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -86,6 +89,12 @@ void FactsLabel::paintEvent(QPaintEvent *event)
     const QColor plain = palette().color(QPalette::WindowText);
     const QFontMetrics metrics = fontMetrics();
     int x = 0;
+    if (alignment() & Qt::AlignRight) {
+        x = width() + factGap - 1;
+        for (const Fact &fact : std::as_const(m_facts))
+            x -= metrics.horizontalAdvance(fact.text()) + factGap;
+        x = std::max(x - int(m_facts.size()), 0); // the parts of a fact are rounded one by one
+    }
     const auto draw = [&](const QString &text, const QColor &colour) {
         const QString shown = cutToWidth(text, metrics, width() - x);
         const QRect place(x, 0, metrics.horizontalAdvance(shown) + 1, height());

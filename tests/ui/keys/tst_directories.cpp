@@ -129,9 +129,9 @@ void TestDirectories::anEmptyDirectoryIsARowWithAPage()
     f->select("/empty/");
     QTRY_VERIFY(f->isShown("directoryPage"));
     auto *const page = f->find<QWidget>("directoryPage");
-    QTRY_VERIFY(
-        page->findChild<QLabel *>(QStringLiteral("keyFacts"))->text().contains(QLatin1String("no TTL")));
-    QVERIFY(text("directoryContents").startsWith(QLatin1String("No visible keys")));
+    QTRY_VERIFY(page->findChild<QLabel *>(QStringLiteral("keyFacts"))->text().startsWith(u"index "));
+    QCOMPARE(f->find<QPushButton>("timeToLiveOpen")->text(), QStringLiteral("no TTL"));
+    QVERIFY(f->find<MessageBar>("directoryContents")->text().startsWith(QLatin1String("No visible keys")));
     f->store->put("/empty/now", "not");
     QTRY_VERIFY(text("folderFacts").startsWith(QLatin1String("1 key")));
 }
@@ -537,7 +537,7 @@ void TestDirectories::whatTheApiCannotDoSaysWhy()
     }
     QVERIFY(!f->action("keys.copyPut")->isEnabled());
     QVERIFY(!f->facts().contains(QLatin1String("lease")));
-    QVERIFY(f->facts().contains(QLatin1String("modified at index")));
+    QVERIFY(f->facts().startsWith(QLatin1String("index ")));
     QCOMPARE(f->tree()->model()->headerData(KeyTreeModel::RevisionColumn, Qt::Horizontal).toString(),
              QStringLiteral("Index"));
     QTRY_VERIFY(f->find<QLabel>("loadText")->text().contains(QLatin1String("at index")));

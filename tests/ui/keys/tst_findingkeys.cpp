@@ -134,7 +134,7 @@ void TestFindingKeys::theHeadsHaveOneHeightAcrossTheSplitter()
         const QWidget *const row = f->find<QWidget>(part)->parentWidget();
         return row->mapTo(&f->window(), QPoint(0, row->height())).y();
     };
-    QCOMPARE(bottomOf("searchBar") + f->find<QWidget>("keyTabs")->height(), bottomOf("keyTitle"));
+    QCOMPARE(bottomOf("searchBar"), bottomOf("keyTabs"));
 }
 
 void TestFindingKeys::enterOpensTheFirstMatch()

@@ -78,9 +78,9 @@ void TestKeysWorkspace::selectingAKeyShowsItsValueAndFacts()
     f->select("/app/b");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("beta"));
     QVERIFY(f->text()->isVisible());
-    QCOMPARE(f->facts(),
-             QStringLiteral(
-                 "version 1 · created r 3 · modified r 3 · lease 000000001234abcd · value 4 B · key 6 B"));
+    QCOMPARE(f->facts(), QStringLiteral("version 1 · revision 3 · 4 B"));
+    for (const char *fact : {"Created at", "Lease 000000001234abcd", "Key: 6"})
+        QVERIFY2(f->find<QLabel>("keyFacts")->toolTip().contains(QLatin1String(fact)), fact);
 }
 
 void TestKeysWorkspace::theOnlyDirectoryIsOpenFromTheStart()

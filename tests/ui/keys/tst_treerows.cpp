@@ -165,7 +165,7 @@ private slots:
     void copySaysWhatItCopied()
     {
         f->select("/app/a");
-        f->find<QToolButton>("copyKeyButton")->click();
+        f->action("keys.copyKey")->trigger();
         QCOMPARE(QApplication::clipboard()->text(), u"/app/a"_s);
         QCOMPARE(f->messages.last(), u"Key copied: /app/a"_s);
     }

@@ -148,8 +148,8 @@ private slots:
             return shortTimesText(*clock.timeOf(revision)).toUtf8();
         };
 
-        QVERIFY(goTo("/old") && w->says("keyFacts", "modified r 2") && !w->says("keyFacts", ":"));
-        QVERIFY(goTo("/a") && w->says("keyFacts", "modified r 4 · " + shown(4)));
+        QVERIFY(goTo("/old") && w->says("keyFacts", "revision 2") && !w->says("keyFacts", ":"));
+        QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · " + shown(4)));
         QVERIFY(w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->says("travelTitle", "r 3 (" + shown(3) + ')'));
         QVERIFY(travelTo("2") && w->says("travelTitle", "r 2 ·"));

@@ -118,7 +118,7 @@ private slots:
         ctl("put /f/a 1");
         open();
         QVERIFY(goTo("/f/") && finds("", "a"));
-        w->view->findChild<TablePanel *>()->setFixedWidth(400);
+        w->part("folderPage")->setFixedWidth(400);
         QVERIFY(finds("@size > 0", "a"));
         ETCDSCOPE_SOON(w->part("tableFilter")->width() > 300 && w->part("tableColumns"));
     }

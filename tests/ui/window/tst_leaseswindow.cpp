@@ -94,7 +94,7 @@ private slots:
                 w->click("timeToLiveSet"));
         ETCDSCOPE_SOON(leaseOf("/plain") > 0);
         QVERIFY(w->click("timeToLiveRemove"));
-        ETCDSCOPE_SOON(w->says("keyFacts", "no lease") && !w->part("timeToLiveLeft"));
+        ETCDSCOPE_SOON(w->says("timeToLiveOpen", "no TTL") && !w->part("timeToLiveLeft"));
         QCOMPARE(leaseOf("/plain"), 0);
         QCOMPARE(m_server.etcdctl({"get", "/plain"}), "/plain\n1\n");
     }

@@ -99,7 +99,7 @@ QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
          .shortcut = Qt::CTRL | Qt::Key_C,
          .scope = Scope::Lists,
          .section = MenuSection::CopyKey,
-         .places = {MenuBar, KeyMenus, CopyKey},
+         .places = {MenuBar, KeyMenus},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, false); }},
         {.id = "keys.cut",

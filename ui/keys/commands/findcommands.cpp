@@ -52,7 +52,7 @@ QList<KeyCommand> KeyCommands::finding()
          .terms = tr("Favourite"),
          .icon = Glyph::Star,
          .shortcut = Qt::CTRL | Qt::Key_D,
-         .places = {Favorite},
+         .places = {ValueMenu, FolderMenu, Favorite},
          .toggle = Toggle::Off,
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { c.places.setFavourite(c.isChecked); }},

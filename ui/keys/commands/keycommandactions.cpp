@@ -14,6 +14,7 @@
 
 #include <QAction>
 #include <QMenu>
+#include <QToolButton>
 
 #include <utility>
 
@@ -107,6 +108,21 @@ QMenu *KeyCommandActions::makeMenu(QWidget *parent, const QList<CommandPlace> &m
         actions += listedAt(place);
     fillMenu(*menu, actions);
     return menu;
+}
+
+QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent, const QList<CommandPlace> &more) const
+{
+    auto *const button = new QToolButton(parent);
+    button->setObjectName(QStringLiteral("keyMore"));
+    button->setToolTip(KeyCommands::tr("More actions for the key"));
+    button->setAccessibleName(button->toolTip());
+    button->setIcon(glyphIcon(Glyph::More));
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::StrongFocus);
+    connect(button, &QToolButton::clicked, this, [this, button, more] {
+        makeMenu(button, more)->popup(button->mapToGlobal(QPoint(0, button->height())));
+    });
+    return button;
 }
 
 QMenu *KeyCommandActions::makeRowMenu(QWidget *parent) const

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
     [[nodiscard]] QList<QAction *> actionsAt(CommandPlace place) const override;
     [[nodiscard]] QMenu *makeMenu(QWidget *parent, const QList<CommandPlace> &more) const override;
+    [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent,
+                                              const QList<CommandPlace> &more) const override;
     /// The context menu of the list.
     [[nodiscard]] QMenu *makeRowMenu(QWidget *parent) const;
 

@@ -50,7 +50,7 @@ QList<KeyCommand> KeyCommands::transferring()
                                               .icon = Glyph::Download,
                                               .effect = Effect::Reads,
                                               .section = MenuSection::Transfer,
-                                              .places = {MenuBar, KeyMenus, ListMenu, FolderMenu, Export},
+                                              .places = {MenuBar, KeyMenus, ListMenu, FolderMenu},
                                               .run =
                                                   [](const KeyContext &c) {
                                                       if (!c.panel.exportTableMatches())

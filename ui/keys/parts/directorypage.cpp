@@ -4,21 +4,20 @@
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "ui/keyeditor/commandplaces.h"
-#include "ui/keyeditor/keyheader.h"
+#include "ui/keyeditor/keyfacts.h"
+#include "ui/keyeditor/remark.h"
 #include "ui/keyeditor/timetolivepanel.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>
 #include <QHBoxLayout>
-#include <QLabel>
-#include <QMenu>
 #include <QPushButton>
 
 namespace etcdscope {
@@ -47,37 +46,28 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, Write
                              QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
-    , m_header(new KeyHeader(keys.index().separator(), this))
-    , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this strip is too low for the popover
-    , m_message(new MessageBar(this))
-    , m_contents(makeSentences(QStringLiteral("directoryContents"), this))
-    , m_newKey(buttonFor(actions.actionAt(CommandPlace::NewKeyHere), QStringLiteral("directoryNewKey"), this))
+    , m_facts(new KeyFacts(keys, this))
+    , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this row is too low for the popover
+    , m_message(new MessageBar(parent))
+    , m_contents(new Remark(QStringLiteral("directoryContents"), parent))
+    , m_buttons(new QWidget(parent))
 {
     setObjectName(QStringLiteral("directoryPage"));
     m_message->setObjectName(QStringLiteral("directoryMessage"));
-    m_header->setFeatures(keys.store().features());
-    m_header->useClockOf(keys.feed());
-    m_timeToLive->addTo(*m_header);
-    setButtonRole(*m_newKey, ButtonRole::Main);
-    m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
-    m_contents->setContentsMargins(16, 8, 16, 8);
-    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
-    buttons->parts().addStretch(1);
-    buttons->parts().addWidget(
+    QPushButton *const newKey =
+        buttonFor(actions.actionAt(CommandPlace::NewKeyHere), QStringLiteral("directoryNewKey"), this);
+    setButtonRole(*newKey, ButtonRole::Main);
+    auto *const buttons = new QHBoxLayout(m_buttons);
+    buttons->setContentsMargins(0, 0, 0, 0);
+    buttons->addWidget(
         buttonFor(actions.actionAt(CommandPlace::Delete), QStringLiteral("directoryDelete"), this));
-    buttons->parts().addWidget(buttonFor(actions.actionAt(CommandPlace::NewDirectory),
-                                         QStringLiteral("directoryNewDirectory"), this));
-    buttons->parts().addWidget(m_newKey);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_header);
-    layout->addWidget(m_timeToLive);
-    layout->addWidget(m_message);
-    layout->addWidget(m_contents);
-    connect(m_header, &KeyHeader::menuRequested, this,
-            [this, &actions](const QPoint &place) { actions.makeMenu(this, {})->popup(place); });
-    connect(m_header, &KeyHeader::copyRequested, actions.actionAt(CommandPlace::CopyKey), &QAction::trigger);
+    buttons->addWidget(buttonFor(actions.actionAt(CommandPlace::NewDirectory),
+                                 QStringLiteral("directoryNewDirectory"), this));
+    buttons->addWidget(newKey);
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_facts->label(), 1);
+    row->addWidget(m_timeToLive);
     connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);
 }
 
@@ -120,11 +110,13 @@ void DirectoryPage::leave()
     m_directory.clear();
     m_entry.reset();
     m_timeToLive->setEntry({}, std::nullopt, 0);
+    m_message->dismiss();
+    m_contents->setText({});
 }
 
-QWidget &DirectoryPage::buttons() const
+QList<MessageBar *> DirectoryPage::notices() const
 {
-    return *m_newKey->parentWidget();
+    return {&m_timeToLive->message(), m_message, m_contents->bar()};
 }
 
 void DirectoryPage::read()
@@ -156,11 +148,11 @@ void DirectoryPage::received(const Result<ReadResult> &result)
 
 void DirectoryPage::showFacts()
 {
-    m_header->setKey(m_directory);
-    m_header->setFacts(m_entry, m_isRead ? tr("does not exist") : tr("loading…"));
+    m_facts->setFacts(m_entry, m_isRead ? tr("does not exist") : tr("loading…"));
     const KeyIndex &index = m_keys.index();
     const auto directory = index.findDirectory(m_directory);
-    m_contents->setVisible(directory && !index.isPartial(*directory) && index.rowCount(*directory) == 0);
+    const bool isEmpty = directory && !index.isPartial(*directory) && index.rowCount(*directory) == 0;
+    m_contents->setText(isEmpty ? tr("No visible keys. Names starting with “_” are hidden.") : QString());
 }
 
 } // namespace etcdscope

@@ -9,20 +9,18 @@
 
 #include <optional>
 
-class QLabel;
-class QPushButton;
-
 namespace etcdscope {
 
 class CommandPlaces;
-class KeyHeader;
+class KeyFacts;
 class KeySpace;
 class MessageBar;
+class Remark;
 class TimeToLivePanel;
 class WriteTarget;
 
-/// A directory that exists by itself: since when, how long it lives, and what can be
-/// made in it.
+/// What a directory that exists by itself adds to the page of a folder: its index, its TTL, and what can be
+/// made in it. The widget is a part of the row of facts. The page places buttons() and notices().
 class DirectoryPage final : public QWidget
 {
     Q_OBJECT
@@ -37,8 +35,8 @@ public:
     void updateDirectory(const KeyTarget &directory);
     /// Something else is shown now.
     void leave();
-    /// The row of buttons, for the owner to place below the table.
-    [[nodiscard]] QWidget &buttons() const;
+    [[nodiscard]] QWidget &buttons() const { return *m_buttons; }
+    [[nodiscard]] QList<MessageBar *> notices() const;
 
 private:
     void read();
@@ -54,11 +52,11 @@ private:
     bool m_isRead = false;
     std::pair<qint64, qint64> m_known;
     Call<ReadResult> m_reading;
-    KeyHeader *m_header;
+    KeyFacts *m_facts;
     TimeToLivePanel *m_timeToLive;
     MessageBar *m_message;
-    QLabel *m_contents;
-    QPushButton *m_newKey;
+    Remark *m_contents;
+    QWidget *m_buttons;
 };
 
 } // namespace etcdscope

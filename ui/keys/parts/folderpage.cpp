@@ -7,9 +7,11 @@
 #include "ui/keyeditor/applinks.h"
 #include "ui/keyeditor/commandplaces.h"
 #include "ui/keys/parts/directorypage.h"
+#include "ui/query/queryfield.h"
 #include "ui/tables/apppanel.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
+#include "ui/tables/tabletools.h"
 #include "ui/text/format.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
@@ -20,13 +22,16 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QButtonGroup>
+#include <QHBoxLayout>
 #include <QInputDialog>
 #include <QKeyEvent>
 #include <QToolButton>
-#include <QVBoxLayout>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -43,48 +48,17 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
                                       .text = tr("Recognize the App in This Folder"),
                                       .group = tr("Keys"),
                                       .effect = ActionRegistry::Effect::Reads}))
-    , m_second(new FrameRow(FrameRow::Kind::Second, this))
+    , m_footer(new FrameRow(FrameRow::Kind::Actions, this))
     , m_facts(new FactsLabel(this))
     , m_table(new TablePanel(keys, target, registry, this))
     , m_app(new AppPanel(keys, false, this))
 {
     setObjectName(QStringLiteral("folderPage"));
     setFirstFocus(*this, m_table);
-    m_title->setObjectName(QStringLiteral("folderTitle"));
-    m_title->setSeparator(keys.index().separator());
-    m_facts->setObjectName(QStringLiteral("folderFacts"));
-    QToolButton *const favourite = newHeadButton(actions.actionAt(CommandPlace::Favorite), this);
-    favourite->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_folderButtons = {favourite, newHeadButton(actions.actionAt(CommandPlace::History), this),
-                       newHeadButton(actions.actionAt(CommandPlace::Export), this)};
-    const TableActions &rows = m_table->rowActions();
-    m_head->parts().setContentsMargins(12, 0, 8, 1);
-    m_head->parts().addWidget(m_slot);
-    m_head->parts().addWidget(m_title, 1);
-    m_head->parts().addStretch(); // for a hidden title
-    m_head->parts().addLayout(
-        newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
-    for (QWidget *const button : std::as_const(m_folderButtons))
-        m_head->parts().addWidget(button);
-    m_head->parts().addWidget(m_newRow = newHeadButton(rows.newRow, this));
-    m_head->parts().addWidget(newMoreButton(
-        QStringLiteral("folderMore"), tr("More actions for the table"),
-        rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this));
-    m_second->parts().addWidget(m_facts, 1);
-
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_head);
-    column->addWidget(m_second);
-    column->addWidget(m_links = new AppLinks(keys, this));
-    column->addWidget(m_table, 1);
-    column->addWidget(m_app, 1);
-    if (keys.store().features().explicitDirectories) {
+    setProperty(FilterField::takesFindProperty, true); // see KeyPanel::focusTableFilter()
+    if (keys.store().features().explicitDirectories)
         m_directory = new DirectoryPage(keys, actions, target, this);
-        column->insertWidget(0, m_directory);
-        column->addWidget(&m_directory->buttons());
-    }
+    buildLayout(actions, recognizeApps);
     connect(&m_table->table(), &FolderTable::changed, this, &FolderPage::refresh);
     connect(m_app, &AppPanel::titleChanged, this, &FolderPage::chooseView);
     connect(m_views, &QButtonGroup::idClicked, this, [this](int id) {
@@ -100,6 +74,57 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
     connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
         Workspace::lead(this, ToPast{.item = m_title->key(), .revision = revision, .isFolder = true});
     });
+}
+
+void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApps)
+{
+    const TableActions &rows = m_table->rowActions();
+    m_newRow = newHeadButton(rows.newRow, this);
+    m_newRow->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_tableMenu = newMoreButton(
+        QStringLiteral("folderMore"), tr("More actions for the table"),
+        rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this);
+    m_directoryMenu = actions.makeMenuButton(this, {});
+    m_app->lendControls();
+    QHBoxLayout &head = m_head->parts();
+    head.addWidget(&m_table->tools(), 1);
+    head.addWidget(&m_app->filter(), 1);
+    head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
+    for (QWidget *const button : QList<QWidget *>{m_newRow, m_tableMenu, m_directoryMenu})
+        head.addWidget(button);
+
+    m_title->setObjectName(QStringLiteral("folderTitle"));
+    m_title->setSeparator(m_keys.index().separator());
+    m_facts->setObjectName(QStringLiteral("folderFacts"));
+    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_facts->setMinimumWidth(6 * fontMetrics().height());
+    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
+    m_slot->setFixedHeight(facts->height() - 1);
+    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
+    facts->parts().addWidget(m_slot);
+    facts->parts().addWidget(m_title);
+    facts->parts().addWidget(m_facts, 1);
+    facts->parts().addWidget(&m_app->facts(), 1);
+    m_footer->parts().addWidget(&m_table->tools().choices());
+    m_footer->parts().addStretch(1);
+    if (m_directory) {
+        facts->parts().addWidget(m_directory, 1);
+        m_footer->parts().addWidget(&m_directory->buttons());
+    }
+    m_links = new AppLinks(m_keys, this);
+    framePage(*this,
+              {.header = m_head,
+               .facts = facts,
+               .content = newPane({.content = m_table, .empty = m_app}, this),
+               .footer = newPane({.facts = m_links,
+                                  .notices = m_directory ? m_directory->notices() : QList<MessageBar *>(),
+                                  .content = m_footer},
+                                 this)});
+}
+
+void FolderPage::resizeEvent(QResizeEvent *)
+{
+    chooseView();
 }
 
 void FolderPage::showFolder(const KeyTarget &folder)
@@ -124,6 +149,8 @@ void FolderPage::present(const TableScope &scope, bool isExplicit)
     if (m_directory) {
         m_directory->setVisible(isExplicit);
         m_directory->buttons().setVisible(isExplicit);
+        if (!isExplicit)
+            m_directory->leave();
     }
     m_table->open(scope);
     m_links->setKey(scope.prefix);
@@ -151,28 +178,29 @@ void FolderPage::chooseView()
     m_recognize->setChecked(!root.isEmpty() && !Apps::of(m_keys).isIgnored(root));
     ActionRegistry::setUnavailable(m_recognize,
                                    root.isEmpty() ? tr("No app was found in this folder.") : QString());
-    m_head->setVisible(!m_isExplicit || !root.isEmpty());
-    m_title->setVisible(!m_isExplicit);
-    // The toggle takes the place of the buttons. The menu has their commands.
-    for (QWidget *const button : std::as_const(m_folderButtons))
-        button->setVisible(!scope.isSlot && (!hasApp || button == m_folderButtons.first()));
-    m_newRow->setVisible(!hasApp);
+    m_directoryMenu->setVisible(m_isExplicit && root.isEmpty());
+    m_tableMenu->setVisible(m_directoryMenu->isHidden());
+    // The menu has this command too, so the search field may take its room.
+    m_newRow->setVisible(!hasApp && !m_isExplicit && width() >= 32 * fontMetrics().height());
     m_views->button(0)->setText(withPlainAmpersands(
-        fontMetrics().elidedText(m_app->title(), Qt::ElideRight, 15 * fontMetrics().height())));
+        fontMetrics().elidedText(m_app->title(), Qt::ElideRight, 12 * fontMetrics().height())));
     m_views->button(showsApp ? 0 : 1)->setChecked(true);
     for (QAbstractButton *const button : m_views->buttons())
         button->setVisible(hasApp);
 
-    QWidget *shown = m_table;
-    QWidget *hidden = m_app;
+    QList<QWidget *> shown{m_table, &m_table->tools(), &m_table->tools().choices(), m_facts};
+    QList<QWidget *> hidden{m_app, &m_app->filter(), &m_app->facts()};
     if (showsApp)
-        std::swap(shown, hidden);
-    setFirstFocus(*this, shown);
-    shown->show();
-    if (hidden->isAncestorOf(window()->focusWidget()) && isVisible())
-        shown->setFocus(Qt::OtherFocusReason);
-    hidden->hide();
-    m_second->setVisible(!showsApp);
+        shown.swap(hidden);
+    setFirstFocus(*this, shown.first());
+    for (QWidget *const part : std::as_const(shown))
+        part->show();
+    for (QWidget *const part : std::as_const(hidden)) {
+        if (part->isAncestorOf(window()->focusWidget()) && isVisible())
+            shown.first()->setFocus(Qt::OtherFocusReason);
+        part->hide();
+    }
+    m_footer->setVisible(!showsApp || m_isExplicit);
 }
 
 void FolderPage::focusFilter()

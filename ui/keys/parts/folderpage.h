@@ -10,6 +10,7 @@
 
 class QButtonGroup;
 class QKeyEvent;
+class QToolButton;
 
 namespace etcdscope {
 
@@ -26,7 +27,7 @@ class TablePanel;
 class WriteTarget;
 
 /// A folder or a slot: its name, its facts, and the table of its keys or that of its app. An explicit
-/// directory has its own head instead, see DirectoryPage.
+/// directory adds to it, see DirectoryPage.
 class FolderPage final : public QWidget
 {
     Q_OBJECT
@@ -37,6 +38,8 @@ public:
     FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target, ActionRegistry &registry,
                QAction *recognizeApps, QWidget *parent);
 
+    /// The owner puts the key tabs at its start.
+    [[nodiscard]] FrameRow &header() const { return *m_head; }
     void showFolder(const KeyTarget &folder);
     void showSlot(const QByteArray &slot);
     /// Something has changed in the key space.
@@ -53,8 +56,10 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void buildLayout(const CommandPlaces &actions, QAction *recognizeApps);
     void present(const TableScope &scope, bool isExplicit);
     void fillSlots(QMenu &menu);
     void chooseView();
@@ -65,11 +70,12 @@ private:
     FrameRow *m_head;
     KeyLabel *m_title;
     MenuButton *m_slot;
-    QList<QWidget *> m_folderButtons;
-    QWidget *m_newRow = nullptr;
+    QToolButton *m_newRow = nullptr;
+    QWidget *m_tableMenu = nullptr;
+    QWidget *m_directoryMenu = nullptr;
     QButtonGroup *m_views;
     QAction *m_recognize;
-    FrameRow *m_second;
+    FrameRow *m_footer;
     FactsLabel *m_facts;
     AppLinks *m_links = nullptr;
     TablePanel *m_table;

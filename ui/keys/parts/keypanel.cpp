@@ -26,17 +26,19 @@
 #include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetlayer.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
+#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -53,6 +55,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
                                              .text = tr("Recognize Apps in This Connection"),
                                              .group = tr("Keys"),
                                              .effect = ActionRegistry::Effect::Reads}))
+    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
     , m_layer(new SheetLayer(*this))
@@ -65,14 +68,11 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     m_empty->setObjectName(QStringLiteral("panelEmpty"));
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_tabBar);
-    layout->addWidget(m_kept);
+    // The notices are below the page, so that they move none of its text.
+    framePage(*this, {.header = m_header,
+                      .content = m_stack,
+                      .footer = newPane({.notices = {m_kept}, .content = m_note}, this)});
     m_kept->setObjectName(QStringLiteral("keptNote"));
-    layout->setSpacing(0);
-    layout->addWidget(m_note);
-    layout->addWidget(m_stack, 1);
     m_note->setObjectName(QStringLiteral("bulkNote"));
     m_noteTime.setSingleShot(true);
     m_noteTime.setInterval(500);
@@ -119,7 +119,21 @@ void KeyPanel::updateTabBar()
     const QWidget *const page = m_stack->currentWidget();
     const bool showsKey = page == m_page || page == m_history;
     m_tabBar->setActive(showsKey);
-    m_tabBar->setVisible(m_tabBar->count() > 0 && (showsKey || page == m_empty || page == m_folder));
+    moveTabsTo(page == m_page      ? m_page->header()
+               : page == m_history ? m_history->header()
+               : page == m_folder  ? m_folder->header()
+                                   : *m_header);
+    m_header->setVisible(page == m_empty && m_tabBar->count() > 0);
+}
+
+/// There is one tab bar, and each page has the rest of its header to itself.
+void KeyPanel::moveTabsTo(FrameRow &header)
+{
+    const bool hasTabs = m_tabBar->count() > 0;
+    if (m_tabBar->parentWidget() != &header)
+        header.parts().insertWidget(0, m_tabBar, 1);
+    header.parts().setContentsMargins(hasTabs ? 0 : 8, 0, &header == m_header ? 0 : 8, 0);
+    m_tabBar->setVisible(hasTabs);
 }
 
 void KeyPanel::offerNewKey()
@@ -195,7 +209,9 @@ FolderPage &KeyPanel::folderPage()
         return *m_folder;
     m_folder = new FolderPage(m_keys, m_actions, m_target, m_tab.actions, m_recognizeApps, this);
     m_stack->addWidget(m_folder);
+    moveTabsTo(*m_header); // so that Tab reaches them before every page
     orderTabsByLayout(*this);
+    updateTabBar();
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
@@ -427,11 +443,14 @@ void KeyPanel::show(QWidget *page)
         m_folder->leave();
     if (m_fromTable != m_key.key())
         m_fromTable.clear();
+    const bool isOnTabs = window()->focusWidget() == m_tabBar;
     auto *const sheet = qobject_cast<Sheet *>(page);
     if (!sheet)
         m_stack->setCurrentWidget(page);
     m_layer->setSheet(sheet);
     updateTabBar();
+    if (isOnTabs && !sheet && m_tabBar->isVisible()) // the arrow keys go on from tab to tab
+        m_tabBar->setFocus(Qt::OtherFocusReason);
     updateNote();
 }
 

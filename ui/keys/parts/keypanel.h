@@ -26,6 +26,7 @@ class DeleteKeySheet;
 class DeleteSheet;
 class EmptyView;
 class FolderPage;
+class FrameRow;
 class KeyHistoryPage;
 class KeyPage;
 class KeySpace;
@@ -39,7 +40,7 @@ class SnapshotInfo;
 class WriteTarget;
 
 /// The right side: the open key, the form for a new one, what is to be done to many, or why there is nothing
-/// of it. While a bulk operation is not looked at, a bar above says how far it is.
+/// of it. While a bulk operation is not looked at, a notice says how far it is.
 class KeyPanel final : public QWidget
 {
     Q_OBJECT
@@ -127,6 +128,7 @@ private:
     void leaveNewKey();
     void offerNewKey();
     void updateTabBar();
+    void moveTabsTo(FrameRow &header);
     void stage(const std::function<StagedChanges()> &changes);
     /// The sheet, or else the page.
     [[nodiscard]] QWidget *front() const;
@@ -142,6 +144,7 @@ private:
     QAction *m_recognizeApps;
     QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
     qint64 m_several = 0;   // selected rows, while their number is shown
+    FrameRow *m_header;     // has the tabs while the page has no header for them
     KeyTabBar *m_tabBar;
     QStackedWidget *m_stack;
     SheetLayer *m_layer;

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "tests/ui/objects/objectpagefixture.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/leases/leasesworkspace.h"
+#include "ui/transfer/transferworkspace.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/widgets/keyhint.h"
+
+#include <QAbstractScrollArea>
+#include <QApplication>
+#include <QLayout>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// How the Keys page is laid out, and where its shortcuts lead.
+class TestKeysFrame : public QObject, ObjectPageFixture
+{
+    Q_OBJECT
+
+    /// The top of a part in the window, or that of its rows; -1 if it does not appear.
+    [[nodiscard]] int topOf(const char *name) const
+    {
+        if (!QTest::qWaitFor([&] { return w->part(name) != nullptr; }, 30'000))
+            return -1;
+        for (int i = 0; i < 10; ++i) // each level of layouts takes a turn
+            QCoreApplication::processEvents();
+        const auto *const area = w->part<QAbstractScrollArea>(name);
+        return (area ? area->viewport() : w->part(name))->mapTo(&w->window, QPoint()).y();
+    }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) const
+    {
+        QTest::keyClick(w->window.focusWidget(), key, modifiers);
+    }
+    [[nodiscard]] bool hintsAtFind() const
+    {
+        return w->part("keyFilter")->findChild<KeyHint *>(QString(), Qt::FindDirectChildrenOnly)->isVisible();
+    }
+
+private slots:
+    void initTestCase()
+    {
+        begin(EtcdServer::hasV2() ? v2Options().arguments : QStringList());
+        store("/shop/limits", R"({"refundDays":20})");
+        store("/shop/limits", R"({"refundDays":30})");
+        store("/other/deep/limits", R"({"refundDays":5})");
+        store("/other/name", "plain");
+        store("traefik/http/routers/shop/rule", "Host(`shop.test`)");
+        store("traefik/http/routers/shop/service", "shop");
+        store("traefik/http/services/shop/loadbalancer/servers/0/url", "http://shop.test");
+        if (!realObject("Pod").isEmpty())
+            store(podKey, realObject("Pod"));
+    }
+    void init()
+    {
+        settings.api = Profile::ApiChoice::Auto;
+        open({watchWorkspace(), leasesWorkspace(), clusterWorkspace(), transferWorkspace()});
+        w->window.resize(1'366, 768);
+        ETCDSCOPE_SOON(keys().index().keyCount() >= 6);
+    }
+    void cleanup() { w.reset(); }
+    void cleanupTestCase() { end(); }
+
+    void theContentStartsNearTheTop_data()
+    {
+        QTest::addColumn<QByteArray>("key");
+        QTest::addColumn<QByteArray>("command");
+        QTest::addColumn<QByteArray>("part");
+        QTest::newRow("tree") << "/shop/limits"_ba
+                              << ""_ba
+                              << "keyTree"_ba;
+        QTest::newRow("value") << "/shop/limits"_ba
+                               << ""_ba
+                               << "valueText"_ba;
+        QTest::newRow("Pod") << podKey << ""_ba
+                             << "valueReader"_ba;
+        QTest::newRow("folder") << "/shop/"_ba
+                                << ""_ba
+                                << "tableRows"_ba;
+        QTest::newRow("app") << "traefik/http/routers/"_ba
+                             << ""_ba
+                             << "appTable"_ba;
+        QTest::newRow("history") << "/shop/limits"_ba
+                                 << "keys.history"_ba
+                                 << "historyRows"_ba;
+        QTest::newRow("one version") << "/other/name"_ba
+                                     << "keys.history"_ba
+                                     << "historyText"_ba;
+    }
+
+    void theContentStartsNearTheTop()
+    {
+        QFETCH(QByteArray, key);
+        QFETCH(QByteArray, command);
+        QFETCH(QByteArray, part);
+        if (key == podKey && realObject("Pod").isEmpty())
+            QSKIP("no data set of Kubernetes objects");
+        QVERIFY(goTo("/other/name") && goTo(key) && (command.isEmpty() || w->trigger(command.constData())));
+        QVERIFY(key != podKey || tells("objectOwner", "Owned by"));
+        const int top = topOf(part.constData());
+        QVERIFY2(top > 0 && top <= 170, QByteArray::number(top).constData());
+        QCOMPARE(topOf("keyTabs"), w->part("searchBar")->parentWidget()->mapTo(&w->window, QPoint()).y());
+        picture(QTest::currentDataTag());
+    }
+
+    void oneHeaderHasTheTabsAndTheViewChoice()
+    {
+        QVERIFY(goTo("/other/name") && goTo("/shop/limits"));
+        for (const char *name : {"keyTabs", "valueAsHex", "keys.historyButton", "keyMore"})
+            QVERIFY2(w->part("keyHeader")->isAncestorOf(w->part(name)), name);
+        QVERIFY(w->part("keyFooter")->isAncestorOf(w->part("valueFormat")));
+        QVERIFY(w->click("valueAsHex") && w->part("valueHex") && w->trigger("keys.previousTab"));
+        ETCDSCOPE_SOON(w->part("valueText") && w->part<QAbstractButton>("valueAsText")->isChecked());
+    }
+
+    void theTabsKeepTheFocusFromPageToPage()
+    {
+        QVERIFY(goTo("/other/name") && goTo("/shop/limits") && w->trigger("keys.history"));
+        w->part("keyTabs")->setFocus();
+        press(Qt::Key_Left);
+        ETCDSCOPE_SOON(textOf("valueText") == "plain");
+        QCOMPARE(w->window.focusWidget(), w->part("keyTabs"));
+    }
+
+    void theApiChoiceIsFirstInTheSearchHeader()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        ETCDSCOPE_SOON(w->part("keysApiV2"));
+        w->part("keysApiV3")->setFocus();
+        for (const auto &[key, name] : {std::pair{Qt::Key_Right, "keysApiV2"}, {Qt::Key_Left, "keysApiV3"}}) {
+            QVERIFY(topOf("keysApi") > 0);
+            press(key);
+            QVERIFY(w->part<QAbstractButton>(name)->isChecked());
+            QCOMPARE(w->window.focusWidget(), w->part(name));
+            QCOMPARE(w->part("searchBar")->parentWidget()->layout()->indexOf(w->part("keysApi")), 0);
+        }
+    }
+
+    void noNoticeMovesTheText()
+    {
+        store("/moving", "one");
+        QVERIFY(goTo("/moving"));
+        const int top = topOf("valueText");
+        press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(tells("keyReason", "Nothing was changed"));
+        QCOMPARE(topOf("valueText"), top);
+        QVERIFY(w->type("valueText", "staged") && w->trigger("keys.stage") &&
+                tells("keyChange", "staged value"));
+        QCOMPARE(topOf("valueText"), top);
+        QVERIFY(w->type("valueText", "mine"));
+        store("/moving", "theirs");
+        QVERIFY(topOf("keyMessage") > top);
+        QCOMPARE(topOf("valueText"), top);
+        picture("notices");
+    }
+
+    void theFindHintShowsOnlyWhereItIsTrue()
+    {
+        QVERIFY(goTo("/shop/") && topOf("tableRows") > 0 && hintsAtFind());
+        w->part("tableRows")->setFocus();
+        QVERIFY(!hintsAtFind());
+        QVERIFY(goTo("/shop/limits"));
+        ETCDSCOPE_SOON(w->part("valueText") && w->window.focusWidget() == w->part("valueText"));
+        QVERIFY(!hintsAtFind());
+        press(Qt::Key_Escape); // as the quick start says
+        QVERIFY(hintsAtFind());
+        press(Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(w->window.focusWidget(), u"refundDays > 10"_s);
+        press(Qt::Key_Return);
+        QVERIFY(w->select("queryResults", "/shop/limits"));
+    }
+
+    void controlLWorksOnEveryPage()
+    {
+        for (const char *page : {"view.changes", "view.watch", "view.leases", "view.cluster", "view.transfer",
+                                 "view.log", "view.keys"}) {
+            QVERIFY(w->trigger(page));
+            press(Qt::Key_L, Qt::ControlModifier);
+            QVERIFY2(w->part("keyFilter") && w->window.focusWidget() == w->part("keyFilter"), page);
+        }
+    }
+
+    void collapseAllClosesTheWholeTree()
+    {
+        QVERIFY(goTo("/other/deep/limits") && goTo("/shop/limits"));
+        const KeyTreeView *const tree = w->part<KeyTreeView>("keyTree");
+        QVERIFY(tree->openDirectories(10).size() >= 3 && w->trigger("keys.collapseAll"));
+        QCOMPARE(tree->openDirectories(10), QByteArrayList());
+        QVERIFY(textOf("valueText").contains("30"));
+    }
+
+    void replaceInKeysIsNotLimitedByTheOpenKey()
+    {
+        QVERIFY(goTo("/shop/limits") && w->trigger("keys.replaceInKeys") &&
+                w->type("replaceText", "refundDays"));
+        QVERIFY(tells("replaceSummary", "2 match"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestKeysFrame, QApplication)
+#include "tst_keysframe.moc"
