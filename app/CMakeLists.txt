@@ -157,6 +157,10 @@ add_library(
   tour/samplesnapshot.h
   tour/samplewriter.cpp
   tour/samplewriter.h
+  tour/tourguide.cpp
+  tour/tourguide.h
+  tour/tourpanel.cpp
+  tour/tourpanel.h
   tour/tourstop.cpp
   tour/tourstop.h
   tour/troublemenu.cpp

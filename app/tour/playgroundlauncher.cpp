@@ -4,6 +4,7 @@
 #include "app/files/filereopener.h"
 #include "app/tour/samplesnapshot.h"
 #include "app/tour/samplewriter.h"
+#include "app/tour/tourguide.h"
 #include "app/tour/troublemenu.h"
 #include "core/base/onworker.h"
 #include "core/datadir/snapshotopening.h"
@@ -12,7 +13,6 @@
 #include "core/playground/playgroundmember.h"
 #include "core/session/session.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
 
@@ -65,7 +65,7 @@ void PlaygroundLauncher::startFromSnapshot()
         return emit failed(missingEtcdText(), {});
     m_isStarting = true;
     std::vector<TourStop> stops = tourStops(m_snapshotFolder->path());
-    stops.front().keys.push_back({welcomeKey, snapshotWelcomeText().toUtf8()});
+    stops.front().keys.push_back({welcomeKey, welcomeText(0).toUtf8()});
     m_stops = {stops.front()}; // the others need a server
     m_writingSnapshot = onWorker<QString>(this, [stops = std::move(stops), folder = m_snapshotFolder] {
         return writeSampleSnapshot(stops, folder->path());
@@ -91,7 +91,7 @@ void PlaygroundLauncher::fill()
     for (const PlaygroundMember *member : members)
         m_endpoints.add(member->endpoint());
     m_stops = tourStops(m_playground.folder());
-    m_stops.front().keys.push_back({welcomeKey, welcomeText(m_stops, int(members.size())).toUtf8()});
+    m_stops.front().keys.push_back({welcomeKey, welcomeText(int(members.size())).toUtf8()});
     m_writer = std::make_unique<SampleWriter>(m_endpoints, m_stops);
     // Queued, because both may end the writer.
     connect(m_writer.get(), &SampleWriter::filled, this, &PlaygroundLauncher::offerSession,
@@ -101,9 +101,13 @@ void PlaygroundLauncher::fill()
 
 void PlaygroundLauncher::offerSession()
 {
-    if (m_isStarting)
-        offer(std::make_unique<Session>(SessionSettings{
-            .name = tr("playground"), .endpoints = m_endpoints, .keepWork = false, .isTemporary = true}));
+    if (!m_isStarting)
+        return;
+    SessionSettings settings{
+        .name = tr("playground"), .endpoints = m_endpoints, .keepWork = false, .isTemporary = true};
+    // A busy computer looks like a slow link. The log would then begin with refused requests for gzip.
+    settings.compression = false;
+    offer(std::make_unique<Session>(std::move(settings)));
 }
 
 void PlaygroundLauncher::offerSnapshot()
@@ -121,19 +125,19 @@ void PlaygroundLauncher::offer(std::unique_ptr<Session> session)
     emit ready(session);
 }
 
-void PlaygroundLauncher::welcome(SessionView &view)
+void PlaygroundLauncher::welcome()
 {
-    static constexpr char topic[] = "playground.welcome";
-    view.restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(limitsKey)}});
-    const auto openTour = [&view] {
-        if (Workspace *const keys = view.workspace("keys"); keys && view.showWorkspace("keys")) {
-            keys->showItem(ToKey{welcomeKey});
-            view.messages().dismiss(topic);
-        }
-    };
-    view.messages().show(topic,
-                         {.text = tr("%1 suggests things to try.").arg(QLatin1String(welcomeKey)),
-                          .buttons = {{tr("Open Tour"), QStringLiteral("playground.openTour"), openTour}}});
+    m_view->restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(limitsKey)}});
+    if (m_guide)
+        m_guide->open();
+}
+
+void PlaygroundLauncher::openTour()
+{
+    if (m_guide)
+        m_guide->open();
+    else if (m_view)
+        m_view->showInformation(missingEtcdText());
 }
 
 void PlaygroundLauncher::prepareTab(MainWindow &window, SessionView &view)
@@ -141,6 +145,7 @@ void PlaygroundLauncher::prepareTab(MainWindow &window, SessionView &view)
     m_view = &view;
     if (m_writer) {
         m_trouble = std::make_unique<TroubleMenu>(window, view, m_playground, *m_writer);
+        m_guide = std::make_unique<TourGuide>(view, *m_trouble);
     } else {
         view.showInformation(tr("This is a read-only snapshot of the sample data. %1", "how to get etcd")
                                  .arg(missingEtcdText()));
@@ -169,6 +174,7 @@ void PlaygroundLauncher::prepareWorkspaces()
 void PlaygroundLauncher::end()
 {
     m_isStarting = false;
+    m_guide.reset();
     m_trouble.reset();
     m_writer.reset();
     m_writingSnapshot.cancel();

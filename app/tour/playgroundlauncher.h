@@ -20,6 +20,7 @@ class SampleWriter;
 class Session;
 class SessionView;
 class SnapshotOpening;
+class TourGuide;
 class TroubleMenu;
 
 /// Runs a playground: a private cluster, the data of the tour, and a session for the user. The playground
@@ -40,10 +41,12 @@ public:
     void startFromSnapshot();
     /// Cancels a start. No signal follows.
     void cancel();
-    /// Opens a configuration value in the tab, and offers the text of the tour.
-    static void welcome(SessionView &view);
     /// Prepares the stops of the tour in the tab that shows the session, and adds "Scenarios" to it.
     void prepareTab(MainWindow &window, SessionView &view);
+    /// Opens a configuration value and the tour in that tab.
+    void welcome();
+    /// Shows the tour again. A snapshot has none, and says how to get etcd.
+    void openTour();
 
     [[nodiscard]] bool isStarting() const { return m_isStarting; }
     [[nodiscard]] const Playground &playground() const { return m_playground; }
@@ -69,6 +72,7 @@ private:
     std::vector<TourStop> m_stops; // whose workspaces are not prepared yet
     std::unique_ptr<SampleWriter> m_writer;
     std::unique_ptr<TroubleMenu> m_trouble;
+    std::unique_ptr<TourGuide> m_guide;
     std::shared_ptr<const PlaygroundFolder> m_snapshotFolder; // shared with the worker that writes into it
     Call<QString> m_writingSnapshot;
     std::unique_ptr<SnapshotOpening> m_opening;

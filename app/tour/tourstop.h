@@ -35,12 +35,10 @@ struct SampleClient
     std::vector<Key> keys;
 };
 
-/// What the playground has for one workspace: one thing to try, and everything that this needs.
+/// The sample data that the playground has for one workspace.
 struct TourStop
 {
     QByteArray workspace; ///< as WorkspaceSpec::id
-    QString title;        ///< translated
-    QString hint;         ///< translated, for welcome.txt, in lines of at most 60 characters
     /// A key that occurs several times gets these versions, in this order.
     std::vector<SampleKey> keys = {};
     QByteArrayList deletedKeys = {};        ///< they go in one step, after all `keys` are written
@@ -56,15 +54,17 @@ struct TourStop
 inline constexpr char limitsKey[] = "/config/payments/limits.json";
 /// The key whose value is welcomeText().
 inline constexpr char welcomeKey[] = "/welcome.txt";
+/// The keys that change every second.
+inline constexpr char livePrefix[] = "/live/";
+/// The search that the tour proposes.
+inline constexpr char sampleQuery[] = "zone = north and weight >= 50";
 /// The password of all sample users, root included.
 inline constexpr char samplePassword[] = "tea";
 
 /// Returns the stops of the tour, in the order of the rail. Their `prepare` may put files into `folder`.
 [[nodiscard]] std::vector<TourStop> tourStops(const QString &folder);
 
-/// Returns the introduction to a playground with this many members, with the hints of `stops`.
-[[nodiscard]] QString welcomeText(const std::vector<TourStop> &stops, int members);
-/// The same for a snapshot of the tour's keys.
-[[nodiscard]] QString snapshotWelcomeText();
+/// Returns a few lines about a playground with this many members; 0 = a snapshot of the sample keys.
+[[nodiscard]] QString welcomeText(int members);
 
 } // namespace etcdscope

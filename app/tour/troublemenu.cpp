@@ -128,6 +128,13 @@ void TroubleMenu::addButton(MainWindow &window)
     window.addCornerButton(*m_button, m_view);
 }
 
+void TroubleMenu::pointAtStopLeader()
+{
+    QMenu *const menu = m_button->menu();
+    menu->popup(m_button->mapToGlobal(m_button->rect().bottomRight()) - QPoint(menu->sizeHint().width(), 0));
+    menu->setActiveAction(m_stopLeader);
+}
+
 /// Each member is asked about itself, because the others may still name a leader that is gone.
 void TroubleMenu::stopLeader()
 {
@@ -148,11 +155,13 @@ void TroubleMenu::stopLeader()
     };
     m_findingLeader = forEachCall(size_t(members.size()), size_t(members.size()), this, ask);
     m_findingLeader.then(this, [this, leader](const Result<void> &) {
-        if (*leader)
+        if (*leader) {
             m_playground.stopMember(**leader);
-        else
+            emit leaderStopped();
+        } else {
             m_view.messages().show(leaderTopic, {.severity = Severity::Warning,
                                                  .text = tr("No member was stopped: there is no leader.")});
+        }
         updateActions();
     });
     updateActions();

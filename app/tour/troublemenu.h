@@ -31,6 +31,12 @@ public:
     TroubleMenu(MainWindow &window, SessionView &view, Playground &playground, SampleWriter &writer);
     ~TroubleMenu() override;
 
+    /// Opens the menu with Stop Leader selected.
+    void pointAtStopLeader();
+
+signals:
+    void leaderStopped();
+
 private:
     void addButton(MainWindow &window);
     void stopLeader();

@@ -115,6 +115,16 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     });
     connect(m_window.get(), &MainWindow::playgroundRequested, this, &Application::openPlayground);
     connect(m_window.get(), &MainWindow::playgroundCancelled, this, &Application::cancelPlayground);
+    const QAction *const tour = m_window->actions().add(m_window.get(), {.id = "help.tour",
+                                                                         .text = tr("T&our"),
+                                                                         .group = MainWindow::tr("Help"),
+                                                                         .section = MenuSection::Help});
+    connect(tour, &QAction::triggered, this, [this] {
+        if (!m_playgroundView)
+            m_window->showStartPage(); // it shows the progress of the start
+        openPlayground();
+        m_playground->openTour();
+    });
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
     if (!m_stateFolder.isEmpty())
@@ -508,9 +518,9 @@ void Application::playgroundReady(std::unique_ptr<Session> &session)
     m_playgroundView = showSession(std::move(session));
     if (m_restore)
         m_restore->leaveOut(m_playgroundView); // its cluster ends with this program
-    if (!m_commandLine.key)
-        PlaygroundLauncher::welcome(*m_playgroundView);
     m_playground->prepareTab(*m_window, *m_playgroundView);
+    if (!m_commandLine.key)
+        m_playground->welcome();
 }
 
 void Application::playgroundFailed(const QString &text, const QString &details)

@@ -69,7 +69,7 @@ QByteArray yearInTea()
     return text + "]}";
 }
 
-/// The router "admin" names a middleware that does not exist, for the tour to point at.
+/// The router "admin" names a middleware that does not exist, so that the app view has a problem to show.
 void addTraefik(std::vector<SampleKey> &keys)
 {
     static constexpr std::array<std::array<const char *, 2>, 16> settings{{
@@ -136,6 +136,9 @@ std::vector<SampleKey> sampleData()
     addTraefik(keys);
     addBinaries(keys);
     keys.push_back({"/reports/year-in-tea.json", yearInTea()});
+    keys.push_back(
+        {"/reports/ledger.json", // numbers that a double would round or respell
+         R"({"account":9007199254740993,"ledger":18446744073709551615,"limit":1e4,"note":"\u20ac"})"});
     for (int series = 0; series < seriesCount; ++series)
         keys.push_back(sampleSeries(series, 0));
     std::ranges::sort(keys, {}, &SampleKey::key);

@@ -95,7 +95,7 @@ etcdscope_test_classes(
   integration)
 etcdscope_test_classes(ui_window CLASSES appqueries LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES encryptedwork LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES quickstart tour LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES connectingpage startlist tabstorage LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES apptablewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)

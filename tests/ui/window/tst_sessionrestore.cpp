@@ -368,9 +368,7 @@ void TestSessionRestore::thePlaygroundOpensOnAValueAndOffersItsTour()
         return keys ? keys->current().key() : QByteArray();
     };
     QTRY_COMPARE_WITH_TIMEOUT(opened(), QByteArray("/config/payments/limits.json"), 30'000);
-    QVERIFY(QMetaObject::invokeMethod(run.window->findChild<QWidget *>(QStringLiteral("playground.openTour")),
-                                      "click"));
-    QTRY_COMPARE_WITH_TIMEOUT(opened(), QByteArray("/welcome.txt"), 30'000);
+    QTRY_VERIFY(run.window->findChild<QWidget *>(QStringLiteral("tour")));
 }
 
 void TestSessionRestore::bothTreesComeBack()

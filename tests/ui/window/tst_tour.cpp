@@ -57,7 +57,7 @@ private slots:
 
     void startRemovesWhatAKilledProgramLeft() { QTRY_COMPARE(playgroundFolders(), QStringList()); }
 
-    void opensWithAStopForEachWorkspace()
+    void opensWithAllPages()
     {
         QVERIFY(!m_run->window->findChild<QObject *>(u"playground.trouble"_s));
         QElapsedTimer clock;
@@ -70,14 +70,10 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(m_view->session().firstLink() && keys().index().find(welcomeKey), patience);
         reportTime("open the playground", clock.elapsed(), 3'000);
 
-        const std::vector<TourStop> stops = tourStops({});
-        QTRY_COMPARE_WITH_TIMEOUT(size_t(m_view->workspaces().size()), stops.size(), patience);
-        const QString welcome = QString::fromUtf8(read(welcomeKey).value);
-        for (const TourStop &stop : stops) {
+        QTRY_COMPARE_WITH_TIMEOUT(m_view->workspaces().size(), 10, patience);
+        for (const TourStop &stop : tourStops({}))
             QVERIFY(m_view->workspace(stop.workspace));
-            QVERIFY(welcome.contains(m_view->workspace(stop.workspace)->title() + u"\n  "_s +
-                                     stop.hint.first(10)));
-        }
+        QVERIFY(read(welcomeKey).value.count('\n') <= 4);
         QCOMPARE(answerOf(link().members()->list())->size(), size_t(3));
     }
 
@@ -125,9 +121,8 @@ private slots:
         QCOMPARE(m_loggedWrites, 0);
     }
 
-    void hasWhatTheHintsName()
+    void hasWhatTheDocsName()
     {
-        QTRY_COMPARE(m_view->workspace("changes")->badge(), 1);
         const Entry limits = read("/config/payments/limits.json");
         QVERIFY(limits.version >= 3 && limits.value.contains("\"refundDays\": 30"));
         QCOMPARE(keysBelow("/locks/nightly-report/"), 3);
@@ -152,8 +147,7 @@ private slots:
 
     void theQueryOfTheHintFindsAService()
     {
-        const QString text = tourStops({}).front().hint.section(u'\n', -1).trimmed();
-        QueryMatcher matcher(Query({.pattern = {text}}), {});
+        QueryMatcher matcher(Query({.pattern = {QLatin1String(sampleQuery)}}), {});
         const Entry service = read("/services/catalog/catalog-1");
         QVERIFY(matcher.match(QueriedKey::of(service)) == QueryVerdict::Yes);
     }

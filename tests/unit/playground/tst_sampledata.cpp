@@ -96,7 +96,8 @@ void TestSampleData::holdsEveryKind_data()
     const auto row = [](const char *name, const QByteArray &key, const QByteArray &start) {
         QTest::newRow(name) << key << start;
     };
-    row("JSON", "/config/payments/limits.json", "{\n  \"account\": 9007199254740993,");
+    row("JSON", "/config/payments/limits.json", "{\n  \"currency\": \"EUR\",");
+    row("large numbers", "/reports/ledger.json", "{\"account\":9007199254740993,");
     row("YAML", "/config/shop/storefront.yaml", "# What visitors see");
     row("XML", "/config/catalog/teas.xml", "<?xml");
     row("CSV with carriage returns", "/config/catalog/stock.csv", "id,name,grams,price,stock\r\n");

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tour/tourguide.h"
+
+#include "app/tour/tourstop.h"
+#include "app/tour/troublemenu.h"
+#include "core/models/valuematches.h"
+#include "core/session/session.h"
+#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/query/queryfield.h"
+#include "ui/watch/eventpanel.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/workspace.h"
+
+#include <QEvent>
+#include <QKeySequence>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
+    : m_view(view)
+    , m_scenarios(scenarios)
+    , m_steps{{QStringLiteral("edit"), tr("Change a value"), tr("In limits.json, change refundDays to 60.")},
+              {QStringLiteral("undo"), tr("Save it, then undo"),
+               tr("Save an edit with %1, then click Undo in the status bar.")
+                   .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText))},
+              {QStringLiteral("search"), tr("Search inside values"),
+               tr("Search for “%1”, and press Enter.").arg(QLatin1String(sampleQuery))},
+              {QStringLiteral("watch"), tr("Watch keys change"), tr("Select an event to see its diff.")},
+              {QStringLiteral("lock"), tr("See who holds a lock"),
+               tr("Select a lock to see its holder and its queue.")},
+              {QStringLiteral("leader"), tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
+{
+    connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { tick(Leader); });
+    // The view makes its pages one by one, and the v2 API may join later.
+    connect(&view, &SessionView::actionsChanged, this, &TourGuide::followPages, Qt::QueuedConnection);
+    connect(&view.session(), &Session::linkAdded, this, &TourGuide::followPages, Qt::QueuedConnection);
+    followPages();
+}
+
+TourGuide::~TourGuide()
+{
+    delete m_panel;
+}
+
+void TourGuide::open()
+{
+    m_isOpen = true;
+    place();
+}
+
+void TourGuide::followPages()
+{
+    constexpr Qt::ConnectionType once = Qt::UniqueConnection;
+    for (Link *const link : m_view.session().links()) {
+        connect(&link->keys().drafts(), &DraftStore::changed, this, &TourGuide::noteDraft, once);
+        connect(&link->keys().journal(), &Journal::added, this, &TourGuide::noteWrite, once);
+    }
+    if (const Workspace *const keys = m_view.workspace("keys")) {
+        for (ConditionSearch *const conditions : keys->findChildren<ConditionSearch *>())
+            connect(&conditions->search(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
+        for (const ValueMatches *const values : keys->findChildren<ValueMatches *>())
+            connect(&values->search(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
+    }
+    if (const Workspace *const watch = m_view.workspace("watch"))
+        connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this, &TourGuide::noteEvent,
+                once);
+    if (const Workspace *const locks = m_view.workspace("locks"))
+        connect(locks->findChild<GroupedList *>(QStringLiteral("locksList")), &GroupedList::chosen, this,
+                &TourGuide::noteLock, once);
+    for (Workspace *const page : m_view.workspaces())
+        page->installEventFilter(this);
+    placeSoon();
+}
+
+void TourGuide::noteDraft(const QByteArray &key)
+{
+    if (static_cast<const DraftStore *>(sender())->contains(key))
+        tick(Edit);
+}
+
+void TourGuide::noteWrite(quint64 run)
+{
+    const JournalRun *const written = static_cast<const Journal *>(sender())->find(run);
+    if (written && written->tag.kind == RunTag::Kind::Undo)
+        tick(Undo);
+    else if (written && written->summary().changed > 0) // a table saves without a draft
+        tick(Edit);
+}
+
+void TourGuide::noteSearch()
+{
+    const auto *const search = static_cast<const QuerySearch *>(sender());
+    if (search->state() == QuerySearch::State::Complete && search->wouldRead(search->query()))
+        tick(Search);
+}
+
+void TourGuide::noteEvent()
+{
+    if (static_cast<const EventPanel *>(sender())->chosen())
+        tick(Watch);
+}
+
+void TourGuide::tick(Step step)
+{
+    if (std::exchange(m_steps[step].isDone, true))
+        return;
+    if (m_current == step || m_steps[m_current].isDone) {
+        const auto next = std::ranges::find(m_steps, false, &TourStep::isDone);
+        m_current = next == m_steps.end() ? -1 : int(next - m_steps.begin());
+    }
+    if (m_panel) {
+        m_panel->showProgress(m_steps, m_current);
+        announce(*m_panel, TourPanel::tr("%1 (done)").arg(m_steps[step].title));
+    }
+}
+
+/// Goes to the place of the step, and leaves the deed to the user.
+void TourGuide::showMe(int step)
+{
+    m_current = step;
+    m_panel->showProgress(m_steps, m_current);
+    const auto showPage = [this](const char *id) {
+        m_view.showWorkspace(id);
+        m_view.focusFirst();
+        return m_view.workspace(id);
+    };
+    KeySpace &keys = m_view.session().firstLink()->keys();
+    const QByteArray edited = keys.drafts().keys().value(0);
+    if (step == Undo && edited.isEmpty() && !keys.journal().runs().empty()) {
+        showPage("changes"); // the status bar offers Undo only for a while
+    } else if (step == Edit || step == Undo) {
+        auto *const page = static_cast<KeysWorkspace *>(showPage("keys"));
+        page->showItem(ToKey{step == Undo && !edited.isEmpty() ? edited : limitsKey});
+        page->openView().navigator().focusValue();
+    } else if (step == Search) {
+        showPage("keys")->showItem(ToResults());
+        if (auto *const field = qobject_cast<QueryField *>(m_view.window()->focusWidget()))
+            field->setQuery({.pattern = {QLatin1String(sampleQuery)}});
+    } else if (step == Watch) {
+        if (Workspace *const watch = showPage("watch"); watch->saveState().isEmpty()) // all are removed
+            watch->showItem(ToWatch{.item = livePrefix, .isFolder = true});
+    } else if (step == Lock) {
+        showPage("locks");
+    } else {
+        showPage("cluster");
+        m_scenarios.pointAtStopLeader();
+    }
+}
+
+bool TourGuide::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
+        placeSoon();
+    return QObject::eventFilter(watched, event);
+}
+
+void TourGuide::placeSoon()
+{
+    if (m_isOpen && !std::exchange(m_willPlace, true))
+        QMetaObject::invokeMethod(this, &TourGuide::place, Qt::QueuedConnection);
+}
+
+/// The checklist joins the layout of a pane. Floating above the page, it would cover buttons and sheets.
+void TourGuide::place()
+{
+    m_willPlace = false;
+    Workspace *const page = m_view.workspace(m_view.currentWorkspace());
+    if (!m_isOpen || !page || !m_view.session().firstLink())
+        return;
+    auto *const column = qobject_cast<QVBoxLayout *>(paneOf(*page)->layout());
+    if (!column)
+        return;
+    if (!m_panel) {
+        m_panel = new TourPanel(m_steps, column->parentWidget());
+        m_panel->showProgress(m_steps, m_current);
+        connect(m_panel, &TourPanel::stepChosen, this, &TourGuide::showMe);
+        connect(m_panel, &TourPanel::closeRequested, this, [this] {
+            m_isOpen = false;
+            if (m_panel->isAncestorOf(m_view.window()->focusWidget()))
+                m_view.focusFirst();
+            m_panel->hide();
+            std::exchange(m_panel, nullptr)->deleteLater();
+        });
+    }
+    if (column->indexOf(m_panel) != column->count() - 1) {
+        column->removeWidget(m_panel);
+        column->addWidget(m_panel);
+        m_panel->show();
+    }
+}
+
+/// Returns the left one of two panes. Returns the whole page if it has only one, or too little height for the
+/// steps in one column.
+QWidget *TourGuide::paneOf(QWidget &page)
+{
+    constexpr int minLines = 34;
+    QList<QSplitter *> splitters = page.findChildren<QSplitter *>();
+    splitters.removeIf([](const QSplitter *splitter) {
+        return splitter->orientation() == Qt::Vertical || splitter->count() < 2;
+    });
+    for (const QSplitter *const splitter : std::as_const(splitters))
+        splitter->widget(0)->installEventFilter(this);
+    const auto outermost = std::ranges::find_if(
+        splitters, [&page](const QSplitter *splitter) { return splitter->isVisibleTo(&page); });
+    if (outermost == splitters.end() || page.height() < minLines * page.fontMetrics().height())
+        return &page;
+    QWidget *const left = (*outermost)->widget(0);
+    return !left->isHidden() && left->width() > 0 && qobject_cast<QVBoxLayout *>(left->layout()) ? left
+                                                                                                 : &page;
+}
+
+} // namespace etcdscope

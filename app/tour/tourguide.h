@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/tour/tourpanel.h"
+
+#include <QObject>
+#include <QPointer>
+
+namespace etcdscope {
+
+class SessionView;
+class TroubleMenu;
+
+/// Runs the tour in the playground's tab. It keeps the checklist on the page in front, leads to each step,
+/// and ticks a step when the user has done it, in any order and also while the checklist is closed.
+class TourGuide final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TourGuide)
+
+public:
+    /// Both are borrowed. Destroy this object as soon as one of them is gone. The checklist is closed at
+    /// first.
+    TourGuide(SessionView &view, TroubleMenu &scenarios);
+    ~TourGuide() override;
+
+    /// Shows the checklist, with the ticks so far.
+    void open();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    enum Step { Edit, Undo, Search, Watch, Lock, Leader };
+
+    void followPages();
+    void noteDraft(const QByteArray &key);
+    void noteWrite(quint64 run);
+    void noteSearch();
+    void noteEvent();
+    void noteLock() { tick(Lock); }
+    void tick(Step step);
+    void showMe(int step);
+    void placeSoon();
+    void place();
+    [[nodiscard]] QWidget *paneOf(QWidget &page);
+
+    SessionView &m_view;
+    TroubleMenu &m_scenarios;
+    QList<TourStep> m_steps;     // in the order of Step
+    int m_current = Edit;        // -1 = all are done
+    QPointer<TourPanel> m_panel; // its pane owns it, and may be destroyed
+    bool m_isOpen = false;
+    bool m_willPlace = false;
+};
+
+} // namespace etcdscope
