@@ -243,6 +243,7 @@ void Watcher::addChange(qsizetype change)
     event.isDirectory = item.kind == Entry::Kind::Directory;
     event.isOfV2 = m_store.api() == Api::V2;
     event.revision = item.modRevision;
+    event.isPast = item.modRevision <= m_openedAt.value;
     event.key = m_batch->key(change).toByteArray();
     event.value = m_batch->value(change).toByteArray();
     recall(event);
@@ -272,6 +273,7 @@ void Watcher::bridge()
         if (m_wasDenied || next <= m_position.value || m_next < m_end)
             return;
         add({.kind = WatchEvent::Kind::Missed,
+             .isPast = true,
              .time = QDateTime::currentMSecsSinceEpoch(),
              .revision = next,
              .missedFrom = m_position.value + 1});

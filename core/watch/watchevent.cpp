@@ -64,6 +64,8 @@ QByteArray WatchEvent::toLine() const
         object[u"api"] = 2;
     if (isDirectory)
         object[u"directory"] = true;
+    if (isPast)
+        object[u"past"] = true;
     return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
 }
 
@@ -77,6 +79,7 @@ std::optional<WatchEvent> WatchEvent::fromLine(const QByteArray &line)
                            .isDirectory = object[u"directory"].toBool(),
                            .isOfV2 = object[u"api"].toInt() == 2,
                            .isReplayed = true,
+                           .isPast = object[u"past"].toBool(),
                            .time = std::clamp<qint64>(object[u"seen"].toInteger(), 0, latest),
                            .revision = object[u"revision"].toInteger(),
                            .missedFrom = object[u"from"].toInteger(),

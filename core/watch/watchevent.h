@@ -36,8 +36,9 @@ struct WatchEvent
     bool isDirectory = false;
     bool isOfV2 = false;
     bool isReplayed = false;
-    int source = 0;  ///< EventSource::id()
-    qint64 time = 0; ///< at which this program saw it, in milliseconds since 1970
+    bool isPast = false; ///< it happened before its watch had connected, so not at `time`
+    int source = 0;      ///< EventSource::id()
+    qint64 time = 0;     ///< at which this program saw it, in milliseconds since 1970
     qint64 revision = 0;
     qint64 missedFrom = 0; ///< 0 = unknown
     qint64 lease = 0;      ///< for a deletion: the lease that the key had

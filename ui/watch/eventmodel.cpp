@@ -273,6 +273,10 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
 {
     switch (index.column()) {
     case TimeColumn:
+        if (event.isPast) {
+            const RevisionClock *const clock = clockOf(event);
+            return clock ? shortTimesText(*clock->timeOf(event.revision)) : tr("earlier");
+        }
         return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
     case RevisionColumn:
         return event.isMarker() ? QString()
@@ -338,7 +342,7 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         if (column == RevisionColumn)
             return plainToolTip(withRevisionTime(cellText(*event, index), clockOf(*event), event->revision));
-        return plainToolTip(column == TimeColumn
+        return plainToolTip(column == TimeColumn && !event->isPast
                                 ? formatExactTime(QDateTime::fromMSecsSinceEpoch(event->time))
                             : column == KeyColumn ? subjectText(*event)
                                                   : cellText(*event, index));

@@ -53,7 +53,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     , m_follow(new QCheckBox(tr("Follow"), this))
     , m_line(new QueryLine(this))
     , m_stop(new QPushButton(this))
-    , m_table(new RowTable(*m_model, {13, 11, 0, 17, 0}, this))
+    , m_table(new RowTable(*m_model, {18, 11, 0, 17, 0}, this))
     , m_nothing(new EmptyView(this))
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
 {

@@ -3,6 +3,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/workspace/clocktext.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemView>
@@ -70,6 +71,25 @@ private slots:
         ETCDSCOPE_SOON(model().rowCount() == 4);
         QVERIFY(w->type("eventFilter", "OF /"));
         ETCDSCOPE_SOON(model().rowCount() == 1);
+    }
+
+    void pastEventsAreNotDatedNow()
+    {
+        ctl("put /a before-the-tab");
+        show();
+        const RevisionClock &clock = keys().feed().clock();
+        ETCDSCOPE_SOON(!clock.marks().empty() && clock.marks().back().notBeyondAt > 0);
+        ctl("put /a before-the-watch");
+        ETCDSCOPE_SOON(clock.timeOf(3));
+        const Watcher &watcher = show().watch(link(), {.since = {1}});
+        ETCDSCOPE_SOON(watcher.count() == 2);
+        ctl("put /a live");
+        ETCDSCOPE_SOON(model().rowCount() == 3);
+        const auto timeAt = [this](int row) { return model().index(row, 0).data().toString(); };
+        QCOMPARE(timeAt(0), u"earlier"_s);
+        QCOMPARE(timeAt(1), shortTimesText(*clock.timeOf(3)));
+        QVERIFY(QTime::fromString(timeAt(2), u"HH:mm:ss.zzz"_s).isValid());
+        QVERIFY(WatchEvent::fromLine(show().log().find(0)->toLine())->isPast);
     }
 
     void impossibleRevisionsAreRefused()
