@@ -150,8 +150,8 @@ void LeasesWorkspace::updateRows()
     });
 
     std::vector<ListGroup> groups{{.title = tr("Expiring soon"), .warns = true},
-                                  {.title = tr("Recently ended"), .link = tr("Clear")},
-                                  {.title = tr("Alive")}};
+                                  {.title = tr("Alive")},
+                                  {.title = tr("Recently ended"), .link = tr("Clear")}};
     if (!m_board.leases().countsDown()) {
         groups[Ended] = {.title = tr("Missing from the snapshot")};
         groups[Alive].title = tr("In the snapshot");

@@ -36,7 +36,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    enum Group { RunningOut, Ended, Alive };
+    enum Group { RunningOut, Alive, Ended };
 
     void buildActions();
     void updateActions();

@@ -233,6 +233,21 @@ private slots:
         }
     }
 
+    void endedLeasesComeAfterLiveOnes()
+    {
+        const qint64 ending = leaseWithKeys(m_server, 600, {"/order/a"});
+        leaseWithKeys(m_server, 600, {"/order/b"});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/order/a"));
+        const auto *const list = w->part<QAbstractItemView>("leasesList");
+        const auto rowOf = [&](const QByteArray &key) {
+            return w->select("leasesList", key) ? list->currentIndex().row() : -1;
+        };
+        QVERIFY(rowOf("/order/a") < rowOf("/order/b"));
+        m_server.etcdctl({"lease", "revoke", QByteArray::number(ending, 16)});
+        ETCDSCOPE_SOON(!w->row("leasesList", "Recently ended").isEmpty());
+        QVERIFY(rowOf("/order/a") > rowOf("/order/b"));
+    }
+
     void revokingAsksInACompactCard()
     {
         leaseWithKeys(m_server, 600, {"/card/a", "/card/b"});
