@@ -18,6 +18,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/rowtable.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemModel>
@@ -36,14 +37,14 @@
 #include <QSizePolicy>
 #include <QSplitter>
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-EventPanel::EventPanel(const EventLog &log, QWidget *parent)
+EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, QWidget *footer,
+                       QWidget *parent)
     : QWidget(parent)
     , m_log(log)
     , m_model(new EventModel(log, this))
@@ -65,7 +66,8 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     m_line->setContentsMargins(12, 4, 12, 4);
     m_stop->setObjectName(QStringLiteral("eventSearchStop"));
     setButtonRole(*m_stop, ButtonRole::Link);
-    auto *const lineRow = new QHBoxLayout;
+    auto *const facts = new QWidget(this);
+    auto *const lineRow = new QHBoxLayout(facts);
     lineRow->setContentsMargins(0, 0, 12, 0);
     lineRow->addWidget(m_line, 1);
     lineRow->addWidget(m_stop);
@@ -87,13 +89,12 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     parts->addWidget(m_table);
     parts->addWidget(m_view);
     parts->setSizes({3'000, 2'000});
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_head);
-    layout->addLayout(lineRow);
-    layout->addWidget(parts, 1);
-    layout->addWidget(m_nothing, 1);
+    framePage(*this, {.header = m_head,
+                      .facts = facts,
+                      .notices = notices,
+                      .content = parts,
+                      .empty = m_nothing,
+                      .footer = footer});
 
     connectFilter();
     connectStop();

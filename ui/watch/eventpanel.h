@@ -18,6 +18,7 @@ namespace etcdscope {
 class CutLabel;
 class EmptyView;
 class FrameRow;
+class MessageBar;
 class Preferences;
 class QueryField;
 class QueryLine;
@@ -31,8 +32,8 @@ class EventPanel final : public QWidget
     Q_DISABLE_COPY_MOVE(EventPanel)
 
 public:
-    /// `log` is borrowed and outlives the panel.
-    EventPanel(const EventLog &log, QWidget *parent);
+    /// `log` is borrowed and outlives the panel. The panel takes `notices` and `footer`.
+    EventPanel(const EventLog &log, const QList<MessageBar *> &notices, QWidget *footer, QWidget *parent);
 
     void setRules(const EventModel::Rules &rules) { m_model->setRules(rules); }
     void setClocks(const EventModel::Clocks &clocks) { m_model->setClocks(clocks); }

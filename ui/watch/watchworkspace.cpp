@@ -16,10 +16,11 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
@@ -39,7 +40,6 @@
 #include <QShowEvent>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <functional>
@@ -48,6 +48,28 @@
 #include <vector>
 
 namespace etcdscope {
+
+namespace {
+
+/// Makes a notice that lasts as long as its cause.
+MessageBar *newWatchNotice(const QString &name, QWidget *parent)
+{
+    auto *const notice = new MessageBar(parent);
+    notice->setObjectName(name);
+    notice->setClosable(false);
+    return notice;
+}
+
+/// An empty text hides the notice. The same text is not announced again.
+void setWatchNotice(MessageBar &notice, Severity severity, const QString &text)
+{
+    if (text.isEmpty())
+        notice.dismiss();
+    else if (notice.isHidden() || notice.text() != text)
+        notice.showMessage(severity, text);
+}
+
+} // namespace
 
 WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegistry &registry,
                                QWidget *parent)
@@ -64,10 +86,10 @@ WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegis
           },
           this))
     , m_sheets(new SheetStack(QStringLiteral("watch"), this))
-    , m_events(new EventPanel(*m_log, this))
-    , m_problem(new NoteLine(Glyph::Warning, QStringLiteral("watchProblem"), this))
-    , m_recording(new NoteLine(Glyph::Download, QStringLiteral("watchRecording"), this))
+    , m_problem(newWatchNotice(QStringLiteral("watchProblem"), this))
+    , m_recording(newWatchNotice(QStringLiteral("watchRecording"), this))
     , m_replayBar(new ReplayBar(session, m_sheets->message(), this))
+    , m_events(new EventPanel(*m_log, {m_problem, m_recording}, m_replayBar, this))
     , m_notifier(new Notifier(*m_log, session.name(), *this))
 {
     setObjectName(QStringLiteral("watchWorkspace"));
@@ -173,31 +195,19 @@ void WatchWorkspace::buildLayout()
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addWidget(newActionButton(m_actions.pause, m_list));
     buttons->parts().addWidget(newActionButton(m_actions.remove, m_list));
-    auto *const left = new QWidget(this);
-    auto *const column = new QVBoxLayout(left);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{head, m_list, buttons})
-        column->addWidget(part);
     buttons->setMinimumWidth(buttons->sizeHint().width()); // two buttons are not worth a second line
 
     for (QAction *const action : {m_actions.clear, m_actions.record})
         m_events->addHeadButton(newHeadButton(action, this));
     m_events->addEventButton(newMoreButton(QStringLiteral("eventMore"), tr("More actions for the event"),
                                            m_events->table().actions(), this));
-    for (NoteLine *const note : {m_problem, m_recording}) {
-        note->setContentsMargins(12, 4, 12, 4);
-        m_events->layout()->addWidget(note);
-    }
-    m_events->layout()->addWidget(m_replayBar);
     auto *const sides = new QSplitter(this);
     sides->setObjectName(QStringLiteral("watchSplitter"));
     sides->setChildrenCollapsible(false);
-    sides->addWidget(left);
+    sides->addWidget(newPane({.header = head, .content = m_list, .footer = buttons}, this));
     sides->addWidget(m_sheets);
     sides->setSizes({2'600, 9'600});
-    (new QVBoxLayout(this))->addWidget(sides);
-    layout()->setContentsMargins(0, 0, 0, 0);
+    framePage(*this, {.content = sides});
     m_sheets->setPage(m_events);
 }
 
@@ -391,11 +401,15 @@ void WatchWorkspace::follow()
     const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
         return (!source || source == one.second.get()) && !SourceText::problem(*one.second).isEmpty();
     });
-    m_problem->setText(troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
-    m_recording->setText(
-        m_recorder ? tr("Recording all watches in %1: %Ln event(s)", nullptr, int(m_recorder->progress()))
-                         .arg(QDir::toNativeSeparators(m_recorder->path()))
-                   : QString());
+    setWatchNotice(*m_problem, Severity::Warning,
+                   troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
+    setWatchNotice(*m_recording, Severity::Note,
+                   m_recorder
+                       ? tr("Recording all watches in %1").arg(QDir::toNativeSeparators(m_recorder->path()))
+                       : QString());
+    if (m_recorder) // in the text, a screen reader would speak each new count
+        m_recording->setToolTip(
+            plainToolTip(EventPanel::tr("%Ln event(s)", nullptr, int(m_recorder->progress()))));
 
     m_actions.record->setText(m_recorder ? tr("Stop &Recording") : tr("&Record…"));
     m_actions.record->setIconText(ActionRegistry::plainTextOf(m_actions.record));

@@ -24,7 +24,7 @@ namespace etcdscope {
 class EventPanel;
 class GroupedList;
 class Link;
-class NoteLine;
+class MessageBar;
 class Notifier;
 class OpenTabs;
 class Recorder;
@@ -89,10 +89,10 @@ private:
     WriteTarget *m_target;
     GroupedList *m_list;
     SheetStack *m_sheets;
-    EventPanel *m_events;
-    NoteLine *m_problem;
-    NoteLine *m_recording;
+    MessageBar *m_problem;
+    MessageBar *m_recording;
     ReplayBar *m_replayBar;
+    EventPanel *m_events;
     Notifier *m_notifier;
     struct
     {
