@@ -169,17 +169,8 @@ void TablePanel::connectParts()
         Workspace::lead(this, ToResults{query, m_keys.store().api()});
     });
     connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
-    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft}) {
+    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
         connect(m_sheets, signal, m_actions, &TableActions::refresh);
-        // The tools lie outside of the sheets. Queued, so that the sheet has the focus by then.
-        connect(
-            m_sheets, signal, m_tools,
-            [this] {
-                m_tools->setEnabled(!m_sheets->sheet());
-                m_tools->choices().setEnabled(m_tools->isEnabled());
-            },
-            Qt::QueuedConnection);
-    }
     connect(m_progress, &NoteLine::linkClicked, this, [this, focusRows] {
         focusRows();
         std::function<void()>{m_progressLink}();
