@@ -118,11 +118,12 @@ private slots:
         for (const char *page : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
                                  "transfer", "log"}) {
             QVERIFY(w.view->showWorkspace(page));
-            QTest::qWait(page == "usage"_L1 || page == "access"_L1 ? 1'500
-                                                                   : 200); // what they read may add a notice
+            QTest::qWait(QByteArray(page) == "usage" || QByteArray(page) == "access"
+                             ? 1'500
+                             : 200); // what they read may add a notice
             int top = 0;
             QTRY_VERIFY2(faultOf(*w.view, &top).isEmpty(),
-                         qPrintable(QLatin1String(page) + u": " + faultOf(*w.view, &top)));
+                         qPrintable(QLatin1String(page) + u": "_s + faultOf(*w.view, &top)));
             tops += u"%1 %2"_s.arg(QLatin1String(page)).arg(top);
         }
         qInfo().noquote() << tops.join(u", ");
