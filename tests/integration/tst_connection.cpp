@@ -104,7 +104,8 @@ void TestConnection::tls()
     QCOMPARE(outcome(settings), QStringLiteral("Tls UnknownAuthority"));
     settings.tls.authorityFile = strangers.caFile();
     const auto refused = tested(settings);
-    QCOMPARE(outcome(refused->results().front()), QStringLiteral("Tls UnknownAuthority"));
+    QCOMPARE(outcome(refused->results().front()),
+             QStringLiteral("Tls BadSignature")); // a CA of the same name
     QVERIFY(!refused->results().front().chain.isEmpty());
 
     settings.tls.authorityFile = certificates.caFile();

@@ -1,0 +1,17 @@
+# Seeded certificate sets on a real etcd, with etcdctl as the judge.
+etcdscope_tests(
+  trust
+  SOURCES
+  certificatesets.cpp
+  certificatesets.h
+  USES
+  base
+  net
+  session
+  diagnosis
+  testsupport
+  LIBRARIES
+  OpenSSL::Crypto)
+etcdscope_test_classes(trust CLASSES certificatesets LABELS integration TIMEOUT 400)
+target_compile_definitions(test_trust PRIVATE ETCDSCOPE_CLI_PROGRAM="$<TARGET_FILE:etcdscope-cli>")
+add_dependencies(test_trust etcdscope-cli)
