@@ -439,13 +439,16 @@ QString VerbSource::refusalText(const Error &error) const
         (error.serverMessage.contains(u"authentication failed") || error.v2Code == 110))
         return tr("The password is wrong, or there is no user “%1”.")
             .arg(printable(m_settings.login.user.toUtf8()));
+    const bool isNoUser = (m_isNoUser && error.kind == ErrorKind::PermissionDenied) ||
+                          error.serverMessage.contains(u"user name not found"); // to a call only for root
+    if (isNoUser && !m_settings.login.isSet()) {
+        const QString text =
+            tr("The client certificate's name, “%1”, is not an etcd user.").arg(printable(m_session->user()));
+        return m_request.profile.id.isNull() ? text + u' ' + tr("Sign in with --user.") : text;
+    }
     if (error.kind != ErrorKind::PermissionDenied || m_session->user().isEmpty() || m_ranges.isEmpty())
         return {};
     const QString user = printable(m_session->user());
-    if (m_isNoUser && !m_settings.login.isSet()) {
-        const QString text = tr("The client certificate's name, “%1”, is not an etcd user.").arg(user);
-        return m_request.profile.id.isNull() ? text + u' ' + tr("Sign in with --user.") : text;
-    }
     if (m_readable && m_readable->isEmpty())
         return tr("The user “%1” may not read any keys.").arg(user);
     if (m_readable && m_ranges.within(*m_readable).isEmpty())
