@@ -34,9 +34,14 @@ private:
 
 QString TestFrame::faultOfButtons(const QWidget &window)
 {
+    const auto layers = window.findChildren<QWidget *>(QStringLiteral("sheetLayer"));
     int filled = 0;
     for (const QPushButton *const button : window.findChildren<QPushButton *>()) {
-        if (!button->isVisible())
+        const auto isOver = [button](const QWidget *layer) {
+            return layer->isVisible() && layer->parentWidget()->isAncestorOf(button) &&
+                   !layer->isAncestorOf(button);
+        };
+        if (!button->isVisible() || std::ranges::any_of(layers, isOver))
             continue;
         if (button->visibleRegion().boundingRect().width() < button->sizeHint().width())
             return QStringLiteral("cut: ") + button->text();
