@@ -190,12 +190,10 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
                 .tone = run->isTakenBack() ? std::optional(Tone::Muted) : std::nullopt};
     }
     case PositionColumn:
-        return position == 0
-                   ? ListCell()
-                   : ListCell{.text =
-                                  (features.history ? tr("r %1") : tr("i %1")).arg(formatNumber(position)),
-                              .toolTip = positionText(features, position),
-                              .tone = features.history ? Tone::Information : Tone::Muted};
+        return position == 0 ? ListCell()
+                             : ListCell{.text = formatNumber(position),
+                                        .toolTip = positionText(features, position),
+                                        .tone = features.history ? Tone::Information : Tone::Muted};
     default:
         return {.text = run->isTakenBack() || run->size() == 0 || run->tag.kind == RunTag::Kind::BrokenLock
                             ? QString()

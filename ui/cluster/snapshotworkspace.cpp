@@ -27,6 +27,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 
@@ -184,7 +185,7 @@ QWidget *SnapshotWorkspace::withHead(const QString &title, QWidget *body)
     auto *const label = new CutLabel(head);
     label->setText(title);
     makeBold(label);
-    QToolButton *const back = newHeadButton(m_back, head);
+    QToolButton *const back = newBackButton(m_back, head);
     head->parts().setContentsMargins(8, 0, 8, 1);
     head->parts().addWidget(back);
     head->parts().addWidget(label, 1);
@@ -246,7 +247,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     makeBold(title);
     if (m_files) {
         head->parts().setContentsMargins(8, 0, 8, 1);
-        head->parts().addWidget(newHeadButton(m_back, head));
+        head->parts().insertWidget(0, newBackButton(m_back, head));
     }
     head->parts().addWidget(title, 1);
     head->parts().addWidget(newHeadButton(m_showUsage, head));

@@ -126,7 +126,8 @@ void MemberCards::fillChoices(QMenu &menu)
     const RecoveryChoice chosen = m_files->facts().choice;
     const auto add = [&](Apply apply, const QString &words) {
         const LogReplay::Reach reach = m_files->replay->reachOf(apply);
-        QString text = tr("%1: %2 at r %3").arg(words, keysText(reach.keys), formatNumber(reach.revision));
+        QString text =
+            tr("%1: %2 at revision %3").arg(words, keysText(reach.keys), formatNumber(reach.revision));
         if (const std::optional<DatabaseLoss> &loss = m_files->facts().loss; loss && loss->uncertainKeys > 0)
             text = tr("%1, counting uncertain keys").arg(text);
         addChoice(menu, text, apply == chosen.apply, [this, chosen, apply] {

@@ -115,7 +115,7 @@ ListCell RequestModel::revisionCell(const MemberFiles &files, const RequestOutco
     if (outcome.effect == RequestOutcome::Effect::Refused)
         return {.text = tr("refused"), .tone = Tone::Warning};
     if (outcome.revision > 0 && files.statusOf(files.log->at(row)) != RequestStatus::NotKnown)
-        return {.text = tr("r %1").arg(formatNumber(outcome.revision))};
+        return {.text = formatNumber(outcome.revision)};
     if (outcome.effect == RequestOutcome::Effect::NoChange || !RequestPaneText::mayChangeKeys(line.kind))
         return {};
     return {.text = tr("unknown"), .tone = Tone::Muted};

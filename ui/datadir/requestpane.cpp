@@ -20,6 +20,7 @@
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
@@ -64,7 +65,7 @@ RequestPane::RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     , m_files(std::move(files))
     , m_preferences(preferences)
     , m_keys(new TouchedKeys(m_files, this))
-    , m_back(new QToolButton(this))
+    , m_back(newBackButton("requestBack", {}, this))
     , m_title(new CutLabel(this))
     , m_heading(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
@@ -114,10 +115,6 @@ void RequestPane::makeActions(ActionRegistry &registry)
 
 void RequestPane::buildLayout()
 {
-    m_back->setObjectName(QStringLiteral("requestBack"));
-    m_back->setText(tr("Back"));
-    m_back->setAutoRaise(true);
-    m_back->setFocusPolicy(Qt::StrongFocus);
     m_back->hide();
     m_title->setObjectName(QStringLiteral("requestTitle"));
     m_title->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);

@@ -7,6 +7,7 @@
 #include "ui/text/datadir/requesttext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 
 #include <QStringList>
 
@@ -144,8 +145,7 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
     const RaftLog::Entry entry = files.log->at(row);
     QList<Fact> facts{{tr("entry %1"), formatNumber(entry.index)}, {tr("term %1"), formatNumber(entry.term)}};
     const auto add = [&](const QString &words, qint64 revision) {
-        facts += Fact{words, tr("r %1").arg(formatNumber(revision)),
-                      canShowRevision(files, revision) ? revision : 0};
+        facts += Fact{words, revisionText(revision), canShowRevision(files, revision) ? revision : 0};
     };
     if (!isAgreedRow(files, row)) // the cluster may have given its revision to another request
         return facts;
@@ -153,7 +153,7 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
         add(tr("at %1"), outcome.revision);
     else if (outcome.revisionBefore > 0 && outcome.revisionAfter > 0)
         facts += Fact{tr("between %1"),
-                      tr("r %1 and r %2")
+                      tr("revision %1 and revision %2")
                           .arg(formatNumber(outcome.revisionBefore), formatNumber(outcome.revisionAfter))};
     else if (outcome.revisionBefore > 0)
         add(tr("after %1"), outcome.revisionBefore);
@@ -338,7 +338,7 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
                                    .arg(shortName(former.user), content.link);
         }
     } else if (!isAbsent && former.revision > 0) {
-        content.sentence = tr("Written at r %1.").arg(formatNumber(former.revision));
+        content.sentence = tr("Written at revision %1.").arg(formatNumber(former.revision));
     }
     return content;
 }

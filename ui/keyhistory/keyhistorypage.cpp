@@ -23,6 +23,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/recoveredkeys.h"
@@ -41,6 +42,7 @@
 #include <QShowEvent>
 #include <QSignalBlocker>
 #include <QStringList>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -139,7 +141,9 @@ void KeyHistoryPage::buildLayout()
     if (files)
         head.addWidget(m_copy);
     head.addWidget(new FullWidthButton(this));
-    head.addWidget(newButton(tr("Back to Value"), "historyBack", [this] { emit left(); }));
+    QToolButton *const back = newBackButton("historyBack", tr("Back to Value"), this);
+    connect(back, &QToolButton::clicked, this, &KeyHistoryPage::left);
+    head.insertWidget(0, back);
     auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
     facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
     facts->parts().addWidget(m_title);
@@ -338,7 +342,7 @@ void KeyHistoryPage::showSummary()
     if (counts[2] > 0)
         facts += Fact{tr("%1 unavailable"), formatNumber(counts[2])};
     if (m_history->span().oldest > 1)
-        facts += Fact{tr("compacted before r %1"), formatNumber(m_history->span().oldest)};
+        facts += Fact{tr("compacted before revision %1"), formatNumber(m_history->span().oldest)};
     m_facts->setFacts(facts);
 
     QStringList notes;
@@ -347,7 +351,7 @@ void KeyHistoryPage::showSummary()
     else if (m_history->isCut())
         notes += tr("Only the newest versions were read. For older ones, use “Keys at This Revision”.");
     else if (m_versions.size() == 1 && m_versions.front().version == 1)
-        notes += tr("Never changed since r %1.").arg(formatNumber(m_versions.front().revision));
+        notes += tr("Never changed since revision %1.").arg(formatNumber(m_versions.front().revision));
     if (m_history->mayMissLives())
         notes += tr("If the key was created and deleted earlier, those versions may be missing.");
     if (m_log)

@@ -83,11 +83,11 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     for (qint64 at = (m_span.oldest + tick - 1) / tick * tick; xOf(at) < left() + length() - room;
          at += tick) {
         if (std::abs(xOf(at) - handle) > room * 2 / 3 && xOf(at) - left() > room / 3)
-            paintLabel(painter, xOf(at), 0, tr("r %1").arg(formatNumber(at)), false);
+            paintLabel(painter, xOf(at), 0, formatNumber(at), false);
     }
     if (left() + length() - handle > room * 2 / 3)
         paintLabel(painter, left() + length(), 0, tr("now"), false);
-    paintLabel(painter, handle, 0, tr("r %1").arg(formatNumber(revision())), true);
+    paintLabel(painter, handle, 0, formatNumber(revision()), true);
     paintHandle(painter, handle);
 }
 

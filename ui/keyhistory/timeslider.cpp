@@ -34,7 +34,7 @@ void TimeSlider::paintGround(QPainter &painter, int boundary, qint64 oldest) con
     painter.fillRect(0, 0, boundary, height(), QBrush(palette().color(QPalette::Midlight), Qt::BDiagPattern));
     painter.setPen(QPen(toneText(palette(), Tone::Muted), 1, Qt::DashLine));
     painter.drawLine(boundary, 0, boundary, height());
-    const QString text = tr("compacted before r %1").arg(formatNumber(oldest));
+    const QString text = tr("compacted before revision %1").arg(formatNumber(oldest));
     const int length = fontMetrics().horizontalAdvance(text) + 12;
     painter.drawText(QRect(boundary > length ? std::min(boundary, width()) - length : boundary, 2, length,
                            fontMetrics().height()),

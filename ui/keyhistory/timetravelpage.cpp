@@ -20,6 +20,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/typedrevision.h"
 
@@ -35,6 +36,7 @@
 #include <QShortcut>
 #include <QShowEvent>
 #include <QSplitter>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -105,11 +107,10 @@ void TimeTravelPage::buildLayout()
     QLabel *const label = plainLabel(tr("&Revision"), this);
     label->setBuddy(m_number);
     addColon(*label);
-    auto *const back = new QPushButton(tr("Back to Now"), this);
-    back->setObjectName(QStringLiteral("travelBack"));
-    connect(back, &QPushButton::clicked, this, &TimeTravelPage::left);
+    QToolButton *const back = newBackButton("travelBack", tr("Back to Now"), this);
+    connect(back, &QToolButton::clicked, this, &TimeTravelPage::left);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    for (QWidget *const part : QList<QWidget *>{m_title, label, m_number, back})
+    for (QWidget *const part : QList<QWidget *>{back, m_title, label, m_number})
         head->parts().addWidget(part, part == m_title);
     m_head = head;
     tintHead();
@@ -275,9 +276,10 @@ std::vector<qint64> TimeTravelPage::seenChanges() const
 
 void TimeTravelPage::showRevision()
 {
-    const QString what = m_folder.isEmpty()
-                             ? tr("All keys as they were at r %1").arg(formatNumber(m_revision))
-                             : tr("%1 as it was at r %2").arg(shortName(m_folder), formatNumber(m_revision));
+    const QString what =
+        m_folder.isEmpty()
+            ? tr("All keys as they were at revision %1").arg(formatNumber(m_revision))
+            : tr("%1 as it was at revision %2").arg(shortName(m_folder), formatNumber(m_revision));
     m_title->setText(
         tr("%1 · %Ln revision(s) ago · read-only", nullptr,
            int(std::clamp<qint64>(m_span.newest - m_revision, 0, std::numeric_limits<int>::max())))
@@ -287,10 +289,10 @@ void TimeTravelPage::showRevision()
         m_number->setText(number);
     const std::vector<qint64> seen = seenChanges();
     const bool isOutdated = m_tree && !seen.empty() && seen.back() > m_comparedWith;
-    m_outdated->setText(isOutdated
-                            ? tr("“Now” is r %1. Keys have changed since.").arg(formatNumber(m_comparedWith))
-                            : QString(),
-                        tr("Compare Again"));
+    m_outdated->setText(
+        isOutdated ? tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_comparedWith))
+                   : QString(),
+        tr("Compare Again"));
     m_slider->present(m_span, std::min(m_revision, m_span.newest), seen);
 }
 

@@ -100,7 +100,7 @@ void VersionSlider::paintEvent(QPaintEvent *)
             one.isDeletion ? painter.drawRect(mark) : painter.drawEllipse(mark);
         paintLabel(painter, xOf(place), 0, isNow ? tr("now") : nameOf(one), place == value());
         if (one.revision > 0)
-            paintLabel(painter, xOf(place), 1, tr("r %1").arg(formatNumber(one.revision)), false);
+            paintLabel(painter, xOf(place), 1, formatNumber(one.revision), false);
     }
     paintHandle(painter, xOf(value()));
 }

@@ -26,6 +26,7 @@ etcdscope_room(
   cluster/membertext.h
   pendingtext.cpp
   pendingtext.h
+  revisiontext.h
   cluster/v2upgradetext.cpp
   cluster/v2upgradetext.h
   connections/importtext.cpp

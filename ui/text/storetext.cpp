@@ -8,6 +8,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 
 #include <QCoreApplication>
 
@@ -24,11 +25,19 @@ constexpr qint64 nearEnd = 10'000; // milliseconds
 
 } // namespace
 
+QString revisionText(qint64 revision)
+{
+    return StoreWords::tr("revision %1").arg(formatNumber(revision));
+}
+
+QString indexText(qint64 index)
+{
+    return StoreWords::tr("index %1").arg(formatNumber(index));
+}
+
 QString positionText(const StoreFeatures &features, qint64 position)
 {
-    const QString number = formatNumber(position);
-    return features.history ? StoreWords::tr("revision %1").arg(number)
-                            : StoreWords::tr("index %1").arg(number);
+    return features.history ? revisionText(position) : indexText(position);
 }
 
 QString spaceName(const KeyStore &store)

@@ -297,7 +297,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
         if (event->firstRevision == 0)
             return {};
         const QString whyNot = m_past.whyNot(event->firstRevision, event->latest);
-        return {.text = revisionLabel(event->firstRevision),
+        return {.text = formatNumber(event->firstRevision),
                 .toolTip = whyNot.isEmpty() ? tr("Shows the keys as they were at this revision") : whyNot,
                 .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted};
     }

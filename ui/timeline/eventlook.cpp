@@ -117,9 +117,4 @@ QString spanEndText(TimeSpan span)
     return momentText(span.end, isOneDay ? QDateTime::fromMSecsSinceEpoch(span.end).date() : QDate());
 }
 
-QString revisionLabel(qint64 revision)
-{
-    return EventLook::tr("r %1").arg(formatNumber(revision));
-}
-
 } // namespace etcdscope

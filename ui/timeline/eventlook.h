@@ -25,8 +25,6 @@ constexpr qint64 exactEventSpan = 2'000; ///< a begin that is known this well is
 [[nodiscard]] QString eventBeginText(const TimelineEvent &event);
 /// For a column: "14:08:41", "≈ 14:08:41" unless it is exact to 2 s, or "before 13:05:00".
 [[nodiscard]] QString shortEventBeginText(const TimelineEvent &event);
-/// "r 9,397,967"
-[[nodiscard]] QString revisionLabel(qint64 revision);
 /// The end of a span, for after its beginning. It has a date if that is another day.
 [[nodiscard]] QString spanEndText(TimeSpan span);
 

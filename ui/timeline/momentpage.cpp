@@ -2,6 +2,7 @@
 #include "ui/timeline/momentpage.h"
 
 #include "ui/text/format.h"
+#include "ui/text/revisiontext.h"
 #include "ui/timeline/eventlook.h"
 #include "ui/timeline/pastkeys.h"
 #include "ui/timeline/slowrequestview.h"
@@ -12,6 +13,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
@@ -30,7 +32,7 @@ namespace etcdscope {
 MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidget *parent)
     : QWidget(parent)
     , m_past(past)
-    , m_back(new QToolButton(this))
+    , m_back(newBackButton("timelineBack", {}, this))
     , m_title(new CutLabel(this))
     , m_facts(new FactsLabel(this))
     , m_text(makeSentences(QStringLiteral("timelineText"), this))
@@ -40,9 +42,6 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
 {
     setAccessibleRole(*this, QAccessible::Grouping, m_title);
     setObjectName(QStringLiteral("timelineMoment"));
-    m_back->setObjectName(QStringLiteral("timelineBack"));
-    m_back->setText(tr("Back"));
-    m_back->setFocusPolicy(Qt::StrongFocus);
     m_back->hide();
     m_title->setObjectName(QStringLiteral("timelineTitle"));
     makeBold(m_title);
@@ -95,7 +94,7 @@ void MomentPage::setTexts(const QString &title, const QString &text, bool showsR
 void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *next)
 {
     const auto revision = [&](const QString &words, qint64 number) {
-        return Fact{words, revisionLabel(number), m_past.whyNot(number, event.latest).isEmpty() ? number : 0};
+        return Fact{words, revisionText(number), m_past.whyNot(number, event.latest).isEmpty() ? number : 0};
     };
     const QString alone = QStringLiteral("%1");
     const bool lasts = event.isOngoing || event.end / 1'000 > event.latest / 1'000;
@@ -145,14 +144,14 @@ void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
     const qint64 link = m_past.whyNot(lowest, time).isEmpty() ? lowest : 0;
     QList<Fact> facts;
     if (lowest != 0)
-        facts += Fact{lowest == highest ? QStringLiteral("%1") : tr("about %1"), revisionLabel(lowest), link};
+        facts += Fact{lowest == highest ? QStringLiteral("%1") : tr("about %1"), revisionText(lowest), link};
     m_facts->setFacts(facts);
     setTexts(momentText(time),
              lowest == 0         ? tr("The charts show their values at this time.")
-             : lowest == highest ? tr("The cluster was at %1 then.").arg(revisionLabel(lowest))
+             : lowest == highest ? tr("The cluster was at %1 then.").arg(revisionText(lowest))
                                  : tr("The cluster was between %1 and %2 then. etcd stores no timestamps, so "
                                       "this range is what this tab observed.")
-                                       .arg(revisionLabel(lowest), revisionLabel(highest)),
+                                       .arg(revisionText(lowest), revisionText(highest)),
              false);
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/timeline/timeline.h"
+#include "ui/text/revisiontext.h"
 #include "ui/timeline/eventlook.h"
 
 #include <QDateTime>
@@ -60,7 +61,7 @@ QString PastKeys::whyNot(qint64 revision, qint64 time) const
                    : tr("The revision of that time is not known.");
     if (revision < m_oldest)
         return tr("The keys of that time were compacted. History now starts at %1.")
-            .arg(revisionLabel(m_oldest));
+            .arg(revisionText(m_oldest));
     return {};
 }
 

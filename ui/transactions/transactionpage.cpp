@@ -21,6 +21,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/workspace.h"
@@ -38,6 +39,7 @@
 #include <QShortcut>
 #include <QSizePolicy>
 #include <QSplitter>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace etcdscope {
@@ -121,14 +123,15 @@ QWidget *TransactionPage::newHead()
     m_target.showText(title, [title, hasTransactions](const QString &text) {
         title->setText((hasTransactions ? tr("Transaction on %1") : tr("Compare and swap on %1")).arg(text));
     });
+    QToolButton *const back = newBackButton("txnBack", tr("Back to Changes"), head);
+    connect(back, &QToolButton::clicked, this, &TransactionPage::left);
+    head->parts().addWidget(back);
     head->parts().addWidget(title, 1);
     auto *const templates = new TemplateMenu(
         m_keys, [this] { return m_editor->text(); }, this);
     addButton(tr("Templates"), "txnTemplates", templates);
     if (hasTransactions)
         addButton(tr("Copy As"), "txnCopy", newCopyMenu());
-    connect(addButton(tr("Back to Changes"), "txnBack", nullptr), &QPushButton::clicked, this,
-            &TransactionPage::left);
     connect(templates, &TemplateMenu::chosen, this, &TransactionPage::replaceText);
     connect(templates, &TemplateMenu::noted, this,
             [this](const QString &text) { m_sheets->message().showMessage(Severity::Note, text); });

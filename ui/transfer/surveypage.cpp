@@ -11,6 +11,7 @@
 #include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
+#include "ui/text/revisiontext.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
@@ -185,7 +186,7 @@ QString SurveyPage::summary() const
         if (!side.prefix().isEmpty())
             text += u' ' + shortName(side.prefix());
         if (choice.at.isValid())
-            text += u' ' + tr("r %1").arg(formatNumber(choice.at.value));
+            text += u' ' + revisionText(choice.at.value);
         return text;
     };
     QStringList parts{describe(*m_source) +

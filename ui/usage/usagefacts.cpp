@@ -91,7 +91,7 @@ QList<Fact> compactionFacts(const SessionUsage &usage)
         return {};
     if (report->oldest.value == 1)
         return {Fact{UsageFacts::tr("never compacted"), {}}};
-    return {Fact{UsageFacts::tr("compacted to r %1"), formatNumber(report->oldest.value)}};
+    return {Fact{UsageFacts::tr("compacted to revision %1"), formatNumber(report->oldest.value)}};
 }
 
 } // namespace

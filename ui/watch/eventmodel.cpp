@@ -9,6 +9,7 @@
 #include "core/values/valueline.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
@@ -280,7 +281,7 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
         return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
     case RevisionColumn:
         return event.isMarker() ? QString()
-               : event.isOfV2   ? tr("v2 %1").arg(formatNumber(event.revision))
+               : event.isOfV2   ? indexText(event.revision)
                                 : formatNumber(event.revision);
     case KeyColumn:
         if (QString object = objectText(event); !object.isEmpty())

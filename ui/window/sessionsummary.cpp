@@ -52,7 +52,7 @@ QString liveText(Api api, Position position)
 {
     const QString number = formatNumber(position.value);
     return api == Api::V2 ? SessionWords::tr("live at index %1").arg(number)
-                          : SessionWords::tr("live at r %1").arg(number);
+                          : SessionWords::tr("live at revision %1").arg(number);
 }
 
 QString stoppedText(Api api, Position position)
@@ -61,7 +61,7 @@ QString stoppedText(Api api, Position position)
         return SessionWords::tr("stopped");
     const QString number = formatNumber(position.value);
     return api == Api::V2 ? SessionWords::tr("stopped at index %1").arg(number)
-                          : SessionWords::tr("stopped at r %1").arg(number);
+                          : SessionWords::tr("stopped at revision %1").arg(number);
 }
 
 QString apiName(Api api)
@@ -85,8 +85,9 @@ QString silentText(Api api, Position position, qint64 silence)
 {
     const QString number = formatNumber(position.value);
     const QString age = formatDuration(std::chrono::milliseconds(silence));
-    return api == Api::V2 ? SessionWords::tr("index %1, last response %2 ago").arg(number, age)
-                          : SessionWords::tr("r %1, last response %2 ago", "a revision").arg(number, age);
+    return api == Api::V2
+               ? SessionWords::tr("index %1, last response %2 ago").arg(number, age)
+               : SessionWords::tr("revision %1, last response %2 ago", "a revision").arg(number, age);
 }
 
 void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
@@ -94,12 +95,12 @@ void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
     const QString number = formatNumber(snapshot.facts().position.value);
     const bool isDamaged = snapshot.checksum() == SnapshotInfo::Checksum::Differs;
     words.level = isDamaged ? Level::Warning : Level::Idle;
-    words.state = isDamaged ? SessionWords::tr("damaged snapshot at r %1").arg(number)
-                            : SessionWords::tr("snapshot at r %1").arg(number);
+    words.state = isDamaged ? SessionWords::tr("damaged snapshot at revision %1").arg(number)
+                            : SessionWords::tr("snapshot at revision %1").arg(number);
     words.detail = SessionWords::tr("This tab shows the file %1. It is not connected to a cluster.")
                        .arg(QDir::toNativeSeparators(snapshot.facts().path));
     if (snapshot.facts().isDataDirectory) {
-        words.state = SessionWords::tr("data directory at r %1").arg(number);
+        words.state = SessionWords::tr("data directory at revision %1").arg(number);
         words.detail = SessionWords::tr("This tab shows the data directory %1. Nothing is written there.")
                            .arg(QDir::toNativeSeparators(snapshot.facts().path));
     }
@@ -132,7 +133,7 @@ void describeLive(SpaceWords &words, Link &link)
     } else if (!feed.isCurrent()) {
         words.level = feed.lag().isBehind() || feed.lag().isUnknown() ? Level::Warning : Level::Busy;
         words.state = (words.api == Api::V2 ? SessionWords::tr("index %1, %2", "an index, the lag")
-                                            : SessionWords::tr("r %1, %2", "a revision, the lag"))
+                                            : SessionWords::tr("revision %1, %2", "a revision, the lag"))
                           .arg(formatNumber(position.value), lagText(feed));
         words.detail = lagReason(feed);
     } else if (pulse.error()) {
@@ -166,7 +167,8 @@ void describeState(SpaceWords &words, Link &link)
         break;
     case LiveFeed::State::CatchingUp:
         words.level = Level::Busy;
-        words.state = SessionWords::tr("as of r %1, catching up").arg(formatNumber(feed.position().value));
+        words.state =
+            SessionWords::tr("as of revision %1, catching up").arg(formatNumber(feed.position().value));
         break;
     case LiveFeed::State::Live:
         describeLive(words, link);
@@ -180,7 +182,8 @@ void describeState(SpaceWords &words, Link &link)
     case LiveFeed::State::Comparing:
         words.level = Level::Busy;
         if (feed.isFromCache()) {
-            words.state = SessionWords::tr("as of r %1, comparing").arg(formatNumber(feed.position().value));
+            words.state =
+                SessionWords::tr("as of revision %1, comparing").arg(formatNumber(feed.position().value));
             words.detail = because();
             break;
         }
@@ -207,7 +210,7 @@ SpaceWords describe(Link &link)
     if (feed.isOverloaded()) {
         words.level = Level::Warning;
         words.state =
-            SessionWords::tr("polling at r %1, %2 old", "a revision, a duration")
+            SessionWords::tr("polling at revision %1, %2 old", "a revision, a duration")
                 .arg(formatNumber(feed.position().value),
                      formatDuration(std::chrono::milliseconds(std::max<qint64>(feed.staleFor(), 1'000))));
         words.detail = lagReason(feed);

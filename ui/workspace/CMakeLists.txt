@@ -6,6 +6,8 @@ etcdscope_room(
   alertingworkspace.h
   apiswitch.cpp
   apiswitch.h
+  backbutton.cpp
+  backbutton.h
   chosenshell.cpp
   chosenshell.h
   clocktext.cpp

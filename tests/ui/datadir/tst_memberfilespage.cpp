@@ -110,7 +110,7 @@ private slots:
     void aCardWithALinkStopsPainting()
     {
         const FilesPageRun run(m_intact->path());
-        ETCDSCOPE_SOON(run.rowWith("|r 8|alice|Delete|/app/dir/") >= 0);
+        ETCDSCOPE_SOON(run.rowWith("|8|alice|Delete|/app/dir/") >= 0);
         auto *const card = run.part<StatusPanel>("databaseCard");
         QVERIFY(card && !card->content().link.isEmpty());
         card->setForm(StatusPanel::Form::Line); // the glyph then stands beside the link
@@ -127,14 +127,14 @@ private slots:
     {
         const QByteArray before = checksumOfFolder(m_intact->path());
         const FilesPageRun run(m_intact->path());
-        ETCDSCOPE_SOON(run.rowWith("|r 8|alice|Delete|/app/dir/") >= 0 &&
+        ETCDSCOPE_SOON(run.rowWith("|8|alice|Delete|/app/dir/") >= 0 &&
                        !tableOf(run)->isColumnHidden(RequestModel::User));
         const QAbstractItemModelTester tester(tableOf(run)->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
         QVERIFY(run.shows("No problems found in these files.") && run.shows("no timestamps"));
         QVERIFY(run.rowWith("||root|Compact|") >= 0); // etcd 3.4 stores a compaction before its index
         QVERIFY(run.rowWith("/app/dir/ ") < run.rowWith("Only in the WAL"));
-        QVERIFY(run.rowWith("Only in the WAL") < run.rowWith("|r 9|alice|Put|/app/late"));
+        QVERIFY(run.rowWith("Only in the WAL") < run.rowWith("|9|alice|Put|/app/late"));
         QVERIFY(run.rowWith("|refused|alice|Put|/app/leased") >= 0);
         const QScrollBar *const bar = tableOf(run)->verticalScrollBar();
         QVERIFY(bar->maximum() > 0 && bar->value() == bar->maximum());
@@ -164,11 +164,11 @@ private slots:
     void aRevisionIsALinkOnlyIfTheTabHasIt()
     {
         const FilesPageRun run(m_intact->path());
-        ETCDSCOPE_SOON(run.rowWith("|r 8|") >= 0);
+        ETCDSCOPE_SOON(run.rowWith("|8|") >= 0);
         const auto *const model = static_cast<RequestModel *>(tableOf(run)->model());
-        QCOMPARE(model->linkedRevision(run.rowWith("|r 4|")), 0); // compacted
-        QCOMPARE(model->linkedRevision(run.rowWith("|r 9|")), 0); // not applied
-        const QModelIndex link = model->index(run.rowWith("|r 7|"), RequestModel::Revision);
+        QCOMPARE(model->linkedRevision(run.rowWith("|4|")), 0); // compacted
+        QCOMPARE(model->linkedRevision(run.rowWith("|9|")), 0); // not applied
+        const QModelIndex link = model->index(run.rowWith("|7|"), RequestModel::Revision);
         tableOf(run)->scrollTo(link);
         QTest::mouseClick(tableOf(run)->viewport(), Qt::LeftButton, {},
                           tableOf(run)->visualRect(link).center());
@@ -254,9 +254,8 @@ private slots:
         menu->actions().last()->trigger();
         ETCDSCOPE_SOON(run.part("applyRequests") &&
                        run.part("applyRequests")->accessibleName().endsWith(u"applied") &&
-                       run.rowWith("|r 11|") >= 0);
-        QCOMPARE(static_cast<RequestModel *>(tableOf(run)->model())->linkedRevision(run.rowWith("|r 11|")),
-                 11);
+                       run.rowWith("|11|") >= 0);
+        QCOMPARE(static_cast<RequestModel *>(tableOf(run)->model())->linkedRevision(run.rowWith("|11|")), 11);
     }
 
     void aFaultHasARowAndItsSteps()

@@ -176,7 +176,7 @@ private slots:
              QStringList{m_member->path(), m_member->path() + u"/member"_s, archive,
                          m_member->path() + u"/member/snap"_s, m_member->segments()[0]}) {
             start({path});
-            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at r 7");
+            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at revision 7");
         }
         QVERIFY(view()->summary().files.contains(u"written by etcd 3."));
         QVERIFY(!view()->summary().alert && view()->currentWorkspace() == "keys" &&

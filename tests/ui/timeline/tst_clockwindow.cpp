@@ -151,12 +151,12 @@ private slots:
         QVERIFY(goTo("/old") && w->says("keyFacts", "revision 2") && !w->says("keyFacts", ":"));
         QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · " + shown(4)));
         QVERIFY(w->trigger("keys.travel"));
-        ETCDSCOPE_SOON(w->says("travelTitle", "r 3 (" + shown(3) + ')'));
-        QVERIFY(travelTo("2") && w->says("travelTitle", "r 2 ·"));
+        ETCDSCOPE_SOON(w->says("travelTitle", "revision 3 (" + shown(3) + ')'));
+        QVERIFY(travelTo("2") && w->says("travelTitle", "revision 2 ·"));
         QVERIFY(travelTo("1 h ago") && w->says("travelMessage", "only since") &&
-                w->says("travelTitle", "r 2"));
+                w->says("travelTitle", "revision 2"));
         QVERIFY(travelTo(time) && w->says("travelMessage", "revision 3"));
-        ETCDSCOPE_SOON(w->says("travelTitle", "r 3") && w->says("restoreTitle", "1 of 1"));
+        ETCDSCOPE_SOON(w->says("travelTitle", "revision 3") && w->says("restoreTitle", "1 of 1"));
 
         w->view->showWorkspace("watch");
         QVERIFY(w->trigger("watch.new") && w->type("watchFrom", "1 h ago"));

@@ -218,7 +218,7 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
     QCOMPARE(visit(), QString());
     QVERIFY(filesWithNames().contains("names"));
     server.etcdctl({"put", "/quokkas/1", "changed"});
-    QCOMPARE(visit(), QStringLiteral("as of r 12, catching up"));
+    QCOMPARE(visit(), QStringLiteral("as of revision 12, catching up"));
     QVERIFY(QFile::resize(path("names/11111111-2222-3333-4444-555555555555.names"), 99));
     QVERIFY(visit().contains(u"was corrupt"));
     server.etcdctl({"put", "/quokkas/1", "again"});

@@ -74,7 +74,7 @@ private slots:
         QVERIFY(w->trigger("keys.history"));
         ETCDSCOPE_SOON(
             w->says("historyFacts",
-                    "3 in the cluster · 1 stored locally · 1 unavailable · compacted before r 4") &&
+                    "3 in the cluster · 1 stored locally · 1 unavailable · compacted before revision 4") &&
             textOf("historyRows").contains("- four\n+ five"));
         QVERIFY(w->choose("historyOther", "Compare with version 3"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ four"));
@@ -144,7 +144,7 @@ private slots:
             ctl(words);
         open();
         QVERIFY(goTo("/b") && w->trigger("keys.travel"));
-        ETCDSCOPE_SOON(w->says("travelTitle", "r 5") && textOf("pastText") == "2");
+        ETCDSCOPE_SOON(w->says("travelTitle", "revision 5") && textOf("pastText") == "2");
         QVERIFY(!w->view->isInFront(
             *qobject_cast<QWidget *>(w->view->findChild<QAction *>(u"keys.delete"_s)->parent())));
         QCOMPARE(awaited(past()->keys().store().commit({{}, {PutStep{"/a"}}, {}})).error().kind,
@@ -158,7 +158,8 @@ private slots:
         QTest::keyClick(w->part("restoreTable"), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(undone.isEmpty());
         ctl("compact 4");
-        ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") && w->says("travelTitle", "r 4") &&
+        ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") &&
+                       w->says("travelTitle", "revision 4") &&
                        w->says("restoreTitle", "1 of 2 changed key") && w->says("restoreStage", "1 Key"));
         QTest::keyClick(w->part("revisionSlider"), Qt::Key_End);
         ETCDSCOPE_SOON(w->says("restoreTitle", "No key has changed"));

@@ -303,7 +303,7 @@ private slots:
         store("/registry/a", "1");
         open();
         QVERIFY(goTo("/registry/") && w->trigger("keys.travel") && w->type("travelRevision", "2\r") &&
-                tells("travelTitle", "r 2") && w->click("restoreAll") && w->click("restoreStage"));
+                tells("travelTitle", "revision 2") && w->click("restoreAll") && w->click("restoreStage"));
         ETCDSCOPE_SOON(keys().stage().find(web));
         keys().apply().start(StageApply::Manner::AtOnce);
         QVERIFY(asks("serves the object without validating") && goOn());

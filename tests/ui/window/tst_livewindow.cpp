@@ -139,7 +139,7 @@ SessionView *TestLiveWindow::open(const WorkspaceSpec &spec, bool onDemand)
 void TestLiveWindow::statusLineTellsWhatIsLive()
 {
     QVERIFY(open(keysWorkspace()));
-    QVERIFY2(state().startsWith(QStringLiteral("live at r ")), qPrintable(state()));
+    QVERIFY2(state().startsWith(QStringLiteral("live at revision ")), qPrintable(state()));
     QTRY_VERIFY(status("status.endpoint").endsWith(QStringLiteral("(leader)")));
     QVERIFY(status("status.endpoint").contains(QString::fromLatin1(m_server.endpoint())));
     QVERIFY(m_window->findChild<QLabel *>(QStringLiteral("status.endpoint"))
@@ -155,7 +155,7 @@ void TestLiveWindow::statusLineFollowsTheRevision()
     const QString before = state();
     m_server.etcdctl({"put", "/app/key0", "{\"a\": 1}"});
     QTRY_VERIFY(state() != before);
-    QVERIFY(state().startsWith(QStringLiteral("live at r ")));
+    QVERIFY(state().startsWith(QStringLiteral("live at revision ")));
 }
 
 void TestLiveWindow::lostServerIsSaidAndFoundAgain()

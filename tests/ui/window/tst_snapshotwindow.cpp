@@ -87,7 +87,7 @@ class TestSnapshotWindow : public QObject
 
     [[nodiscard]] bool isOpen() const
     {
-        return view() && view()->summary().state.endsWith(u"snapshot at r 6");
+        return view() && view()->summary().state.endsWith(u"snapshot at revision 6");
     }
 
     [[nodiscard]] QString copyWith(const QString &name,
@@ -223,7 +223,7 @@ private slots:
             copyWith(u"bit.db"_s, [](QByteArray bytes) { return bytes.replace("green", "greet"); });
         openFromMenu(changed);
         QTRY_VERIFY(m_run->said().contains(u"checksum mismatch"));
-        QTRY_COMPARE(view()->summary().state, u"damaged snapshot at r 6"_s);
+        QTRY_COMPARE(view()->summary().state, u"damaged snapshot at revision 6"_s);
         QVERIFY(QFile::resize(changed, 0));
         selectKey(*view(), "/app/colour");
         ETCDSCOPE_SOON(shows(u"The snapshot cannot be read any more."_s));

@@ -106,9 +106,9 @@ bool TestTwoApis::opens(Profile::ApiChoice api, size_t spaces, const QByteArrayL
 void TestTwoApis::bothAreSaid()
 {
     QVERIFY(opens(Profile::ApiChoice::Auto, 2));
-    QTRY_VERIFY2(state().startsWith(QStringLiteral("v3: live at r ")), qPrintable(state()));
+    QTRY_VERIFY2(state().startsWith(QStringLiteral("v3: live at revision ")), qPrintable(state()));
     QVERIFY2(state().contains(QStringLiteral("v2: live at index ")), qPrintable(state()));
-    QVERIFY(dot()->toolTip().contains(QStringLiteral("v3: live at r ")));
+    QVERIFY(dot()->toolTip().contains(QStringLiteral("v3: live at revision ")));
     QVERIFY(dot()->toolTip().contains(QStringLiteral("v2: live at index ")));
     QCOMPARE(status("status.keys"), QStringLiteral("v3: 1 key(s) · v2: 0 key(s)"));
     QVERIFY(m_view->findChild<QLabel *>(QStringLiteral("status.endpoint"))
@@ -124,12 +124,12 @@ void TestTwoApis::theWorseOneLeads()
     QTRY_VERIFY2(state().startsWith(QStringLiteral("v2: stopped at index ")), qPrintable(state()));
     QCOMPARE(m_view->summary().level, Level::Idle);
     QVERIFY(!state().contains(QStringLiteral("v3")));
-    QVERIFY(dot()->toolTip().contains(QStringLiteral("v3: live at r ")));
+    QVERIFY(dot()->toolTip().contains(QStringLiteral("v3: live at revision ")));
     // Whichever it is; and that is what the tab shows.
     m_view->session().refresh();
     QTRY_COMPARE_WITH_TIMEOUT(m_view->summary().level, Level::Live, 30'000);
     m_view->session().links()[0]->keys().feed().stop();
-    QTRY_VERIFY2(state().startsWith(QStringLiteral("v3: stopped at r ")), qPrintable(state()));
+    QTRY_VERIFY2(state().startsWith(QStringLiteral("v3: stopped at revision ")), qPrintable(state()));
     QVERIFY(dot()->toolTip().contains(QStringLiteral("v2: live at index ")));
 }
 

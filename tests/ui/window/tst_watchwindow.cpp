@@ -231,7 +231,7 @@ private slots:
         for (const char *row :
              {" /n/a created 1|", " /n/a changed 1 → 2|", " /n/a compare-and-swap 2 → 3|",
               " /n/a compare-and-delete was 3|", " /n/d/b created 4|", " /n/d/b expired was 4|"})
-            expected += "v2 " + indexes[expected.count('|')] + row;
+            expected += "index " + indexes[expected.count('|')] + row;
         QTRY_COMPARE_WITH_TIMEOUT(rows(), expected, 30'000);
         QVERIFY(w->trigger("watch.pause") &&
                 OtherClient::python(*server, "import etcd\nc = etcd.Client(port=port)\nfor n in range(1010): "

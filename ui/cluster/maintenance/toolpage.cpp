@@ -8,6 +8,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 
@@ -31,7 +32,7 @@ ToolPage::ToolPage(const QString &name, QAction *back)
     m_notice->setObjectName(name + QLatin1String("Notice"));
     makeBold(m_title);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    QToolButton *const backButton = newHeadButton(back, head);
+    QToolButton *const backButton = newBackButton(back, head);
     head->parts().setContentsMargins(8, 0, 8, 1);
     head->parts().addWidget(backButton);
     head->parts().addWidget(m_title, 1);

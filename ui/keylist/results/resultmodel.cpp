@@ -306,7 +306,7 @@ MarkedText ResultModel::textOf(const QueryRow &row, int column, bool withMarks) 
     if (!cell.shown.isEmpty())
         cell.text = cell.shown;
     if (!cell.text || isNumericFact(subject) || !kubectlHeading(subject.path).isEmpty())
-        return {resultCellText(subject, cell, m_features)};
+        return {resultCellText(subject, cell)};
     std::vector<ByteRange> marks;
     for (const auto &[marked, matcher] : m_markers) {
         if (withMarks && marked == subject && matcher.match(*cell.text) == KeyMatcher::Answer::Yes)
@@ -324,7 +324,7 @@ QVariant ResultModel::headData(int row, int role) const
                          : group.name.obstacle        ? obstacleTitle(*group.name.obstacle)
                          : !group.name.text           ? tr("Without %1").arg(subjectTitle(subject))
                          : group.name.text->isEmpty() ? tr("Empty string")
-                                                      : resultCellText(subject, group.name, m_features);
+                                                      : resultCellText(subject, group.name);
     QString facts = keysText(group.count);
     if (group.bytes)
         facts += QStringLiteral(" · ") + formatSize(*group.bytes);

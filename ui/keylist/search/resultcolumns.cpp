@@ -150,7 +150,7 @@ bool isNumericFact(const QuerySubject &subject)
         subject.kind);
 }
 
-QString resultCellText(const QuerySubject &subject, const QueryCell &cell, const StoreFeatures &features)
+QString resultCellText(const QuerySubject &subject, const QueryCell &cell)
 {
     if (!cell.text)
         return {};
@@ -162,9 +162,7 @@ QString resultCellText(const QuerySubject &subject, const QueryCell &cell, const
         return formatSize(number);
     if (subject.kind == QuerySubject::Kind::TimeToLive)
         return formatDuration(std::chrono::seconds(number));
-    if (subject.kind == QuerySubject::Kind::Version || !features.history)
-        return formatNumber(number);
-    return ColumnWords::tr("r %1").arg(formatNumber(number));
+    return formatNumber(number);
 }
 
 } // namespace etcdscope

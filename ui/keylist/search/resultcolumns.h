@@ -28,7 +28,6 @@ struct StoreFeatures;
 /// Whether the cells of a fact are numbers, which stand at the right.
 [[nodiscard]] bool isNumericFact(const QuerySubject &subject);
 /// A cell in one line, with the unit of its fact. Empty if the key lacks it.
-[[nodiscard]] QString resultCellText(const QuerySubject &subject, const QueryCell &cell,
-                                     const StoreFeatures &features);
+[[nodiscard]] QString resultCellText(const QuerySubject &subject, const QueryCell &cell);
 
 } // namespace etcdscope

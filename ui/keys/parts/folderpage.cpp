@@ -13,6 +13,7 @@
 #include "ui/tables/tablepanel.h"
 #include "ui/tables/tabletools.h"
 #include "ui/text/format.h"
+#include "ui/text/revisiontext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
@@ -267,10 +268,10 @@ void FolderPage::refresh()
     if (contents.leased > 0)
         facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};
     if (contents.keys > 0 && contents.keys == all && source.isComplete() && m_keys.store().features().history)
-        facts += Fact{tr("last modified %1"),
-                      withRevisionTime(tr("r %1").arg(formatNumber(contents.newest)), &m_keys.feed().clock(),
-                                       contents.newest),
-                      contents.newest};
+        facts +=
+            Fact{tr("last modified %1"),
+                 withRevisionTime(revisionText(contents.newest), &m_keys.feed().clock(), contents.newest),
+                 contents.newest};
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("loading…"), QString()};
     m_facts->setFacts(facts);

@@ -9,6 +9,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/objects/remarktext.h"
+#include "ui/text/revisiontext.h"
 #include "ui/transfer/namespace/manifestview.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
@@ -237,13 +238,12 @@ void ManifestPreview::showHead()
              tr("%1 (%2)").arg(shortName(one->encryptedBy->keyName), shortName(one->encryptedBy->provider))});
     if (one && one->modified.isValid()) {
         facts.append({tr("changed %1"),
-                      withRevisionTime(tr("r %1").arg(formatNumber(one->modified.value)), m_clock,
-                                       one->modified.value),
+                      withRevisionTime(revisionText(one->modified.value), m_clock, one->modified.value),
                       one->modified.value});
         facts.append({QStringLiteral("%1"), formatSize(one->value.size())});
     }
     if (m_plan && !one)
-        facts.append({tr("as of %1"), tr("r %1").arg(formatNumber(m_plan->at.value))});
+        facts.append({tr("as of %1"), revisionText(m_plan->at.value)});
     m_facts->setFacts(facts);
 }
 

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace etcdscope {
+
+/// "revision 48,213" and "index 17", for a sentence or a fact. A column or an axis that is named already
+/// shows only formatNumber(). positionText() chooses between the two for a store.
+[[nodiscard]] QString revisionText(qint64 revision);
+[[nodiscard]] QString indexText(qint64 index);
+
+} // namespace etcdscope
