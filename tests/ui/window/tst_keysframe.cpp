@@ -55,7 +55,7 @@ private slots:
     }
     void init()
     {
-        settings.api = Profile::ApiChoice::Auto;
+        settings.api = Profile::ApiChoice::V3;
         open({watchWorkspace(), leasesWorkspace(), clusterWorkspace(), transferWorkspace()});
         w->window.resize(1'366, 768);
         ETCDSCOPE_SOON(keys().index().keyCount() >= 6);
@@ -128,6 +128,8 @@ private slots:
     {
         if (!EtcdServer::hasV2())
             QSKIP("this etcd has no v2 API");
+        settings.api = Profile::ApiChoice::Auto;
+        open();
         ETCDSCOPE_SOON(w->part("keysApiV2"));
         w->part("keysApiV3")->setFocus();
         for (const auto &[key, name] : {std::pair{Qt::Key_Right, "keysApiV2"}, {Qt::Key_Left, "keysApiV3"}}) {
