@@ -6,6 +6,8 @@
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keylist/search/conditionsearch.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/keysworkspace.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
 
@@ -28,7 +30,7 @@ class TestQuickStart : public QObject
 {
     Q_OBJECT
 
-    static constexpr int patience = 60'000;
+    static constexpr int patience = 30'000;
 
 private slots:
     void init()
@@ -228,7 +230,10 @@ private:
     [[nodiscard]] QAction &help() const { return *m_run->window->findChild<QAction *>(u"help.tour"_s); }
     [[nodiscard]] SessionView &view() const { return *m_run->window->currentSession(); }
     [[nodiscard]] KeySpace &keys() const { return view().session().firstLink()->keys(); }
-    [[nodiscard]] QuerySearch &search() const { return view().findChild<ConditionSearch *>()->search(); }
+    [[nodiscard]] QuerySearch &search() const
+    {
+        return view().findChild<KeysWorkspace *>()->openView().findChild<ConditionSearch *>()->search();
+    }
     [[nodiscard]] QPlainTextEdit *editor() const { return part<QPlainTextEdit>("valueText"); }
     [[nodiscard]] bool shows(const QString &text) const
     {
