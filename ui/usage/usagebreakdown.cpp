@@ -214,8 +214,8 @@ void UsageBreakdown::Private::showHeader()
 
 void UsageBreakdown::Private::fillMenu(QMenu &menu)
 {
-    if (m_mapPane->isHidden()) // its head has the links
-        menu.addActions(m_actions->all());
+    menu.addActions(m_actions->all());
+    menu.addSeparator();
     menu.addAction(m_find);
     groups->fillMenu(*menu.addMenu(UsageBreakdown::tr("&Group By")));
     table->addMenus(menu);

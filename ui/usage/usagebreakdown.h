@@ -27,7 +27,8 @@ public:
     ~UsageBreakdown() override;
 
     void focusFirst();
-    /// Adds what filters, groups and sorts the rows, and chooses their columns.
+    /// Adds the actions of the selected row, and what filters, groups and sorts the rows, and chooses their
+    /// columns.
     void fillMenu(QMenu &menu);
     /// Opens the tree by folder down to this key or folder, and selects it or the nearest row.
     void reveal(const QByteArray &name, bool isFolder);

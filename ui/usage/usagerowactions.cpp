@@ -42,14 +42,16 @@ UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selecti
             scope, {.id = id, .text = text, .group = tr("Usage"), .effect = ActionRegistry::Effect::Reads});
         action->setIcon(glyphIcon(glyph));
         connect(action, &QAction::triggered, this, [this, target] { lead(target); });
-        QPushButton *const button = newActionButton(action, this);
-        setButtonRole(*button, ButtonRole::Link);
-        buttons->addWidget(button);
         return action;
     };
     m_open = add("usage.open", tr("Show Keys"), Glyph::GoTo, Target::Keys);
     m_history = add("usage.history", tr("History"), Glyph::History, Target::History);
     m_watch = add("usage.watch", tr("Watch"), Glyph::Watch, Target::Watch);
+    for (QAction *const action : {m_open, m_history}) {
+        QPushButton *const button = newActionButton(action, this);
+        setButtonRole(*button, ButtonRole::Link);
+        buttons->addWidget(button);
+    }
     m_copy = registry.add(scope, {.id = "usage.copy",
                                   .text = tr("Copy Name"),
                                   .group = tr("Usage"),

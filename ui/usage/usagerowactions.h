@@ -17,8 +17,8 @@ namespace etcdscope {
 class ActionRegistry;
 class UsageModel;
 
-/// The actions that lead from the selected row to its keys, their history or a watch, and their buttons. The
-/// rest of a folder leads where the folder does.
+/// The actions that lead from the selected row to its keys, their history or a watch, with links for the
+/// first two. The rest of a folder leads where the folder does.
 class UsageRowActions final : public QWidget
 {
     Q_OBJECT

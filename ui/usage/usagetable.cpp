@@ -42,16 +42,16 @@ struct UsageColumnSpec
 
 /// Without the names. The most important comes first.
 constexpr std::array<UsageColumnSpec, usageColumnCount - 1> usageColumnSpecs{{
-    {UsageColumn::Total, 12, nullptr},
-    {UsageColumn::Keys, 11, nullptr},
-    {UsageColumn::Old, 12, nullptr},
-    {UsageColumn::Current, 12, nullptr},
-    {UsageColumn::Bytes, 13, nullptr},
-    {UsageColumn::Deleted, 12, nullptr},
-    {UsageColumn::Overhead, 12, "overhead"},
+    {UsageColumn::Total, 11, nullptr},
+    {UsageColumn::Keys, 9, nullptr},
+    {UsageColumn::Old, 11, nullptr},
+    {UsageColumn::Current, 11, nullptr},
+    {UsageColumn::Bytes, 12, nullptr},
+    {UsageColumn::Deleted, 11, nullptr},
+    {UsageColumn::Overhead, 11, "overhead"},
     {UsageColumn::Writes, 10, "writes"},
     {UsageColumn::Deletes, 10, "deletes"},
-    {UsageColumn::Trend, 12, "trend"},
+    {UsageColumn::Trend, 11, "trend"},
     {UsageColumn::Revisions, 11, "revisions"},
 }};
 
@@ -223,7 +223,7 @@ bool UsageTable::hasFigures(UsageColumn column) const
 
 void UsageTable::chooseColumns()
 {
-    QList<ColumnRule> rules(usageColumnCount, {.min = 24, .max = ColumnRule::unlimited});
+    QList<ColumnRule> rules(usageColumnCount, {.min = 20, .max = ColumnRule::unlimited});
     int priority = usageColumnCount;
     for (const auto &[column, digits, name] : usageColumnSpecs) {
         const bool sorts = int(column) == m_model.sortColumn();
@@ -232,7 +232,7 @@ void UsageTable::chooseColumns()
         // Total and Keys stay in any case. What the user has added comes before the other usual columns.
         const bool stays = sorts || column == UsageColumn::Total || column == UsageColumn::Keys;
         rules[int(column)] = {.min = digits,
-                              .max = digits + 3,
+                              .max = digits + 4,
                               .priority =
                                   stays ? ColumnRule::essential : priority + (isAdded ? usageColumnCount : 0),
                               .isWanted = sorts || (hasFigures(column) && (!name || isAdded))};

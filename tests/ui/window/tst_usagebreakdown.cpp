@@ -192,6 +192,10 @@ private slots:
         breakdown.restoreState(withRevisions);
         QVERIFY(shows(Revisions));
 
+        QVERIFY(choose(u"usageColumn.revisions"_s));
+        w->window.resize(960, 700);
+        ETCDSCOPE_SOON(table()->width() < 700 && w->part("usageTreemap") && shows(Bytes));
+        breakdown.restoreState(withRevisions);
         w->window.resize(900, 700);
         ETCDSCOPE_SOON(!w->part("usageTreemap") && shows(Bytes));
         QVERIFY(w->click("usageMore") && QApplication::activePopupWidget()->actions().contains(
@@ -342,7 +346,7 @@ private slots:
         ETCDSCOPE_SOON(w->view->workspace("usage") && w->view->showWorkspace("usage"));
         ETCDSCOPE_SOON(table() && model().report().isExact && selected() == "/app/state/hot");
         QVERIFY(shows(UsageColumn::Deleted) && !shows(UsageColumn::Writes) && !shows(UsageColumn::Trend));
-        QVERIFY(!w->part("usage.watchButton")->isEnabled());
+        QVERIFY(!w->view->findChildren<QAction *>(u"usage.watch"_s).last()->isEnabled());
         QCOMPARE(cell("/app/users/ann", UsageColumn::Deleted), u"59 KiB"_s);
         const auto deleted = lead<ToKey>(node("/app/users/ann"), "usage.open");
         QVERIFY(deleted && deleted->key == "/app/users/ann" && deleted->show == ToKey::Show::History);
