@@ -195,7 +195,7 @@ void ClusterBoard::placePane()
     if (isWide)
         m_side->setWidget(m_pane);
     else
-        m_lower->insertWidget(0, m_side->takeWidget());
+        m_lower->insertWidget(m_lower->indexOf(m_chartPanel), m_side->takeWidget());
     m_pane->show();
     m_side->setVisible(isWide);
     m_line->setVisible(isWide);
