@@ -162,6 +162,7 @@ void KeyFooter::updateNote()
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
+    parts().setStretch(1, m_note->text().isEmpty() ? 1 : 2); // the format yields to the note, not the status
     update();
 }
 

@@ -51,7 +51,8 @@ void KeyLabel::setSeparator(char separator)
 
 QSize KeyLabel::sizeHint() const
 {
-    return {fontMetrics().horizontalAdvance(m_text) + 2 * margin, fontMetrics().height() + margin};
+    // A title is drawn in two parts, each of which is rounded up.
+    return {fontMetrics().horizontalAdvance(m_text) + 3 * margin, fontMetrics().height() + margin};
 }
 
 QSize KeyLabel::minimumSizeHint() const
