@@ -199,11 +199,12 @@ void TourGuide::place()
     }
 }
 
-/// Returns the left one of two panes. Returns the whole page if it has only one, or too little height for the
+/// Returns the left one of two panes. Returns the whole page if it has only one, or too little room for the
 /// steps in one column.
 QWidget *TourGuide::paneOf(QWidget &page)
 {
     constexpr int minLines = 34;
+    constexpr int minCharacters = 44;
     QList<QSplitter *> splitters = page.findChildren<QSplitter *>();
     splitters.removeIf([](const QSplitter *splitter) {
         return splitter->orientation() == Qt::Vertical || splitter->count() < 2;
@@ -215,8 +216,9 @@ QWidget *TourGuide::paneOf(QWidget &page)
     if (outermost == splitters.end() || page.height() < minLines * page.fontMetrics().height())
         return &page;
     QWidget *const left = (*outermost)->widget(0);
-    return !left->isHidden() && left->width() > 0 && qobject_cast<QVBoxLayout *>(left->layout()) ? left
-                                                                                                 : &page;
+    const bool hasRoom =
+        !left->isHidden() && left->width() >= minCharacters * page.fontMetrics().averageCharWidth();
+    return hasRoom && qobject_cast<QVBoxLayout *>(left->layout()) ? left : &page;
 }
 
 } // namespace etcdscope
