@@ -520,6 +520,13 @@
     </message>
 </context>
 <context>
+    <name>BackButton</name>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -1055,10 +1062,6 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler.</translation
     <message>
         <source>Value</source>
         <translation>Wert</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>Kind</source>
@@ -5748,6 +5751,50 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>No metrics, so restarts and peer RTT are not checked either</source>
         <translation>Keine Metriken, daher werden auch Neustarts und Peer-RTT nicht geprüft</translation>
     </message>
+    <message>
+        <source>%1 unreachable</source>
+        <comment>a number of members</comment>
+        <translation>%1 nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>NOSPACE alarm</source>
+        <translation>NOSPACE-Alarm</translation>
+    </message>
+    <message>
+        <source>CORRUPT alarm</source>
+        <translation>CORRUPT-Alarm</translation>
+    </message>
+    <message>
+        <source>Expired certificate</source>
+        <translation>Zertifikat abgelaufen</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3 checked</source>
+        <translation>%1: %2 von %3 geprüft</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 passed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 bestanden</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 incomplete</source>
+        <comment>a number of checks</comment>
+        <translation>%1 unvollständig</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
 </context>
 <context>
     <name>HintWords</name>
@@ -7591,10 +7638,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>seit %1</translation>
     </message>
     <message>
-        <source>term %1</source>
-        <translation>Term %1</translation>
-    </message>
-    <message>
         <source>%1 in use</source>
         <translation>%1 genutzt</translation>
     </message>
@@ -7617,10 +7660,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>ID</source>
         <translation>ID</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
     </message>
     <message>
         <source>Last attempt</source>
@@ -7717,10 +7756,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>No leader</source>
         <translation>Kein Leader</translation>
-    </message>
-    <message>
-        <source>Healthy</source>
-        <translation>Gesund</translation>
     </message>
     <message>
         <source>Partly checked</source>
@@ -7876,6 +7911,19 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>seen only by its peers</source>
         <translation>nur von Peers gesehen</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <comment>a member is running</comment>
+        <translation>Läuft</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>ID %1</source>
+        <translation>ID %1</translation>
     </message>
 </context>
 <context>
@@ -10695,20 +10743,12 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Term %1</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>at %1</source>
         <translation>bei %1</translation>
     </message>
     <message>
         <source>between %1</source>
         <translation>zwischen %1</translation>
-    </message>
-    <message>
-        <source>r %1 and r %2</source>
-        <translation>r %1 und r %2</translation>
     </message>
     <message>
         <source>after %1</source>
@@ -10878,10 +10918,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Geschrieben von %1 in %2.</translation>
     </message>
     <message>
-        <source>Written at r %1.</source>
-        <translation>Geschrieben bei r %1.</translation>
-    </message>
-    <message>
         <source>The lease may have expired: etcd logs that as the same request.</source>
         <translation>Die Lease kann abgelaufen sein: etcd schreibt dafür dieselbe Anfrage ins Log.</translation>
     </message>
@@ -11020,6 +11056,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Its previous value is uncertain.</source>
         <translation>Sein vorheriger Wert ist unsicher.</translation>
+    </message>
+    <message>
+        <source>revision %1 and revision %2</source>
+        <translation>Revision %1 und Revision %2</translation>
+    </message>
+    <message>
+        <source>Written at revision %1.</source>
+        <translation>Geschrieben bei Revision %1.</translation>
     </message>
 </context>
 <context>
@@ -12010,28 +12054,12 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>live bei Index %1</translation>
     </message>
     <message>
-        <source>live at r %1</source>
-        <translation>live bei r %1</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>gestoppt</translation>
     </message>
     <message>
         <source>stopped at index %1</source>
         <translation>gestoppt bei Index %1</translation>
-    </message>
-    <message>
-        <source>stopped at r %1</source>
-        <translation>gestoppt bei r %1</translation>
-    </message>
-    <message>
-        <source>damaged snapshot at r %1</source>
-        <translation>beschädigter Snapshot bei r %1</translation>
-    </message>
-    <message>
-        <source>snapshot at r %1</source>
-        <translation>Snapshot bei r %1</translation>
     </message>
     <message>
         <source>This tab shows the file %1. It is not connected to a cluster.</source>
@@ -12064,16 +12092,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>lädt</translation>
     </message>
     <message>
-        <source>as of r %1, catching up</source>
-        <translation>Stand r %1, holt auf</translation>
-    </message>
-    <message>
         <source>reconnecting</source>
         <translation>verbindet neu</translation>
-    </message>
-    <message>
-        <source>as of r %1, comparing</source>
-        <translation>Stand r %1, vergleicht</translation>
     </message>
     <message>
         <source>comparing %1</source>
@@ -12185,10 +12205,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Der Cluster akzeptiert die Anmeldung nicht mehr. Melden Sie sich neu an.</translation>
     </message>
     <message>
-        <source>data directory at r %1</source>
-        <translation>Datenverzeichnis bei r %1</translation>
-    </message>
-    <message>
         <source>This tab shows the data directory %1. Nothing is written there.</source>
         <translation>Dieser Tab zeigt das Datenverzeichnis %1. Dort wird nichts geschrieben.</translation>
     </message>
@@ -12224,23 +12240,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Index %1, %2</translation>
     </message>
     <message>
-        <source>r %1, %2</source>
-        <comment>a revision, the lag</comment>
-        <translation>r %1, %2</translation>
-    </message>
-    <message>
-        <source>polling at r %1, %2 old</source>
-        <comment>a revision, a duration</comment>
-        <translation>Polling bei r %1, %2 alt</translation>
-    </message>
-    <message>
         <source>index %1, last response %2 ago</source>
         <translation>Index %1, letzte Antwort vor %2</translation>
-    </message>
-    <message>
-        <source>r %1, last response %2 ago</source>
-        <comment>a revision</comment>
-        <translation>r %1, letzte Antwort vor %2</translation>
     </message>
     <message>
         <source>The server is not responding.</source>
@@ -12270,6 +12271,49 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>v2 reads from one member</source>
         <translation>v2 liest von einem Member</translation>
+    </message>
+    <message>
+        <source>live at revision %1</source>
+        <translation>live bei Revision %1</translation>
+    </message>
+    <message>
+        <source>stopped at revision %1</source>
+        <translation>gestoppt bei Revision %1</translation>
+    </message>
+    <message>
+        <source>revision %1, last response %2 ago</source>
+        <comment>a revision</comment>
+        <translation>Revision %1, letzte Antwort vor %2</translation>
+    </message>
+    <message>
+        <source>damaged snapshot at revision %1</source>
+        <translation>beschädigter Snapshot bei Revision %1</translation>
+    </message>
+    <message>
+        <source>snapshot at revision %1</source>
+        <translation>Snapshot bei Revision %1</translation>
+    </message>
+    <message>
+        <source>data directory at revision %1</source>
+        <translation>Datenverzeichnis bei Revision %1</translation>
+    </message>
+    <message>
+        <source>revision %1, %2</source>
+        <comment>a revision, the lag</comment>
+        <translation>Revision %1, %2</translation>
+    </message>
+    <message>
+        <source>as of revision %1, catching up</source>
+        <translation>Stand Revision %1, holt auf</translation>
+    </message>
+    <message>
+        <source>as of revision %1, comparing</source>
+        <translation>Stand Revision %1, vergleicht</translation>
+    </message>
+    <message>
+        <source>polling at revision %1, %2 old</source>
+        <comment>a revision, a duration</comment>
+        <translation>Polling bei Revision %1, %2 alt</translation>
     </message>
 </context>
 <context>
@@ -13229,204 +13273,20 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
 <context>
     <name>Tour</name>
     <message>
-        <source>Keys</source>
-        <translation>Schlüssel</translation>
+        <source>This is the sample data of the tea shop Kettle &amp; Fox.</source>
+        <translation>Dies sind die Beispieldaten des Teeladens Kettle &amp; Fox.</translation>
     </message>
     <message>
-        <source>Open /config/payments/limits.json. Change a number and
-press Ctrl+S. Ctrl+H shows the older versions.</source>
-        <translation>Öffnen Sie /config/payments/limits.json. Ändern Sie eine
-Zahl und drücken Sie Strg+S. Strg+H zeigt ältere Versionen.</translation>
+        <source>Break what you like: closing the tab deletes the cluster.</source>
+        <translation>Probieren Sie alles aus: Mit dem Tab wird der Cluster gelöscht.</translation>
     </message>
     <message>
-        <source>Watch</source>
-        <translation>Watch</translation>
+        <source>The password of all sample users is “%1”.</source>
+        <translation>Alle Beispielbenutzer haben das Passwort „%1“.</translation>
     </message>
     <message>
-        <source>A watch on /live/ is running. Select an event to see
-what has changed.</source>
-        <translation>Ein Watch auf /live/ läuft. Wählen Sie ein Ereignis,
-um die Änderung zu sehen.</translation>
-    </message>
-    <message>
-        <source>Leases</source>
-        <translation>Leases</translation>
-    </message>
-    <message>
-        <source>Revoke the lease of /service/shop-db/leader. Within
-seconds, the other database server takes over.</source>
-        <translation>Widerrufen Sie die Lease von /service/shop-db/leader.
-Nach Sekunden übernimmt der andere Datenbankserver.</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>Sperren</translation>
-    </message>
-    <message>
-        <source>Break the lock /locks/nightly-report. The next client
-in the queue gets it.</source>
-        <translation>Brechen Sie die Sperre /locks/nightly-report auf.
-Der nächste Wartende erhält sie.</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
-        <source>One change is staged. Apply it, then undo it.</source>
-        <translation>Eine Änderung ist vorgemerkt. Wenden Sie sie an und
-machen Sie sie dann rückgängig.</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>Zugriff</translation>
-    </message>
-    <message>
-        <source>Transfer</source>
-        <translation>Transfer</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
-        <source>Select one of your requests, and copy it as a command.</source>
-        <translation>Wählen Sie eine Ihrer Anfragen und kopieren Sie sie
-als Befehl.</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-This is a real etcd cluster on your computer. Break what
-you like: closing the tab deletes it.
-</source>
-        <translation>Willkommen auf der Spielwiese.
-
-Dies ist ein echter etcd-Cluster auf Ihrem Computer.
-Probieren Sie alles aus: Mit dem Tab wird er gelöscht.
-</translation>
-    </message>
-    <message>
-        <source>It has only one member, because this computer has too
-little free memory or disk space for three.
-</source>
-        <translation>Er hat nur einen Member, weil für drei zu wenig
-Arbeitsspeicher oder Plattenplatz frei ist.
-</translation>
-    </message>
-    <message>
-        <source>Type this into the search field, and press Enter:
-%1</source>
-        <translation>Tippen Sie dies ins Suchfeld, und drücken Sie Enter:
-%1</translation>
-    </message>
-    <message>
-        <source>Usage</source>
-        <translation>Belegung</translation>
-    </message>
-    <message>
-        <source>Check Objects finds a broken Pod and a stuck namespace.</source>
-        <translation>„Objekte prüfen“ findet einen defekten Pod und einen
-hängenden Namespace.</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-Open /config/payments/limits.json. Ctrl+H shows the
-older versions.
-</source>
-        <translation>Willkommen auf der Spielwiese.
-
-Öffnen Sie /config/payments/limits.json. Strg+H zeigt die
-älteren Versionen.
-</translation>
-    </message>
-    <message>
-        <source>Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.</source>
-        <translation>Strg+P findet Schlüssel, Strg+Umschalt+F ersetzt im Ordner.</translation>
-    </message>
-    <message>
-        <source>Under /registry, follow a Pod in shop to its owners.</source>
-        <translation>Folgen Sie unter /registry einem Pod zu seinen Ownern.</translation>
-    </message>
-    <message>
-        <source>Click Scenarios at the top right. Stop the leader or
-fill the quota, then practice the recovery.</source>
-        <translation>Klicken Sie oben rechts auf „Szenarien“. Stoppen Sie den
-Leader oder füllen Sie die Quota. Üben Sie die Behebung.</translation>
-    </message>
-    <message>
-        <source>Open a stopped member&apos;s data directory, and read its WAL.</source>
-        <translation>Öffnen Sie das Datenverzeichnis eines gestoppten
-Members, und lesen Sie sein WAL.</translation>
-    </message>
-    <message>
-        <source>A client empties /price-cache/ just after startup.
-Find that event in the timeline.</source>
-        <translation>Kurz nach dem Start leert ein Client /price-cache/.
-Finden Sie das Ereignis in der Zeitleiste.</translation>
-    </message>
-    <message>
-        <source>Under Scenarios, start a runaway writer. See which key
-it writes, and when the database will be full.</source>
-        <translation>Starten Sie unter „Szenarien“ einen Dauerschreiber.
-Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
-    </message>
-    <message>
-        <source>Select alice, and check her permissions on /config/shop/.
-Every user&apos;s password is “%1”.</source>
-        <translation>Prüfen Sie die Berechtigungen von alice auf /config/shop/.
-Alle Benutzer haben das Passwort „%1“.</translation>
-    </message>
-    <message>
-        <source>Compare /config/features/ with /staging/features/.
-A sample CSV file is ready to import: click Preview.</source>
-        <translation>Vergleichen Sie /config/features/ mit /staging/features/.
-Eine CSV-Datei liegt zum Import bereit: „Vorschau“ klicken.</translation>
-    </message>
-    <message>
-        <source>Restore the deleted Kubernetes namespace staging.</source>
-        <translation>Stellen Sie den gelöschten Namespace staging wieder her.</translation>
-    </message>
-    <message>
-        <source>More sample data from the tea shop Kettle &amp; Fox:
-  /config     many formats, a certificate and a JWT
-  /binary     an image and other binary values
-  /services   select a folder to see it as a table
-  /metrics    a folder with 5,000 keys
-  /registry   a Kubernetes cluster, with encrypted Secrets
-  /odd        unusual names
-</source>
-        <translation>Weitere Beispieldaten des Teeladens Kettle &amp; Fox:
-  /config     viele Formate, ein Zertifikat und ein JWT
-  /binary     ein Bild und andere Binärwerte
-  /services   ein gewählter Ordner erscheint als Tabelle
-  /metrics    ein Ordner mit 5.000 Schlüsseln
-  /registry   Kubernetes mit verschlüsselten Secrets
-  /odd        ungewöhnliche Namen
-</translation>
-    </message>
-    <message>
-        <source>Put quotes around a number there to see a problem and its fix.
-Lists mask the password in /config/mail/smtp.ini.</source>
-        <translation>Eine Zahl in Anführungszeichen zeigt dort ein Problem samt Korrektur.
-Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
-    </message>
-    <message>
-        <source>Under /traefik, a router names a missing middleware.</source>
-        <translation>Unter /traefik nennt ein Router eine fehlende Middleware.</translation>
-    </message>
-    <message>
-        <source>  /traefik    the routers and services of Traefik
-  /service    a Patroni cluster
-</source>
-        <translation>  /traefik    die Router und Dienste von Traefik
-  /service    ein Patroni-Cluster
-</translation>
+        <source>There is only one member: three need more memory or disk space.</source>
+        <translation>Es gibt nur einen Member: Drei brauchen mehr Arbeitsspeicher oder Plattenplatz.</translation>
     </message>
 </context>
 <context>
@@ -14367,10 +14227,6 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
         <translation>Deletes/s</translation>
     </message>
     <message>
-        <source>Bytes/s</source>
-        <translation>Bytes/s</translation>
-    </message>
-    <message>
         <source>Last 60 min</source>
         <translation>Letzte 60 min</translation>
     </message>
@@ -14468,10 +14324,6 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
         <translation>Jetzt: unbekannt, weil die Schlüssel nicht live sind</translation>
     </message>
     <message>
-        <source>Count</source>
-        <translation>Anzahl</translation>
-    </message>
-    <message>
         <source>Current values of the keys</source>
         <translation>Aktuelle Werte der Schlüssel</translation>
     </message>
@@ -14507,6 +14359,30 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
         <source>Last written with lease %1</source>
         <translation>Zuletzt mit der Lease %1 geschrieben</translation>
     </message>
+    <message>
+        <source>Revisions</source>
+        <translation>Revisionen</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Gesamt</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>Geschrieben</translation>
+    </message>
+    <message>
+        <source>Group, sort and choose columns</source>
+        <translation>Gruppieren, sortieren und Spalten wählen</translation>
+    </message>
+    <message>
+        <source>Current values, old revisions, deleted keys and overhead</source>
+        <translation>Aktuelle Werte, alte Revisionen, gelöschte Schlüssel und Overhead</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
 </context>
 <context>
     <name>UsageFacts</name>
@@ -14533,10 +14409,6 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
     <message>
         <source>never compacted</source>
         <translation>nie kompaktiert</translation>
-    </message>
-    <message>
-        <source>compacted to r %1</source>
-        <translation>kompaktiert bis r %1</translation>
     </message>
     <message>
         <source>, </source>
@@ -14577,6 +14449,14 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
     <message>
         <source>leases: %1</source>
         <translation>Leases: %1</translation>
+    </message>
+    <message>
+        <source>compacted to revision %1</source>
+        <translation>kompaktiert bis Revision %1</translation>
+    </message>
+    <message>
+        <source>full in about %1</source>
+        <translation>voll in etwa %1</translation>
     </message>
 </context>
 <context>
@@ -16025,14 +15905,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ApiSwitch</name>
     <message>
-        <source>v2 API</source>
-        <translation>v2-API</translation>
-    </message>
-    <message>
-        <source>v3 API</source>
-        <translation>v3-API</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
@@ -16266,6 +16138,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>There is no page “%1”.</source>
         <translation>Es gibt keine Seite „%1“.</translation>
+    </message>
+    <message>
+        <source>T&amp;our</source>
+        <translation>T&amp;our</translation>
     </message>
 </context>
 <context>
@@ -16655,14 +16531,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gefundene Zertifikate</translation>
     </message>
     <message>
-        <source>Find in F&amp;older…</source>
-        <translation>Im &amp;Ordner suchen…</translation>
-    </message>
-    <message>
-        <source>C&amp;A certificate</source>
-        <translation>C&amp;A-Zertifikat</translation>
-    </message>
-    <message>
         <source>Drop the files, or their folder, here</source>
         <translation>Dateien oder ihren Ordner hierher ziehen</translation>
     </message>
@@ -16677,10 +16545,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Client &amp;key</source>
         <translation>Privater Sch&amp;lüssel</translation>
-    </message>
-    <message>
-        <source>&amp;Passphrase:</source>
-        <translation>&amp;Passphrase:</translation>
     </message>
     <message>
         <source>Without a file, the system&apos;s certificates are used.</source>
@@ -16714,6 +16578,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No CA certificate or client certificate was found in these files.</source>
         <translation>Diese Dateien enthalten weder ein CA- noch ein Client-Zertifikat.</translation>
+    </message>
+    <message>
+        <source>Find in &amp;Folder…</source>
+        <translation>Im &amp;Ordner suchen…</translation>
+    </message>
+    <message>
+        <source>&amp;CA certificate</source>
+        <translation>C&amp;A-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Passp&amp;hrase:</source>
+        <translation>&amp;Passphrase:</translation>
     </message>
 </context>
 <context>
@@ -16994,44 +16870,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckStrip</name>
-    <message>
-        <source>Member</source>
-        <translation>Member</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Age</source>
-        <translation>Alter</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Beleg</translation>
-    </message>
-    <message>
-        <source>%1: %2 of %3</source>
-        <translation>%1: %2 von %3</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n note(s)</source>
-        <translation>
-            <numerusform>%n Hinweis</numerusform>
-            <numerusform>%n Hinweise</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -17082,13 +16920,6 @@ Nicht verfügbar: %2</translation>
         <comment>2 s ago</comment>
         <translation>geprüft %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n voting member(s)</source>
-        <translation>
-            <numerusform>%n Voter</numerusform>
-            <numerusform>%n Voter</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Metrics URLs</source>
         <translation>Metrik-URLs</translation>
@@ -17112,6 +16943,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>There are no metrics at %1. etcd may serve them on another port.</source>
         <translation>Unter %1 gibt es keine Metriken. etcd bietet sie vielleicht auf einem anderen Port an.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>All Charts</source>
+        <translation>Alle Diagramme</translation>
     </message>
 </context>
 <context>
@@ -17157,16 +16996,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Recently: %1. The latest was noticed at %2.</source>
-        <translation>Kürzlich: %1. Zuletzt bemerkt um %2.</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>, </translation>
-    </message>
-    <message>
-        <source>Show Timeline</source>
-        <translation>Zeitleiste anzeigen</translation>
     </message>
     <message numerus="yes">
         <source>%n period(s) without a leader</source>
@@ -18155,10 +17986,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht mit %1 verbunden</translation>
     </message>
     <message>
-        <source>&amp;Connect</source>
-        <translation>&amp;Verbinden</translation>
-    </message>
-    <message>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
@@ -18201,6 +18028,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The address or base path is not valid.</source>
         <translation>Die Adresse oder der Basispfad ist ungültig.</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect</source>
+        <translation>&amp;Verbinden</translation>
     </message>
 </context>
 <context>
@@ -19937,10 +19768,6 @@ Nicht verfügbar: %2</translation>
         <source>before %1</source>
         <translation>vor %1</translation>
     </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::EventModel</name>
@@ -19997,10 +19824,6 @@ Nicht verfügbar: %2</translation>
         <translation>TTL %1</translation>
     </message>
     <message>
-        <source>v2 %1</source>
-        <translation>v2 %1</translation>
-    </message>
-    <message>
         <source>was %1</source>
         <translation>war %1</translation>
     </message>
@@ -20031,6 +19854,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>value unchanged</source>
         <translation>Wert unverändert</translation>
+    </message>
+    <message>
+        <source>earlier</source>
+        <translation>früher</translation>
     </message>
 </context>
 <context>
@@ -20236,6 +20063,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set TTL…</source>
         <translation>TTL setzen…</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>keine TTL</translation>
     </message>
 </context>
 <context>
@@ -20855,10 +20686,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 mit Lease</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>%1 in subfolders</source>
         <translation>%1 in Unterordnern</translation>
     </message>
@@ -21332,6 +21159,52 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>a disk seems slow</source>
         <translation>ein Datenträger scheint langsam</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HealthPane</name>
+    <message>
+        <source>Show Timeline</source>
+        <translation>Zeitleiste anzeigen</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Recent events</source>
+        <translation>Letzte Ereignisse</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n Problem</numerusform>
+            <numerusform>%n Probleme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>Keine Probleme gefunden</translation>
+    </message>
+    <message>
+        <source>Latest: %1</source>
+        <translation>Zuletzt: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -21928,14 +21801,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gestern</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
-        <source>i %1</source>
-        <translation>i %1</translation>
-    </message>
-    <message>
         <source>Undo This Key…</source>
         <translation>Für diesen Schlüssel rückgängig…</translation>
     </message>
@@ -22469,24 +22334,12 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüsselspalte anpassen</translation>
     </message>
     <message>
-        <source>&amp;Expand All</source>
-        <translation>Alles au&amp;fklappen</translation>
-    </message>
-    <message>
-        <source>Expand All Below</source>
-        <translation>Alles darunter aufklappen</translation>
-    </message>
-    <message>
         <source>Too many keys to expand all</source>
         <translation>Zu viele Schlüssel, um alles aufzuklappen</translation>
     </message>
     <message>
         <source>C&amp;ollapse All</source>
         <translation>Alles &amp;zuklappen</translation>
-    </message>
-    <message>
-        <source>Collapse All Below</source>
-        <translation>Alles darunter zuklappen</translation>
     </message>
     <message>
         <source>Reload Ke&amp;ys</source>
@@ -22511,6 +22364,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The v3 API has no hidden keys.</source>
         <translation>Die v3-API hat keine versteckten Schlüssel.</translation>
+    </message>
+    <message>
+        <source>&amp;Expand All Below</source>
+        <translation>Alles darunter au&amp;fklappen</translation>
+    </message>
+    <message>
+        <source>C&amp;ollapse All Below</source>
+        <translation>Alles darunter &amp;zuklappen</translation>
+    </message>
+    <message>
+        <source>More actions for the key</source>
+        <translation>Weitere Aktionen für den Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -22626,6 +22491,45 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyFacts</name>
+    <message>
+        <source>version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Version %1: number of writes since it was created</source>
+        <translation>Version %1: Anzahl der Schreibvorgänge seit dem Anlegen</translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>Revision %1</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>Index %1</translation>
+    </message>
+    <message>
+        <source>Created at %1</source>
+        <translation>Angelegt bei %1</translation>
+    </message>
+    <message>
+        <source>Modified at %1</source>
+        <translation>Geändert bei %1</translation>
+    </message>
+    <message>
+        <source>Lease %1 (hexadecimal): the key is deleted when the lease expires</source>
+        <translation>Lease %1 (hexadezimal): Läuft sie ab, wird der Schlüssel gelöscht</translation>
+    </message>
+    <message>
+        <source>Key: %1</source>
+        <translation>Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation>Wert: %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyFinder</name>
     <message>
         <source>Keys</source>
@@ -22718,85 +22622,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyHeader</name>
-    <message>
-        <source>More actions for the key</source>
-        <translation>Weitere Aktionen für den Schlüssel</translation>
-    </message>
-    <message>
-        <source>version %1</source>
-        <translation>Version %1</translation>
-    </message>
-    <message>
-        <source>created r %1</source>
-        <translation>angelegt r %1</translation>
-    </message>
-    <message>
-        <source>modified r %1</source>
-        <translation>geändert r %1</translation>
-    </message>
-    <message>
-        <source>Version %1: number of writes since it was created</source>
-        <translation>Version %1: Anzahl der Schreibvorgänge seit dem Anlegen</translation>
-    </message>
-    <message>
-        <source>created at index %1</source>
-        <translation>angelegt bei Index %1</translation>
-    </message>
-    <message>
-        <source>modified at index %1</source>
-        <translation>geändert bei Index %1</translation>
-    </message>
-    <message>
-        <source>Created at %1</source>
-        <translation>Angelegt bei %1</translation>
-    </message>
-    <message>
-        <source>Modified at %1</source>
-        <translation>Geändert bei %1</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>Lease %1</translation>
-    </message>
-    <message>
-        <source>Lease %1 (hexadecimal): the key is deleted when the lease expires</source>
-        <translation>Lease %1 (hexadezimal): Läuft sie ab, wird der Schlüssel gelöscht</translation>
-    </message>
-    <message>
-        <source>no lease</source>
-        <translation>keine Lease</translation>
-    </message>
-    <message>
-        <source>no TTL</source>
-        <translation>keine TTL</translation>
-    </message>
-    <message>
-        <source>value %1</source>
-        <translation>Wert %1</translation>
-    </message>
-    <message>
-        <source>key %1</source>
-        <translation>Schlüssel %1</translation>
-    </message>
-    <message>
-        <source>Key: %1</source>
-        <translation>Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Value: %1</source>
-        <translation>Wert: %1</translation>
-    </message>
-    <message>
-        <source>Copy Key</source>
-        <translation>Schlüssel kopieren</translation>
-    </message>
-    <message>
-        <source>Copies the key name. For the value, use Copy As.</source>
-        <translation>Kopiert den Namen des Schlüssels. Sein Wert steht unter „Kopieren als“.</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::KeyHistoryPage</name>
     <message>
         <source>Copy Value</source>
@@ -22827,24 +22652,12 @@ Nicht verfügbar: %2</translation>
         <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
     </message>
     <message>
-        <source>History</source>
-        <translation>Verlauf</translation>
-    </message>
-    <message>
         <source>versions: %1 in the cluster</source>
         <translation>Versionen: %1 im Cluster</translation>
     </message>
     <message>
         <source>versions: %1 in the snapshot</source>
         <translation>Versionen: %1 im Snapshot</translation>
-    </message>
-    <message>
-        <source>compacted before r %1</source>
-        <translation>kompaktiert vor r %1</translation>
-    </message>
-    <message>
-        <source>Never changed since r %1.</source>
-        <translation>Seit r %1 nie geändert.</translation>
     </message>
     <message>
         <source>If the key was created and deleted earlier, those versions may be missing.</source>
@@ -22997,6 +22810,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys at This Revision</source>
         <translation>Schlüssel bei dieser Revision</translation>
+    </message>
+    <message>
+        <source>compacted before revision %1</source>
+        <translation>kompaktiert vor Revision %1</translation>
+    </message>
+    <message>
+        <source>Never changed since revision %1.</source>
+        <translation>Seit Revision %1 nie geändert.</translation>
     </message>
 </context>
 <context>
@@ -25402,13 +25223,6 @@ Nicht verfügbar: %2</translation>
         <source>No maintenance has run in this tab.</source>
         <translation>In diesem Tab lief noch keine Wartung.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n alarm(s)</source>
-        <translation>
-            <numerusform>%n Alarm</numerusform>
-            <numerusform>%n Alarme</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Save a Snapshot of %1</source>
         <translation>Snapshot von %1 speichern</translation>
@@ -25599,10 +25413,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>changed %1</source>
         <translation>geändert %1</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>as of %1</source>
@@ -25826,10 +25636,6 @@ Nicht verfügbar: %2</translation>
         <translation>Im Speicher anwenden</translation>
     </message>
     <message>
-        <source>%1: %2 at r %3</source>
-        <translation>%1: %2 bei r %3</translation>
-    </message>
-    <message>
         <source>The entries after %1 cannot be applied</source>
         <translation>Die Einträge nach %1 lassen sich nicht anwenden</translation>
     </message>
@@ -25858,6 +25664,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Auch mit %Ln evtl. nicht committeten Anfrage</numerusform>
             <numerusform>Auch mit %Ln evtl. nicht committeten Anfragen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1: %2 at revision %3</source>
+        <translation>%1: %2 bei Revision %3</translation>
     </message>
 </context>
 <context>
@@ -26141,10 +25951,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::MomentPage</name>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
-    </message>
     <message>
         <source>last seen at %1</source>
         <translation>zuletzt gesehen um %1</translation>
@@ -26962,6 +26768,10 @@ Nicht verfügbar: %2</translation>
         <source>Check the Kubernetes objects for problems that break an API server, and see how Secrets are encrypted.</source>
         <translation>Prüfen Sie, ob Kubernetes-Objekte einen API-Server stören und wie Secrets verschlüsselt sind.</translation>
     </message>
+    <message>
+        <source>Contains Kubernetes objects.</source>
+        <translation>Enthält Kubernetes-Objekte.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ObjectPanel</name>
@@ -27224,10 +27034,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel bei Revision %1</translation>
     </message>
     <message>
-        <source>Key at r %1</source>
-        <translation>Schlüssel bei r %1</translation>
-    </message>
-    <message>
         <source>No keys at this revision</source>
         <translation>Keine Schlüssel in dieser Revision</translation>
     </message>
@@ -27238,6 +27044,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading keys…</source>
         <translation>Schlüssel werden geladen…</translation>
+    </message>
+    <message>
+        <source>Key at revision %1</source>
+        <translation>Schlüssel bei Revision %1</translation>
     </message>
 </context>
 <context>
@@ -27641,16 +27451,8 @@ Nicht verfügbar: %2</translation>
         <translation>Alles ab einer Revision oder Zeit</translation>
     </message>
     <message>
-        <source>&amp;Number or time</source>
-        <translation>&amp;Zahl oder Zeit</translation>
-    </message>
-    <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>Der Verlauf beginnt schon bei Revision %1, also entfernt das Kompaktieren bis %2 nichts.</translation>
-    </message>
-    <message>
-        <source>Latest revisions</source>
-        <translation>Neueste Revisionen</translation>
     </message>
     <message>
         <source>&amp;Wait for physical compaction</source>
@@ -27724,6 +27526,14 @@ Nicht verfügbar: %2</translation>
         <source>Unreachable: %1. All voting members must be healthy first.</source>
         <translation>Nicht erreichbar: %1. Zuerst müssen alle stimmberechtigten Member gesund sein.</translation>
     </message>
+    <message>
+        <source>A number of revisions</source>
+        <translation>Eine Anzahl von Revisionen</translation>
+    </message>
+    <message>
+        <source>&amp;Revision or time</source>
+        <translation>&amp;Revision oder Zeit</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
@@ -27758,14 +27568,6 @@ Nicht verfügbar: %2</translation>
         <source>This is a read-only snapshot of the sample data. %1</source>
         <comment>how to get etcd</comment>
         <translation>Dies ist ein schreibgeschützter Snapshot der Beispieldaten. %1</translation>
-    </message>
-    <message>
-        <source>%1 suggests things to try.</source>
-        <translation>%1 enthält Vorschläge zum Ausprobieren.</translation>
-    </message>
-    <message>
-        <source>Open Tour</source>
-        <translation>Tour öffnen</translation>
     </message>
 </context>
 <context>
@@ -29405,10 +29207,6 @@ Nicht verfügbar: %2</translation>
         <translation>abgelehnt</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
     </message>
@@ -29454,10 +29252,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Requests</source>
         <translation>Anfragen</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
     </message>
     <message>
         <source>More actions for the selection</source>
@@ -30078,10 +29872,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revision</source>
         <translation>Revision</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>now</source>
@@ -31538,22 +31328,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Platte ist voll oder erlaubt keine so große Datei. Der Snapshot braucht %1.</translation>
     </message>
     <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
-
-These steps restore it:</source>
-        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter. %4
-
-Diese Schritte stellen sie wieder her:</translation>
-    </message>
-    <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-These steps restore it:</source>
-        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
-
-Diese Schritte stellen sie wieder her:</translation>
-    </message>
-    <message>
         <source>Open Snapshot</source>
         <translation>Snapshot öffnen</translation>
     </message>
@@ -31595,6 +31369,18 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Export v2 Keys…</source>
         <translation>v2-Schlüssel exportieren…</translation>
+    </message>
+    <message>
+        <source>Show Restore Steps</source>
+        <translation>Wiederherstellungsschritte anzeigen</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4</source>
+        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter. %4</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.</source>
+        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.</translation>
     </message>
 </context>
 <context>
@@ -32262,10 +32048,6 @@ Diese Schritte stellen sie wieder her:</translation>
             <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
             <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>filtered</source>
@@ -33080,8 +32862,8 @@ Diese Schritte stellen sie wieder her:</translation>
 <context>
     <name>etcdscope::TimeSlider</name>
     <message>
-        <source>compacted before r %1</source>
-        <translation>kompaktiert vor r %1</translation>
+        <source>compacted before revision %1</source>
+        <translation>kompaktiert vor Revision %1</translation>
     </message>
 </context>
 <context>
@@ -33236,24 +33018,12 @@ Diese Schritte stellen sie wieder her:</translation>
         <source>Back to Now</source>
         <translation>Zur Gegenwart</translation>
     </message>
-    <message>
-        <source>All keys as they were at r %1</source>
-        <translation>Alle Schlüssel, Stand r %1</translation>
-    </message>
-    <message>
-        <source>%1 as it was at r %2</source>
-        <translation>%1, Stand r %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1 · %Ln revision(s) ago · read-only</source>
         <translation>
             <numerusform>%1 · vor %Ln Revision · nur lesen</numerusform>
             <numerusform>%1 · vor %Ln Revisionen · nur lesen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>“Now” is r %1. Keys have changed since.</source>
-        <translation>„Jetzt“ ist r %1. Seither wurden Schlüssel geändert.</translation>
     </message>
     <message>
         <source>Compare Again</source>
@@ -33270,6 +33040,18 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Revision %1 does not exist yet. Showing %2, the latest.</source>
         <translation>Revision %1 gibt es noch nicht. Angezeigt wird %2, die neueste.</translation>
+    </message>
+    <message>
+        <source>All keys as they were at revision %1</source>
+        <translation>Alle Schlüssel, Stand Revision %1</translation>
+    </message>
+    <message>
+        <source>%1 as it was at revision %2</source>
+        <translation>%1, Stand Revision %2</translation>
+    </message>
+    <message>
+        <source>“Now” is revision %1. Keys have changed since.</source>
+        <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
     </message>
 </context>
 <context>
@@ -33551,6 +33333,92 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Status</source>
         <translation>Status</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TourGuide</name>
+    <message>
+        <source>Change a value</source>
+        <translation>Einen Wert ändern</translation>
+    </message>
+    <message>
+        <source>In limits.json, change refundDays to 60.</source>
+        <translation>Ändern Sie in limits.json refundDays auf 60.</translation>
+    </message>
+    <message>
+        <source>Save it, then undo</source>
+        <translation>Speichern, dann rückgängig</translation>
+    </message>
+    <message>
+        <source>Save an edit with %1, then click Undo in the status bar.</source>
+        <translation>Speichern Sie mit %1. Klicken Sie dann unten auf „Rückgängig“.</translation>
+    </message>
+    <message>
+        <source>Search inside values</source>
+        <translation>In Werten suchen</translation>
+    </message>
+    <message>
+        <source>Search for “%1”, and press Enter.</source>
+        <translation>Suchen Sie mit der Eingabetaste nach „%1“.</translation>
+    </message>
+    <message>
+        <source>Watch keys change</source>
+        <translation>Änderungen beobachten</translation>
+    </message>
+    <message>
+        <source>Select an event to see its diff.</source>
+        <translation>Wählen Sie ein Ereignis, um seinen Diff zu sehen.</translation>
+    </message>
+    <message>
+        <source>See who holds a lock</source>
+        <translation>Sehen, wer eine Sperre hält</translation>
+    </message>
+    <message>
+        <source>Select a lock to see its holder and its queue.</source>
+        <translation>Wählen Sie eine Sperre, um Inhaber und Warteschlange zu sehen.</translation>
+    </message>
+    <message>
+        <source>Stop the leader</source>
+        <translation>Den Leader stoppen</translation>
+    </message>
+    <message>
+        <source>Under Scenarios, choose Stop Leader.</source>
+        <translation>Wählen Sie unter „Szenarien“ „Leader stoppen“.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TourPanel</name>
+    <message>
+        <source>%1 (done)</source>
+        <translation>%1 (erledigt)</translation>
+    </message>
+    <message>
+        <source>%1: Show Me</source>
+        <translation>%1: Zeigen</translation>
+    </message>
+    <message>
+        <source>Show Me</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Tour</source>
+        <translation>Tour</translation>
+    </message>
+    <message>
+        <source>Collapse or Expand Tour</source>
+        <translation>Tour ein- oder ausklappen</translation>
+    </message>
+    <message>
+        <source>Close Tour</source>
+        <translation>Tour schließen</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>All done. Scenarios has more failures to practice.</source>
+        <translation>Fertig. Unter „Szenarien“ gibt es weitere Störungen zum Üben.</translation>
     </message>
 </context>
 <context>
@@ -34380,10 +34248,6 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>Quota %1</source>
-        <translation>Quota %1</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>, </translation>
     </message>
@@ -34392,16 +34256,8 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>%1 left</source>
-        <translation>noch %1</translation>
-    </message>
-    <message>
         <source>DB size breakdown</source>
         <translation>Aufteilung der DB-Größe</translation>
-    </message>
-    <message>
-        <source>Quota unknown</source>
-        <translation>Quota unbekannt</translation>
     </message>
 </context>
 <context>
@@ -34427,16 +34283,20 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>Es gibt keine Schlüssel und keine alten Revisionen.</translation>
     </message>
     <message>
-        <source>The rows update once all keys are read.</source>
-        <translation>Die Zeilen ändern sich, sobald alle Schlüssel gelesen sind.</translation>
-    </message>
-    <message>
         <source>The rows still show the previous filter and grouping.</source>
         <translation>Die Zeilen zeigen noch den vorigen Filter und die vorige Gruppierung.</translation>
     </message>
     <message>
         <source>Retry</source>
         <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>&amp;Group By</source>
+        <translation>&amp;Gruppieren nach</translation>
     </message>
 </context>
 <context>
@@ -34473,16 +34333,8 @@ Diese Schritte stellen sie wieder her:</translation>
 <context>
     <name>etcdscope::UsageGroupBar</name>
     <message>
-        <source>Group by</source>
-        <translation>Gruppieren nach</translation>
-    </message>
-    <message>
         <source>The newest manager in the managedFields of an object</source>
         <translation>Der neueste Manager in den managedFields eines Objekts</translation>
-    </message>
-    <message>
-        <source>Other</source>
-        <translation>Andere</translation>
     </message>
     <message>
         <source>Level %1, such as “%2”</source>
@@ -34512,10 +34364,6 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>Weitere Aktionen für die Belegung</translation>
     </message>
     <message>
-        <source>Exact at r %1</source>
-        <translation>Genau bei r %1</translation>
-    </message>
-    <message>
         <source>Read at %1.</source>
         <translation>Gelesen: %1.</translation>
     </message>
@@ -34532,51 +34380,83 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>Snapshot wird gelesen…</translation>
     </message>
     <message>
-        <source>Estimated</source>
-        <translation>Geschätzt</translation>
-    </message>
-    <message>
         <source>Estimated at %1, from each key&apos;s version count and current size.</source>
         <translation>Geschätzt: %1, aus der Zahl der Versionen und der jetzigen Größe jedes Schlüssels.</translation>
     </message>
     <message>
-        <source>Analyzing database usage…</source>
-        <translation>Belegung wird analysiert…</translation>
+        <source>DB size unknown</source>
+        <translation>DB-Größe unbekannt</translation>
     </message>
     <message>
-        <source>Database usage is unknown.</source>
-        <translation>Die Belegung der Datenbank ist unbekannt.</translation>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>DB size: %1</source>
+        <translation>DB-Größe: %1</translation>
+    </message>
+    <message>
+        <source>Quota: %1</source>
+        <translation>Quota: %1</translation>
+    </message>
+    <message>
+        <source>Quota unknown</source>
+        <translation>Quota unbekannt</translation>
+    </message>
+    <message>
+        <source>Member: %1 (largest)</source>
+        <translation>Member: %1 (am größten)</translation>
+    </message>
+    <message>
+        <source>Member: %1</source>
+        <translation>Member: %1</translation>
+    </message>
+    <message>
+        <source>exact at revision %1</source>
+        <translation>genau bei Revision %1</translation>
+    </message>
+    <message>
+        <source>estimated just now</source>
+        <translation>gerade geschätzt</translation>
+    </message>
+    <message>
+        <source>estimated %1 ago</source>
+        <translation>vor %1 geschätzt</translation>
+    </message>
+    <message>
+        <source>%1 · outdated</source>
+        <translation>%1 · veraltet</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::UsageMapCaption</name>
+    <name>etcdscope::UsagePage</name>
     <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
     <message>
-        <source>current</source>
-        <translation>aktuell</translation>
+        <source>The database will be full in about %1.</source>
+        <translation>Die Datenbank ist in etwa %1 voll.</translation>
     </message>
     <message>
-        <source>old</source>
-        <translation>alt</translation>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
     </message>
     <message>
-        <source>deleted</source>
-        <translation>gelöscht</translation>
+        <source>Reading was stopped. These are the previous results.</source>
+        <translation>Das Lesen wurde gestoppt. Dies sind die Zahlen von vorher.</translation>
     </message>
     <message>
-        <source>overhead</source>
-        <translation>Overhead</translation>
+        <source>Reading was stopped.</source>
+        <translation>Das Lesen wurde gestoppt.</translation>
     </message>
     <message>
-        <source>Space in %1</source>
-        <translation>Platz in %1</translation>
+        <source>Reading all values may take %1 on this connection.</source>
+        <translation>Das Lesen aller Werte kann über diese Verbindung %1 dauern.</translation>
     </message>
     <message>
-        <source>Space in all rows</source>
-        <translation>Platz aller Zeilen</translation>
+        <source>Read All Values</source>
+        <translation>Alle Werte lesen</translation>
     </message>
 </context>
 <context>
@@ -34623,65 +34503,6 @@ Diese Schritte stellen sie wieder her:</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::UsageSummary</name>
-    <message>
-        <source>on %1</source>
-        <translation>auf %1</translation>
-    </message>
-    <message>
-        <source>Full in about %1 at %2/s</source>
-        <translation>Voll in etwa %1 bei %2/s</translation>
-    </message>
-    <message>
-        <source>Reading was stopped.</source>
-        <translation>Das Lesen wurde gestoppt.</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>Reading all values may take %1 on this connection.</source>
-        <translation>Das Lesen aller Werte kann über diese Verbindung %1 dauern.</translation>
-    </message>
-    <message>
-        <source>Read All Values</source>
-        <translation>Alle Werte lesen</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Details</translation>
-    </message>
-    <message>
-        <source>DB size breakdown, compaction and defragmentation</source>
-        <translation>Aufteilung der DB-Größe, Kompaktierung und Defragmentierung</translation>
-    </message>
-    <message>
-        <source>No member reports its DB size.</source>
-        <translation>Kein Member meldet seine DB-Größe.</translation>
-    </message>
-    <message>
-        <source>DB size %1</source>
-        <translation>DB-Größe %1</translation>
-    </message>
-    <message>
-        <source>on %1 (largest)</source>
-        <translation>auf %1 (größte)</translation>
-    </message>
-    <message>
-        <source>Reading was stopped. These are the previous results.</source>
-        <translation>Das Lesen wurde gestoppt. Dies sind die Zahlen von vorher.</translation>
-    </message>
-    <message>
-        <source>These results are from %1. DB size is now %2, with %3 in use.</source>
-        <translation>Diese Zahlen sind von %1. Die DB-Größe ist jetzt %2, davon %3 genutzt.</translation>
-    </message>
-    <message>
-        <source>These results are from %1, before the last compaction.</source>
-        <translation>Diese Zahlen sind von %1, vor der letzten Kompaktierung.</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::UsageTable</name>
     <message>
         <source>Space and writes</source>
@@ -34692,8 +34513,8 @@ Diese Schritte stellen sie wieder her:</translation>
         <translation>&amp;Sortieren nach</translation>
     </message>
     <message>
-        <source>Total size</source>
-        <translation>Gesamtgröße</translation>
+        <source>&amp;Columns</source>
+        <translation>S&amp;palten</translation>
     </message>
 </context>
 <context>
@@ -34831,6 +34652,10 @@ Diese Schritte stellen sie wieder her:</translation>
         <source>Shows the value in another format without changing it.</source>
         <translation>Zeigt den Wert in einem anderen Format, ohne ihn zu ändern.</translation>
     </message>
+    <message>
+        <source>Format: %1</source>
+        <translation>Format: %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueChangeView</name>
@@ -34856,10 +34681,6 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Content</source>
         <translation>Inhalt</translation>
-    </message>
-    <message>
-        <source>detected: %1</source>
-        <translation>erkannt: %1</translation>
     </message>
     <message>
         <source>empty</source>
@@ -35015,10 +34836,6 @@ Diese Schritte stellen sie wieder her:</translation>
 <context>
     <name>etcdscope::ValueNote</name>
     <message>
-        <source>Read-only: the Kubernetes API server owns this object. An edit here bypasses its checks.</source>
-        <translation>Schreibgeschützt: Dieses Objekt gehört dem Kubernetes-API-Server. Eine Änderung hier umgeht seine Prüfungen.</translation>
-    </message>
-    <message>
         <source>Edit Anyway</source>
         <translation>Trotzdem ändern</translation>
     </message>
@@ -35097,6 +34914,10 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>The value cannot be edited until it has loaded.</source>
         <translation>Der Wert lässt sich erst nach dem Laden bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Read-only: an edit here bypasses the Kubernetes API server.</source>
+        <translation>Schreibgeschützt: Eine Änderung hier umgeht den Kubernetes-API-Server.</translation>
     </message>
 </context>
 <context>
@@ -35317,10 +35138,6 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>now</source>
         <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>no effect</source>
@@ -35579,13 +35396,6 @@ Diese Schritte stellen sie wieder her:</translation>
         <source>No events</source>
         <translation>Keine Ereignisse</translation>
     </message>
-    <message numerus="yes">
-        <source>Recording all watches in %1: %Ln event(s)</source>
-        <translation>
-            <numerusform>Alle Watches werden in %1 aufgezeichnet: %Ln Ereignis</numerusform>
-            <numerusform>Alle Watches werden in %1 aufgezeichnet: %Ln Ereignisse</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Stop &amp;Recording</source>
         <translation>Auf&amp;zeichnung stoppen</translation>
@@ -35641,6 +35451,10 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>A snapshot cannot be watched. Use History or Time Travel to see past changes.</source>
         <translation>Ein Snapshot lässt sich nicht beobachten. „Verlauf“ und „Zeitreise“ zeigen frühere Änderungen.</translation>
+    </message>
+    <message>
+        <source>Recording all watches in %1</source>
+        <translation>Alle Watches werden in %1 aufgezeichnet</translation>
     </message>
 </context>
 <context>

@@ -1169,26 +1169,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckStrip</name>
-    <message numerus="yes">
-        <source>%n note(s)</source>
-        <translation>
-            <numerusform>%n note</numerusform>
-            <numerusform>%n notes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ClusterBoard</name>
-    <message numerus="yes">
-        <source>%n voting member(s)</source>
-        <translation>
-            <numerusform>%n voting member</numerusform>
-            <numerusform>%n voting members</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ClusterTimeline</name>
     <message numerus="yes">
         <source>%n restart(s)</source>
@@ -1493,6 +1473,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::HealthPane</name>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ImportDialog</name>
     <message numerus="yes">
         <source>%n connection(s) imported.</source>
@@ -1634,16 +1624,6 @@
         <translation>
             <numerusform>%n log</numerusform>
             <numerusform>%n logs</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::MaintenanceTools</name>
-    <message numerus="yes">
-        <source>%n alarm(s)</source>
-        <translation>
-            <numerusform>%n alarm</numerusform>
-            <numerusform>%n alarms</numerusform>
         </translation>
     </message>
 </context>
@@ -2260,13 +2240,6 @@
         <translation>
             <numerusform>Recorded %Ln event in %1.</numerusform>
             <numerusform>Recorded %Ln events in %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Recording all watches in %1: %Ln event(s)</source>
-        <translation>
-            <numerusform>Recording all watches in %1: %Ln event</numerusform>
-            <numerusform>Recording all watches in %1: %Ln events</numerusform>
         </translation>
     </message>
 </context>

@@ -520,6 +520,13 @@
     </message>
 </context>
 <context>
+    <name>BackButton</name>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -1047,10 +1054,6 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</s
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>Kind</source>
@@ -5722,6 +5725,50 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>No metrics, so restarts and peer RTT are not checked either</source>
         <translation>没有指标，因此也未检查重启和 Peer RTT</translation>
     </message>
+    <message>
+        <source>%1 unreachable</source>
+        <comment>a number of members</comment>
+        <translation>%1 个无法访问</translation>
+    </message>
+    <message>
+        <source>NOSPACE alarm</source>
+        <translation>NOSPACE 告警</translation>
+    </message>
+    <message>
+        <source>CORRUPT alarm</source>
+        <translation>CORRUPT 告警</translation>
+    </message>
+    <message>
+        <source>Expired certificate</source>
+        <translation>证书已过期</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3 checked</source>
+        <translation>%1：已检查 %2/%3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 passed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项通过</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项失败</translation>
+    </message>
+    <message>
+        <source>%1 incomplete</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项不完整</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
 </context>
 <context>
     <name>HintWords</name>
@@ -7538,10 +7585,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>已持续 %1</translation>
     </message>
     <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
-    </message>
-    <message>
         <source>%1 in use</source>
         <translation>已用 %1</translation>
     </message>
@@ -7564,10 +7607,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>ID</source>
         <translation>ID</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
     </message>
     <message>
         <source>Last attempt</source>
@@ -7664,10 +7703,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>No leader</source>
         <translation>没有 Leader</translation>
-    </message>
-    <message>
-        <source>Healthy</source>
-        <translation>健康</translation>
     </message>
     <message>
         <source>Partly checked</source>
@@ -7822,6 +7857,19 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>seen only by its peers</source>
         <translation>仅其他成员可见</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <comment>a member is running</comment>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>ID %1</source>
+        <translation>ID %1</translation>
     </message>
 </context>
 <context>
@@ -10623,20 +10671,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>任期 %1</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>at %1</source>
         <translation>位于 %1</translation>
     </message>
     <message>
         <source>between %1</source>
         <translation>介于 %1</translation>
-    </message>
-    <message>
-        <source>r %1 and r %2</source>
-        <translation>r %1 与 r %2</translation>
     </message>
     <message>
         <source>after %1</source>
@@ -10805,10 +10845,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>由 %1 在%2 中写入。</translation>
     </message>
     <message>
-        <source>Written at r %1.</source>
-        <translation>写入于 r %1。</translation>
-    </message>
-    <message>
         <source>The lease may have expired: etcd logs that as the same request.</source>
         <translation>租约可能已过期：etcd 会为此记录同样的请求。</translation>
     </message>
@@ -10947,6 +10983,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Its previous value is uncertain.</source>
         <translation>它的旧值不确定。</translation>
+    </message>
+    <message>
+        <source>revision %1 and revision %2</source>
+        <translation>修订版本 %1 与修订版本 %2</translation>
+    </message>
+    <message>
+        <source>Written at revision %1.</source>
+        <translation>写入于修订版本 %1。</translation>
     </message>
 </context>
 <context>
@@ -11924,28 +11968,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>实时，索引 %1</translation>
     </message>
     <message>
-        <source>live at r %1</source>
-        <translation>实时，r %1</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>已停止</translation>
     </message>
     <message>
         <source>stopped at index %1</source>
         <translation>已停止于索引 %1</translation>
-    </message>
-    <message>
-        <source>stopped at r %1</source>
-        <translation>已停止于 r %1</translation>
-    </message>
-    <message>
-        <source>damaged snapshot at r %1</source>
-        <translation>已损坏的快照，r %1</translation>
-    </message>
-    <message>
-        <source>snapshot at r %1</source>
-        <translation>快照，r %1</translation>
     </message>
     <message>
         <source>This tab shows the file %1. It is not connected to a cluster.</source>
@@ -11978,16 +12006,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>正在加载</translation>
     </message>
     <message>
-        <source>as of r %1, catching up</source>
-        <translation>截至 r %1，正在同步</translation>
-    </message>
-    <message>
         <source>reconnecting</source>
         <translation>正在重连</translation>
-    </message>
-    <message>
-        <source>as of r %1, comparing</source>
-        <translation>截至 r %1，正在比较</translation>
     </message>
     <message>
         <source>comparing %1</source>
@@ -12096,10 +12116,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>集群不再接受此登录。请重新登录。</translation>
     </message>
     <message>
-        <source>data directory at r %1</source>
-        <translation>数据目录，r %1</translation>
-    </message>
-    <message>
         <source>This tab shows the data directory %1. Nothing is written there.</source>
         <translation>此标签页显示数据目录 %1。不会向其中写入任何内容。</translation>
     </message>
@@ -12133,23 +12149,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>索引 %1，%2</translation>
     </message>
     <message>
-        <source>r %1, %2</source>
-        <comment>a revision, the lag</comment>
-        <translation>r %1，%2</translation>
-    </message>
-    <message>
-        <source>polling at r %1, %2 old</source>
-        <comment>a revision, a duration</comment>
-        <translation>轮询中，r %1，%2 前的数据</translation>
-    </message>
-    <message>
         <source>index %1, last response %2 ago</source>
         <translation>索引 %1，上次响应在 %2 前</translation>
-    </message>
-    <message>
-        <source>r %1, last response %2 ago</source>
-        <comment>a revision</comment>
-        <translation>r %1，上次响应在 %2 前</translation>
     </message>
     <message>
         <source>The server is not responding.</source>
@@ -12179,6 +12180,49 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>v2 reads from one member</source>
         <translation>v2 从单个成员读取</translation>
+    </message>
+    <message>
+        <source>live at revision %1</source>
+        <translation>实时，修订版本 %1</translation>
+    </message>
+    <message>
+        <source>stopped at revision %1</source>
+        <translation>已停止于修订版本 %1</translation>
+    </message>
+    <message>
+        <source>revision %1, last response %2 ago</source>
+        <comment>a revision</comment>
+        <translation>修订版本 %1，上次响应在 %2 前</translation>
+    </message>
+    <message>
+        <source>damaged snapshot at revision %1</source>
+        <translation>已损坏的快照，修订版本 %1</translation>
+    </message>
+    <message>
+        <source>snapshot at revision %1</source>
+        <translation>快照，修订版本 %1</translation>
+    </message>
+    <message>
+        <source>data directory at revision %1</source>
+        <translation>数据目录，修订版本 %1</translation>
+    </message>
+    <message>
+        <source>revision %1, %2</source>
+        <comment>a revision, the lag</comment>
+        <translation>修订版本 %1，%2</translation>
+    </message>
+    <message>
+        <source>as of revision %1, catching up</source>
+        <translation>截至修订版本 %1，正在同步</translation>
+    </message>
+    <message>
+        <source>as of revision %1, comparing</source>
+        <translation>截至修订版本 %1，正在比较</translation>
+    </message>
+    <message>
+        <source>polling at revision %1, %2 old</source>
+        <comment>a revision, a duration</comment>
+        <translation>轮询中，修订版本 %1，%2 前的数据</translation>
     </message>
 </context>
 <context>
@@ -13132,200 +13176,20 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>Tour</name>
     <message>
-        <source>Keys</source>
-        <translation>键</translation>
+        <source>This is the sample data of the tea shop Kettle &amp; Fox.</source>
+        <translation>这是茶店 Kettle &amp; Fox 的示例数据。</translation>
     </message>
     <message>
-        <source>Open /config/payments/limits.json. Change a number and
-press Ctrl+S. Ctrl+H shows the older versions.</source>
-        <translation>打开 /config/payments/limits.json，修改一个数字后
-按 Ctrl+S。按 Ctrl+H 可查看旧版本。</translation>
+        <source>Break what you like: closing the tab deletes the cluster.</source>
+        <translation>请随意尝试：关闭标签页后集群即被删除。</translation>
     </message>
     <message>
-        <source>Watch</source>
-        <translation>监听</translation>
+        <source>The password of all sample users is “%1”.</source>
+        <translation>所有示例用户的密码都是“%1”。</translation>
     </message>
     <message>
-        <source>A watch on /live/ is running. Select an event to see
-what has changed.</source>
-        <translation>对 /live/ 的监听正在运行。选择一个事件，
-查看发生了什么变化。</translation>
-    </message>
-    <message>
-        <source>Leases</source>
-        <translation>租约</translation>
-    </message>
-    <message>
-        <source>Revoke the lease of /service/shop-db/leader. Within
-seconds, the other database server takes over.</source>
-        <translation>吊销 /service/shop-db/leader 的租约。
-几秒之内，另一台数据库服务器就会接管。</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>Break the lock /locks/nightly-report. The next client
-in the queue gets it.</source>
-        <translation>强制释放锁 /locks/nightly-report。
-队列中的下一个客户端会获得它。</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>变更</translation>
-    </message>
-    <message>
-        <source>One change is staged. Apply it, then undo it.</source>
-        <translation>已暂存一项变更。先应用，再撤销。</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>访问控制</translation>
-    </message>
-    <message>
-        <source>Transfer</source>
-        <translation>传输</translation>
-    </message>
-    <message>
-        <source>Log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Select one of your requests, and copy it as a command.</source>
-        <translation>选择你的一个请求，把它复制为命令。</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-This is a real etcd cluster on your computer. Break what
-you like: closing the tab deletes it.
-</source>
-        <translation>欢迎来到演练场。
-
-这是运行在本机上的真实 etcd 集群。
-请随意尝试：关闭标签页后它即被删除。
-</translation>
-    </message>
-    <message>
-        <source>It has only one member, because this computer has too
-little free memory or disk space for three.
-</source>
-        <translation>它只有一个成员，因为本机的可用内存或磁盘空间
-不足以运行三个。
-</translation>
-    </message>
-    <message>
-        <source>Type this into the search field, and press Enter:
-%1</source>
-        <translation>在搜索框中输入以下内容，然后按 Enter：
-%1</translation>
-    </message>
-    <message>
-        <source>Usage</source>
-        <translation>用量</translation>
-    </message>
-    <message>
-        <source>Check Objects finds a broken Pod and a stuck namespace.</source>
-        <translation>“检查对象”会找到一个损坏的 Pod 和一个卡住的命名空间。</translation>
-    </message>
-    <message>
-        <source>Welcome to the playground.
-
-Open /config/payments/limits.json. Ctrl+H shows the
-older versions.
-</source>
-        <translation>欢迎来到演练场。
-
-打开 /config/payments/limits.json。按 Ctrl+H 可查看
-旧版本。
-</translation>
-    </message>
-    <message>
-        <source>Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.</source>
-        <translation>Ctrl+P 查找键，Ctrl+Shift+F 在文件夹中替换文本。</translation>
-    </message>
-    <message>
-        <source>Under /registry, follow a Pod in shop to its owners.</source>
-        <translation>在 /registry 下，从 shop 的一个 Pod 追溯到它的所有者。</translation>
-    </message>
-    <message>
-        <source>Click Scenarios at the top right. Stop the leader or
-fill the quota, then practice the recovery.</source>
-        <translation>点击右上角的“演练场景”，停止 Leader 或写满配额，
-然后练习恢复。</translation>
-    </message>
-    <message>
-        <source>Open a stopped member&apos;s data directory, and read its WAL.</source>
-        <translation>打开已停止成员的数据目录，查看它的 WAL。</translation>
-    </message>
-    <message>
-        <source>A client empties /price-cache/ just after startup.
-Find that event in the timeline.</source>
-        <translation>启动后不久，一个客户端清空了 /price-cache/。
-请在时间线中找到该事件。</translation>
-    </message>
-    <message>
-        <source>Under Scenarios, start a runaway writer. See which key
-it writes, and when the database will be full.</source>
-        <translation>在“演练场景”中启动失控的写入方，看看它写的是
-哪个键，以及数据库何时写满。</translation>
-    </message>
-    <message>
-        <source>Select alice, and check her permissions on /config/shop/.
-Every user&apos;s password is “%1”.</source>
-        <translation>选择 alice，看看她对 /config/shop/ 有哪些权限。
-所有用户的密码都是“%1”。</translation>
-    </message>
-    <message>
-        <source>Compare /config/features/ with /staging/features/.
-A sample CSV file is ready to import: click Preview.</source>
-        <translation>比较 /config/features/ 和 /staging/features/。
-已选好一个待导入的 CSV 文件，点击“预览”即可。</translation>
-    </message>
-    <message>
-        <source>Restore the deleted Kubernetes namespace staging.</source>
-        <translation>恢复已删除的 Kubernetes 命名空间 staging。</translation>
-    </message>
-    <message>
-        <source>More sample data from the tea shop Kettle &amp; Fox:
-  /config     many formats, a certificate and a JWT
-  /binary     an image and other binary values
-  /services   select a folder to see it as a table
-  /metrics    a folder with 5,000 keys
-  /registry   a Kubernetes cluster, with encrypted Secrets
-  /odd        unusual names
-</source>
-        <translation>茶店 Kettle &amp; Fox 的更多示例数据：
-  /config     多种格式、一张证书和一个 JWT
-  /binary     一张图片和其他二进制值
-  /services   选择文件夹即可按表格查看
-  /metrics    含 5,000 个键的文件夹
-  /registry   一个 Kubernetes 集群，含加密的 Secret
-  /odd        不寻常的名称
-</translation>
-    </message>
-    <message>
-        <source>Put quotes around a number there to see a problem and its fix.
-Lists mask the password in /config/mail/smtp.ini.</source>
-        <translation>给其中的数字加上引号，即可看到问题及其修复方法。
-列表会遮盖 /config/mail/smtp.ini 中的密码。</translation>
-    </message>
-    <message>
-        <source>Under /traefik, a router names a missing middleware.</source>
-        <translation>/traefik 下有一个路由器引用了不存在的中间件。</translation>
-    </message>
-    <message>
-        <source>  /traefik    the routers and services of Traefik
-  /service    a Patroni cluster
-</source>
-        <translation>  /traefik    Traefik 的路由器和服务
-  /service    一个 Patroni 集群
-</translation>
+        <source>There is only one member: three need more memory or disk space.</source>
+        <translation>只有一个成员：运行三个需要更多内存或磁盘空间。</translation>
     </message>
 </context>
 <context>
@@ -14240,10 +14104,6 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <translation>删除/秒</translation>
     </message>
     <message>
-        <source>Bytes/s</source>
-        <translation>字节/秒</translation>
-    </message>
-    <message>
         <source>Last 60 min</source>
         <translation>最近 60 分钟</translation>
     </message>
@@ -14338,10 +14198,6 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <translation>当前：未知，因为键不是实时的</translation>
     </message>
     <message>
-        <source>Count</source>
-        <translation>数量</translation>
-    </message>
-    <message>
         <source>Current values of the keys</source>
         <translation>键当前的值</translation>
     </message>
@@ -14377,6 +14233,30 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <source>Last written with lease %1</source>
         <translation>上次写入使用租约 %1</translation>
     </message>
+    <message>
+        <source>Revisions</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>总计</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>写入量</translation>
+    </message>
+    <message>
+        <source>Group, sort and choose columns</source>
+        <translation>分组、排序和选择列</translation>
+    </message>
+    <message>
+        <source>Current values, old revisions, deleted keys and overhead</source>
+        <translation>当前值、旧修订版本、已删除的键和开销</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
 </context>
 <context>
     <name>UsageFacts</name>
@@ -14403,10 +14283,6 @@ Lists mask the password in /config/mail/smtp.ini.</source>
     <message>
         <source>never compacted</source>
         <translation>从未压缩</translation>
-    </message>
-    <message>
-        <source>compacted to r %1</source>
-        <translation>已压缩至 r %1</translation>
     </message>
     <message>
         <source>, </source>
@@ -14447,6 +14323,14 @@ Lists mask the password in /config/mail/smtp.ini.</source>
     <message>
         <source>leases: %1</source>
         <translation>租约：%1</translation>
+    </message>
+    <message>
+        <source>compacted to revision %1</source>
+        <translation>已压缩至修订版本 %1</translation>
+    </message>
+    <message>
+        <source>full in about %1</source>
+        <translation>约 %1 后写满</translation>
     </message>
 </context>
 <context>
@@ -15887,14 +15771,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ApiSwitch</name>
     <message>
-        <source>v2 API</source>
-        <translation>v2 API</translation>
-    </message>
-    <message>
-        <source>v3 API</source>
-        <translation>v3 API</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
     </message>
@@ -16125,6 +16001,10 @@ Not available: %2</source>
     <message>
         <source>There is no page “%1”.</source>
         <translation>没有“%1”页面。</translation>
+    </message>
+    <message>
+        <source>T&amp;our</source>
+        <translation>导览(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -16507,14 +16387,6 @@ Not available: %2</source>
         <translation>找到的证书</translation>
     </message>
     <message>
-        <source>Find in F&amp;older…</source>
-        <translation>在文件夹中查找(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>C&amp;A certificate</source>
-        <translation>CA 证书(&amp;A)</translation>
-    </message>
-    <message>
         <source>Drop the files, or their folder, here</source>
         <translation>将文件或其文件夹拖到此处</translation>
     </message>
@@ -16529,10 +16401,6 @@ Not available: %2</source>
     <message>
         <source>Client &amp;key</source>
         <translation>客户端私钥(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Passphrase:</source>
-        <translation>口令(&amp;P)：</translation>
     </message>
     <message>
         <source>Without a file, the system&apos;s certificates are used.</source>
@@ -16566,6 +16434,18 @@ Not available: %2</source>
     <message>
         <source>No CA certificate or client certificate was found in these files.</source>
         <translation>这些文件中没有 CA 证书或客户端证书。</translation>
+    </message>
+    <message>
+        <source>Find in &amp;Folder…</source>
+        <translation>在文件夹中查找(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;CA certificate</source>
+        <translation>CA 证书(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Passp&amp;hrase:</source>
+        <translation>口令(&amp;H)：</translation>
     </message>
 </context>
 <context>
@@ -16844,43 +16724,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckStrip</name>
-    <message>
-        <source>Member</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Age</source>
-        <translation>距今</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>依据</translation>
-    </message>
-    <message>
-        <source>%1: %2 of %3</source>
-        <translation>%1：%2/%3</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n note(s)</source>
-        <translation>
-            <numerusform>%n 条提示</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -16931,12 +16774,6 @@ Not available: %2</source>
         <comment>2 s ago</comment>
         <translation>检查于 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n voting member(s)</source>
-        <translation>
-            <numerusform>%n 个投票成员</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Metrics URLs</source>
         <translation>指标 URL</translation>
@@ -16960,6 +16797,14 @@ Not available: %2</source>
     <message>
         <source>There are no metrics at %1. etcd may serve them on another port.</source>
         <translation>%1 上没有指标。etcd 可能在其他端口提供指标。</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>概览</translation>
+    </message>
+    <message>
+        <source>All Charts</source>
+        <translation>全部图表</translation>
     </message>
 </context>
 <context>
@@ -17001,16 +16846,8 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Recently: %1. The latest was noticed at %2.</source>
-        <translation>最近：%1。最后一次发现于 %2。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
-    </message>
-    <message>
-        <source>Show Timeline</source>
-        <translation>显示时间线</translation>
     </message>
     <message numerus="yes">
         <source>%n period(s) without a leader</source>
@@ -17991,10 +17828,6 @@ Not available: %2</source>
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>&amp;Connect</source>
-        <translation>连接(&amp;C)</translation>
-    </message>
-    <message>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
@@ -18037,6 +17870,10 @@ Not available: %2</source>
     <message>
         <source>The address or base path is not valid.</source>
         <translation>地址或基础路径无效。</translation>
+    </message>
+    <message>
+        <source>C&amp;onnect</source>
+        <translation>连接(&amp;O)</translation>
     </message>
 </context>
 <context>
@@ -19762,10 +19599,6 @@ Not available: %2</source>
         <source>before %1</source>
         <translation>%1 之前</translation>
     </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::EventModel</name>
@@ -19822,10 +19655,6 @@ Not available: %2</source>
         <translation>TTL %1</translation>
     </message>
     <message>
-        <source>v2 %1</source>
-        <translation>v2 %1</translation>
-    </message>
-    <message>
         <source>was %1</source>
         <translation>原为 %1</translation>
     </message>
@@ -19856,6 +19685,10 @@ Not available: %2</source>
     <message>
         <source>value unchanged</source>
         <translation>值不变</translation>
+    </message>
+    <message>
+        <source>earlier</source>
+        <translation>更早</translation>
     </message>
 </context>
 <context>
@@ -20057,6 +19890,10 @@ Not available: %2</source>
     <message>
         <source>Set TTL…</source>
         <translation>设置 TTL…</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
     </message>
 </context>
 <context>
@@ -20675,10 +20512,6 @@ Not available: %2</source>
         <translation>%1 个带租约</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>%1 in subfolders</source>
         <translation>其中 %1 个在子文件夹中</translation>
     </message>
@@ -21142,6 +20975,51 @@ Not available: %2</source>
     <message>
         <source>a disk seems slow</source>
         <translation>磁盘似乎较慢</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HealthPane</name>
+    <message>
+        <source>Show Timeline</source>
+        <translation>显示时间线</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>Recent events</source>
+        <translation>最近事件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Latest: %1</source>
+        <translation>最近一次：%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -21735,14 +21613,6 @@ Not available: %2</source>
         <translation>昨天</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
-        <source>i %1</source>
-        <translation>i %1</translation>
-    </message>
-    <message>
         <source>Undo This Key…</source>
         <translation>撤销此键…</translation>
     </message>
@@ -22275,24 +22145,12 @@ Not available: %2</source>
         <translation>自动调整键列宽度</translation>
     </message>
     <message>
-        <source>&amp;Expand All</source>
-        <translation>全部展开(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Expand All Below</source>
-        <translation>展开所有下级</translation>
-    </message>
-    <message>
         <source>Too many keys to expand all</source>
         <translation>键太多，无法全部展开</translation>
     </message>
     <message>
         <source>C&amp;ollapse All</source>
         <translation>全部折叠(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Collapse All Below</source>
-        <translation>折叠所有下级</translation>
     </message>
     <message>
         <source>Reload Ke&amp;ys</source>
@@ -22317,6 +22175,18 @@ Not available: %2</source>
     <message>
         <source>The v3 API has no hidden keys.</source>
         <translation>v3 API 没有隐藏键。</translation>
+    </message>
+    <message>
+        <source>&amp;Expand All Below</source>
+        <translation>展开所有下级(&amp;E)</translation>
+    </message>
+    <message>
+        <source>C&amp;ollapse All Below</source>
+        <translation>折叠所有下级(&amp;O)</translation>
+    </message>
+    <message>
+        <source>More actions for the key</source>
+        <translation>更多键操作</translation>
     </message>
 </context>
 <context>
@@ -22425,6 +22295,45 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyFacts</name>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>Version %1: number of writes since it was created</source>
+        <translation>版本 %1：创建以来的写入次数</translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>Created at %1</source>
+        <translation>创建于%1</translation>
+    </message>
+    <message>
+        <source>Modified at %1</source>
+        <translation>修改于%1</translation>
+    </message>
+    <message>
+        <source>Lease %1 (hexadecimal): the key is deleted when the lease expires</source>
+        <translation>租约 %1（十六进制）：租约过期时此键将被删除</translation>
+    </message>
+    <message>
+        <source>Key: %1</source>
+        <translation>键：%1</translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation>值：%1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyFinder</name>
     <message>
         <source>Keys</source>
@@ -22516,85 +22425,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyHeader</name>
-    <message>
-        <source>More actions for the key</source>
-        <translation>更多键操作</translation>
-    </message>
-    <message>
-        <source>version %1</source>
-        <translation>版本 %1</translation>
-    </message>
-    <message>
-        <source>created r %1</source>
-        <translation>创建于 r %1</translation>
-    </message>
-    <message>
-        <source>modified r %1</source>
-        <translation>修改于 r %1</translation>
-    </message>
-    <message>
-        <source>Version %1: number of writes since it was created</source>
-        <translation>版本 %1：创建以来的写入次数</translation>
-    </message>
-    <message>
-        <source>created at index %1</source>
-        <translation>创建于索引 %1</translation>
-    </message>
-    <message>
-        <source>modified at index %1</source>
-        <translation>修改于索引 %1</translation>
-    </message>
-    <message>
-        <source>Created at %1</source>
-        <translation>创建于%1</translation>
-    </message>
-    <message>
-        <source>Modified at %1</source>
-        <translation>修改于%1</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>租约 %1</translation>
-    </message>
-    <message>
-        <source>Lease %1 (hexadecimal): the key is deleted when the lease expires</source>
-        <translation>租约 %1（十六进制）：租约过期时此键将被删除</translation>
-    </message>
-    <message>
-        <source>no lease</source>
-        <translation>无租约</translation>
-    </message>
-    <message>
-        <source>no TTL</source>
-        <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>value %1</source>
-        <translation>值 %1</translation>
-    </message>
-    <message>
-        <source>key %1</source>
-        <translation>键 %1</translation>
-    </message>
-    <message>
-        <source>Key: %1</source>
-        <translation>键：%1</translation>
-    </message>
-    <message>
-        <source>Value: %1</source>
-        <translation>值：%1</translation>
-    </message>
-    <message>
-        <source>Copy Key</source>
-        <translation>复制键</translation>
-    </message>
-    <message>
-        <source>Copies the key name. For the value, use Copy As.</source>
-        <translation>复制键名。键的值在“复制为”中。</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::KeyHistoryPage</name>
     <message>
         <source>Copy Value</source>
@@ -22625,24 +22455,12 @@ Not available: %2</source>
         <translation>无法读取历史。%1</translation>
     </message>
     <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
         <source>versions: %1 in the cluster</source>
         <translation>集群中有 %1 个版本</translation>
     </message>
     <message>
         <source>versions: %1 in the snapshot</source>
         <translation>快照中有 %1 个版本</translation>
-    </message>
-    <message>
-        <source>compacted before r %1</source>
-        <translation>r %1 之前已压缩</translation>
-    </message>
-    <message>
-        <source>Never changed since r %1.</source>
-        <translation>自 r %1 起从未修改。</translation>
     </message>
     <message>
         <source>If the key was created and deleted earlier, those versions may be missing.</source>
@@ -22795,6 +22613,14 @@ Not available: %2</source>
     <message>
         <source>Keys at This Revision</source>
         <translation>此修订版本的键</translation>
+    </message>
+    <message>
+        <source>compacted before revision %1</source>
+        <translation>修订版本 %1 之前已压缩</translation>
+    </message>
+    <message>
+        <source>Never changed since revision %1.</source>
+        <translation>自修订版本 %1 起从未修改。</translation>
     </message>
 </context>
 <context>
@@ -25195,12 +25021,6 @@ Not available: %2</source>
         <source>No maintenance has run in this tab.</source>
         <translation>本标签页尚未执行过维护。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n alarm(s)</source>
-        <translation>
-            <numerusform>%n 个告警</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Save a Snapshot of %1</source>
         <translation>保存 %1 的快照</translation>
@@ -25391,10 +25211,6 @@ Not available: %2</source>
     <message>
         <source>changed %1</source>
         <translation>修改于 %1</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>as of %1</source>
@@ -25612,10 +25428,6 @@ Not available: %2</source>
         <translation>在内存中应用</translation>
     </message>
     <message>
-        <source>%1: %2 at r %3</source>
-        <translation>%1：r %3 时有 %2</translation>
-    </message>
-    <message>
         <source>The entries after %1 cannot be applied</source>
         <translation>无法应用 %1 之后的条目</translation>
     </message>
@@ -25642,6 +25454,10 @@ Not available: %2</source>
         <translation>
             <numerusform>再加上 %Ln 个可能未提交的请求</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1: %2 at revision %3</source>
+        <translation>%1：修订版本 %3 时有 %2</translation>
     </message>
 </context>
 <context>
@@ -25924,10 +25740,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::MomentPage</name>
-    <message>
-        <source>Back</source>
-        <translation>返回</translation>
-    </message>
     <message>
         <source>last seen at %1</source>
         <translation>最后见于 %1</translation>
@@ -26739,6 +26551,10 @@ Not available: %2</source>
         <source>Check the Kubernetes objects for problems that break an API server, and see how Secrets are encrypted.</source>
         <translation>检查 Kubernetes 对象是否会破坏 API 服务器，并查看 Secret 的加密方式。</translation>
     </message>
+    <message>
+        <source>Contains Kubernetes objects.</source>
+        <translation>包含 Kubernetes 对象。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ObjectPanel</name>
@@ -26999,10 +26815,6 @@ Not available: %2</source>
         <translation>修订版本 %1 时的键</translation>
     </message>
     <message>
-        <source>Key at r %1</source>
-        <translation>r %1 时的键</translation>
-    </message>
-    <message>
         <source>No keys at this revision</source>
         <translation>此修订版本没有键</translation>
     </message>
@@ -27013,6 +26825,10 @@ Not available: %2</source>
     <message>
         <source>Loading keys…</source>
         <translation>正在加载键…</translation>
+    </message>
+    <message>
+        <source>Key at revision %1</source>
+        <translation>修订版本 %1 时的键</translation>
     </message>
 </context>
 <context>
@@ -27415,16 +27231,8 @@ Not available: %2</source>
         <translation>某个修订版本或时间起的全部</translation>
     </message>
     <message>
-        <source>&amp;Number or time</source>
-        <translation>数值或时间(&amp;N)</translation>
-    </message>
-    <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>历史已从修订版本 %1 开始，因此压缩到 %2 不会移除任何内容。</translation>
-    </message>
-    <message>
-        <source>Latest revisions</source>
-        <translation>最近若干个修订版本</translation>
     </message>
     <message>
         <source>&amp;Wait for physical compaction</source>
@@ -27498,6 +27306,14 @@ Not available: %2</source>
         <source>Unreachable: %1. All voting members must be healthy first.</source>
         <translation>无法访问：%1。所有投票成员必须先处于健康状态。</translation>
     </message>
+    <message>
+        <source>A number of revisions</source>
+        <translation>指定数量的修订版本</translation>
+    </message>
+    <message>
+        <source>&amp;Revision or time</source>
+        <translation>修订版本或时间(&amp;R)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
@@ -27532,14 +27348,6 @@ Not available: %2</source>
         <source>This is a read-only snapshot of the sample data. %1</source>
         <comment>how to get etcd</comment>
         <translation>这是示例数据的只读快照。%1</translation>
-    </message>
-    <message>
-        <source>%1 suggests things to try.</source>
-        <translation>%1 列出了可以尝试的操作。</translation>
-    </message>
-    <message>
-        <source>Open Tour</source>
-        <translation>打开导览</translation>
     </message>
 </context>
 <context>
@@ -29158,10 +28966,6 @@ Not available: %2</source>
         <translation>已拒绝</translation>
     </message>
     <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -29207,10 +29011,6 @@ Not available: %2</source>
     <message>
         <source>Requests</source>
         <translation>请求</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>返回</translation>
     </message>
     <message>
         <source>More actions for the selection</source>
@@ -29825,10 +29625,6 @@ Not available: %2</source>
     <message>
         <source>Revision</source>
         <translation>修订版本</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>now</source>
@@ -31283,22 +31079,6 @@ Not available: %2</source>
         <translation>磁盘已满，或不允许这么大的文件。快照需要 %1。</translation>
     </message>
     <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
-
-These steps restore it:</source>
-        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希。%4
-
-恢复步骤如下：</translation>
-    </message>
-    <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-These steps restore it:</source>
-        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。
-
-恢复步骤如下：</translation>
-    </message>
-    <message>
         <source>Open Snapshot</source>
         <translation>打开快照</translation>
     </message>
@@ -31339,6 +31119,18 @@ These steps restore it:</source>
     <message>
         <source>Export v2 Keys…</source>
         <translation>导出 v2 键…</translation>
+    </message>
+    <message>
+        <source>Show Restore Steps</source>
+        <translation>显示恢复步骤</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4</source>
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希。%4</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.</source>
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。</translation>
     </message>
 </context>
 <context>
@@ -32002,10 +31794,6 @@ These steps restore it:</source>
         <translation>
             <numerusform>已暂存 %Ln 个键。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>filtered</source>
@@ -32811,8 +32599,8 @@ These steps restore it:</source>
 <context>
     <name>etcdscope::TimeSlider</name>
     <message>
-        <source>compacted before r %1</source>
-        <translation>r %1 之前已压缩</translation>
+        <source>compacted before revision %1</source>
+        <translation>修订版本 %1 之前已压缩</translation>
     </message>
 </context>
 <context>
@@ -32967,23 +32755,11 @@ These steps restore it:</source>
         <source>Back to Now</source>
         <translation>回到当前</translation>
     </message>
-    <message>
-        <source>All keys as they were at r %1</source>
-        <translation>r %1 时的所有键</translation>
-    </message>
-    <message>
-        <source>%1 as it was at r %2</source>
-        <translation>r %2 时的 %1</translation>
-    </message>
     <message numerus="yes">
         <source>%1 · %Ln revision(s) ago · read-only</source>
         <translation>
             <numerusform>%1 · %Ln 个修订版本之前 · 只读</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>“Now” is r %1. Keys have changed since.</source>
-        <translation>“当前”指 r %1。此后键又有变化。</translation>
     </message>
     <message>
         <source>Compare Again</source>
@@ -33000,6 +32776,18 @@ These steps restore it:</source>
     <message>
         <source>Revision %1 does not exist yet. Showing %2, the latest.</source>
         <translation>修订版本 %1 尚不存在。现在显示的是最新的 %2。</translation>
+    </message>
+    <message>
+        <source>All keys as they were at revision %1</source>
+        <translation>修订版本 %1 时的所有键</translation>
+    </message>
+    <message>
+        <source>%1 as it was at revision %2</source>
+        <translation>修订版本 %2 时的 %1</translation>
+    </message>
+    <message>
+        <source>“Now” is revision %1. Keys have changed since.</source>
+        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
     </message>
 </context>
 <context>
@@ -33281,6 +33069,92 @@ These steps restore it:</source>
     <message>
         <source>Status</source>
         <translation>状态</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TourGuide</name>
+    <message>
+        <source>Change a value</source>
+        <translation>修改一个值</translation>
+    </message>
+    <message>
+        <source>In limits.json, change refundDays to 60.</source>
+        <translation>在 limits.json 中把 refundDays 改为 60。</translation>
+    </message>
+    <message>
+        <source>Save it, then undo</source>
+        <translation>保存，然后撤销</translation>
+    </message>
+    <message>
+        <source>Save an edit with %1, then click Undo in the status bar.</source>
+        <translation>按 %1 保存修改，再点击状态栏中的“撤销”。</translation>
+    </message>
+    <message>
+        <source>Search inside values</source>
+        <translation>在值中搜索</translation>
+    </message>
+    <message>
+        <source>Search for “%1”, and press Enter.</source>
+        <translation>输入“%1”并按 Enter 搜索。</translation>
+    </message>
+    <message>
+        <source>Watch keys change</source>
+        <translation>监听键的变更</translation>
+    </message>
+    <message>
+        <source>Select an event to see its diff.</source>
+        <translation>选择一个事件以查看其差异。</translation>
+    </message>
+    <message>
+        <source>See who holds a lock</source>
+        <translation>查看锁的持有者</translation>
+    </message>
+    <message>
+        <source>Select a lock to see its holder and its queue.</source>
+        <translation>选择一个锁以查看其持有者和队列。</translation>
+    </message>
+    <message>
+        <source>Stop the leader</source>
+        <translation>停止 Leader</translation>
+    </message>
+    <message>
+        <source>Under Scenarios, choose Stop Leader.</source>
+        <translation>在“演练场景”中选择“停止 Leader”。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TourPanel</name>
+    <message>
+        <source>%1 (done)</source>
+        <translation>%1（已完成）</translation>
+    </message>
+    <message>
+        <source>%1: Show Me</source>
+        <translation>%1：带我去</translation>
+    </message>
+    <message>
+        <source>Show Me</source>
+        <translation>带我去</translation>
+    </message>
+    <message>
+        <source>Tour</source>
+        <translation>导览</translation>
+    </message>
+    <message>
+        <source>Collapse or Expand Tour</source>
+        <translation>折叠或展开导览</translation>
+    </message>
+    <message>
+        <source>Close Tour</source>
+        <translation>关闭导览</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>All done. Scenarios has more failures to practice.</source>
+        <translation>全部完成。“演练场景”中还有更多故障可供练习。</translation>
     </message>
 </context>
 <context>
@@ -34104,10 +33978,6 @@ These steps restore it:</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>Quota %1</source>
-        <translation>配额 %1</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
     </message>
@@ -34116,16 +33986,8 @@ These steps restore it:</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 left</source>
-        <translation>剩余 %1</translation>
-    </message>
-    <message>
         <source>DB size breakdown</source>
         <translation>数据库文件的组成</translation>
-    </message>
-    <message>
-        <source>Quota unknown</source>
-        <translation>配额未知</translation>
     </message>
 </context>
 <context>
@@ -34151,16 +34013,20 @@ These steps restore it:</source>
         <translation>没有键，也没有旧修订版本。</translation>
     </message>
     <message>
-        <source>The rows update once all keys are read.</source>
-        <translation>读取完所有键后，各行才会更新。</translation>
-    </message>
-    <message>
         <source>The rows still show the previous filter and grouping.</source>
         <translation>各行仍对应之前的选择。</translation>
     </message>
     <message>
         <source>Retry</source>
         <translation>重试</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>&amp;Group By</source>
+        <translation>分组依据(&amp;G)</translation>
     </message>
 </context>
 <context>
@@ -34197,16 +34063,8 @@ These steps restore it:</source>
 <context>
     <name>etcdscope::UsageGroupBar</name>
     <message>
-        <source>Group by</source>
-        <translation>分组依据</translation>
-    </message>
-    <message>
         <source>The newest manager in the managedFields of an object</source>
         <translation>对象的 managedFields 中最新的 manager</translation>
-    </message>
-    <message>
-        <source>Other</source>
-        <translation>其他</translation>
     </message>
     <message>
         <source>Level %1, such as “%2”</source>
@@ -34236,10 +34094,6 @@ These steps restore it:</source>
         <translation>用量的更多操作</translation>
     </message>
     <message>
-        <source>Exact at r %1</source>
-        <translation>r %1 时的精确值</translation>
-    </message>
-    <message>
         <source>Read at %1.</source>
         <translation>读取于 %1。</translation>
     </message>
@@ -34256,51 +34110,83 @@ These steps restore it:</source>
         <translation>正在读取快照…</translation>
     </message>
     <message>
-        <source>Estimated</source>
-        <translation>估算值</translation>
-    </message>
-    <message>
         <source>Estimated at %1, from each key&apos;s version count and current size.</source>
         <translation>估算于 %1，依据是每个键的版本数和当前大小。</translation>
     </message>
     <message>
-        <source>Analyzing database usage…</source>
-        <translation>正在分析数据库用量…</translation>
+        <source>DB size unknown</source>
+        <translation>DB 大小未知</translation>
     </message>
     <message>
-        <source>Database usage is unknown.</source>
-        <translation>数据库的占用情况未知。</translation>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>DB size: %1</source>
+        <translation>DB 大小：%1</translation>
+    </message>
+    <message>
+        <source>Quota: %1</source>
+        <translation>配额：%1</translation>
+    </message>
+    <message>
+        <source>Quota unknown</source>
+        <translation>配额未知</translation>
+    </message>
+    <message>
+        <source>Member: %1 (largest)</source>
+        <translation>成员：%1（最大）</translation>
+    </message>
+    <message>
+        <source>Member: %1</source>
+        <translation>成员：%1</translation>
+    </message>
+    <message>
+        <source>exact at revision %1</source>
+        <translation>修订版本 %1 时的精确值</translation>
+    </message>
+    <message>
+        <source>estimated just now</source>
+        <translation>刚刚估算</translation>
+    </message>
+    <message>
+        <source>estimated %1 ago</source>
+        <translation>%1前估算</translation>
+    </message>
+    <message>
+        <source>%1 · outdated</source>
+        <translation>%1 · 已过时</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::UsageMapCaption</name>
+    <name>etcdscope::UsagePage</name>
     <message>
-        <source>Back</source>
-        <translation>返回</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>current</source>
-        <translation>当前</translation>
+        <source>The database will be full in about %1.</source>
+        <translation>数据库将在约 %1 后写满。</translation>
     </message>
     <message>
-        <source>old</source>
-        <translation>旧</translation>
+        <source>Refresh</source>
+        <translation>刷新</translation>
     </message>
     <message>
-        <source>deleted</source>
-        <translation>已删除</translation>
+        <source>Reading was stopped. These are the previous results.</source>
+        <translation>读取已停止。这些是之前的数据。</translation>
     </message>
     <message>
-        <source>overhead</source>
-        <translation>开销</translation>
+        <source>Reading was stopped.</source>
+        <translation>读取已停止。</translation>
     </message>
     <message>
-        <source>Space in %1</source>
-        <translation>%1 中的空间</translation>
+        <source>Reading all values may take %1 on this connection.</source>
+        <translation>通过此连接读取所有值可能需要 %1。</translation>
     </message>
     <message>
-        <source>Space in all rows</source>
-        <translation>所有行的空间</translation>
+        <source>Read All Values</source>
+        <translation>读取所有值</translation>
     </message>
 </context>
 <context>
@@ -34347,65 +34233,6 @@ These steps restore it:</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::UsageSummary</name>
-    <message>
-        <source>on %1</source>
-        <translation>位于 %1</translation>
-    </message>
-    <message>
-        <source>Full in about %1 at %2/s</source>
-        <translation>按 %2/s 计，约 %1后写满</translation>
-    </message>
-    <message>
-        <source>Reading was stopped.</source>
-        <translation>读取已停止。</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>刷新</translation>
-    </message>
-    <message>
-        <source>Reading all values may take %1 on this connection.</source>
-        <translation>通过此连接读取所有值可能需要 %1。</translation>
-    </message>
-    <message>
-        <source>Read All Values</source>
-        <translation>读取所有值</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>DB size breakdown, compaction and defragmentation</source>
-        <translation>数据库大小的组成、压缩和碎片整理</translation>
-    </message>
-    <message>
-        <source>No member reports its DB size.</source>
-        <translation>没有成员报告其数据库大小。</translation>
-    </message>
-    <message>
-        <source>DB size %1</source>
-        <translation>数据库大小 %1</translation>
-    </message>
-    <message>
-        <source>on %1 (largest)</source>
-        <translation>位于 %1（最大）</translation>
-    </message>
-    <message>
-        <source>Reading was stopped. These are the previous results.</source>
-        <translation>读取已停止。这些是之前的数据。</translation>
-    </message>
-    <message>
-        <source>These results are from %1. DB size is now %2, with %3 in use.</source>
-        <translation>这些数据来自 %1。数据库大小现为 %2，已用 %3。</translation>
-    </message>
-    <message>
-        <source>These results are from %1, before the last compaction.</source>
-        <translation>这些数据来自 %1。此后历史已被压缩。</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::UsageTable</name>
     <message>
         <source>Space and writes</source>
@@ -34416,8 +34243,8 @@ These steps restore it:</source>
         <translation>排序方式(&amp;S)</translation>
     </message>
     <message>
-        <source>Total size</source>
-        <translation>总大小</translation>
+        <source>&amp;Columns</source>
+        <translation>列(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -34555,6 +34382,10 @@ These steps restore it:</source>
         <source>Shows the value in another format without changing it.</source>
         <translation>以其他格式显示该值，不会改动它。</translation>
     </message>
+    <message>
+        <source>Format: %1</source>
+        <translation>格式：%1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueChangeView</name>
@@ -34580,10 +34411,6 @@ These steps restore it:</source>
     <message>
         <source>Content</source>
         <translation>内容</translation>
-    </message>
-    <message>
-        <source>detected: %1</source>
-        <translation>检测到：%1</translation>
     </message>
     <message>
         <source>empty</source>
@@ -34739,10 +34566,6 @@ These steps restore it:</source>
 <context>
     <name>etcdscope::ValueNote</name>
     <message>
-        <source>Read-only: the Kubernetes API server owns this object. An edit here bypasses its checks.</source>
-        <translation>只读：此对象归 Kubernetes API 服务器管理。在此编辑会绕过它的校验。</translation>
-    </message>
-    <message>
         <source>Edit Anyway</source>
         <translation>仍然编辑</translation>
     </message>
@@ -34821,6 +34644,10 @@ These steps restore it:</source>
     <message>
         <source>The value cannot be edited until it has loaded.</source>
         <translation>值仍在加载，加载完才能编辑。</translation>
+    </message>
+    <message>
+        <source>Read-only: an edit here bypasses the Kubernetes API server.</source>
+        <translation>只读：在此编辑会绕过 Kubernetes API 服务器。</translation>
     </message>
 </context>
 <context>
@@ -35039,10 +34866,6 @@ These steps restore it:</source>
     <message>
         <source>now</source>
         <translation>当前</translation>
-    </message>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
     </message>
     <message>
         <source>no effect</source>
@@ -35300,12 +35123,6 @@ These steps restore it:</source>
         <source>No events</source>
         <translation>没有事件</translation>
     </message>
-    <message numerus="yes">
-        <source>Recording all watches in %1: %Ln event(s)</source>
-        <translation>
-            <numerusform>正在将所有监听录制到 %1：%Ln 个事件</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Stop &amp;Recording</source>
         <translation>停止录制(&amp;R)</translation>
@@ -35361,6 +35178,10 @@ These steps restore it:</source>
     <message>
         <source>A snapshot cannot be watched. Use History or Time Travel to see past changes.</source>
         <translation>快照无法监听。可通过“历史”和“时间回溯”查看过去的变更。</translation>
+    </message>
+    <message>
+        <source>Recording all watches in %1</source>
+        <translation>正在将所有监听录制到 %1</translation>
     </message>
 </context>
 <context>

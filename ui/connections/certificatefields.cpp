@@ -35,8 +35,8 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
           named(new QLineEdit(layout.parentWidget()), (prefix + ".passphrase").constData(), tr("Passphrase")))
     , m_choice(named(new QComboBox(layout.parentWidget()), (prefix + ".clients").constData(),
                      tr("Certificates found")))
-    , m_folder(named(new QPushButton(tr("Find in F&older…"), layout.parentWidget()),
-                     (prefix + ".findFiles").constData(), tr("Find in F&older…")))
+    , m_folder(named(new QPushButton(tr("Find in &Folder…"), layout.parentWidget()),
+                     (prefix + ".findFiles").constData(), tr("Find in &Folder…")))
     , m_searchNote(new FieldNote(m_folder))
 {
     const auto addFile = [&](CertificateRow row, const char *name, const QString &label,
@@ -53,10 +53,10 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
         connect(field, &FileField::changed, &m_rest, qOverload<>(&QTimer::start));
         connect(field, &FileField::changed, this, &CertificateFields::changed);
     };
-    addFile(AuthorityRow, ".authority", tr("C&A certificate"), tr("Drop the files, or their folder, here"));
+    addFile(AuthorityRow, ".authority", tr("&CA certificate"), tr("Drop the files, or their folder, here"));
     addFile(ClientRow, ".certificate", tr("Client c&ertificate"), tr("None"));
     addFile(KeyRow, ".key", tr("Client &key"), tr("None"));
-    layout.addRow(tr("&Passphrase:"), m_passphrase);
+    layout.addRow(tr("Passp&hrase:"), m_passphrase);
     layout.addRow(tr("Certificates found"), m_choice);
     layout.addRow(QString(), m_searchNote);
     layout.addRow(QString(), m_folder);

@@ -184,7 +184,7 @@ void ConnectingPage::showState()
     m_save->setVisible(canSave && !m_isSaved);
     m_savedNote->setVisible(canSave && m_isSaved);
     m_settings->setVisible(canSave);
-    m_connect->setText(offersFix() ? m_advice.fixText : tr("&Connect"));
+    m_connect->setText(offersFix() ? m_advice.fixText : tr("C&onnect"));
     m_connect->setVisible(m_form || !isTrying);
     if (!isTrying && m_stop->hasFocus())
         m_connect->setFocus();
