@@ -97,6 +97,13 @@ public:
         m_view = view;
         QWidgetList shown = window.findChildren<QWidget *>();
         shown.removeIf([&](const QWidget *one) { return !one->isVisible() || one->window() != &window; });
+        // The page under a sheet is out of reach on purpose.
+        for (const QWidget *const layer : window.findChildren<QWidget *>(QStringLiteral("sheetLayer"))) {
+            shown.removeIf([layer](const QWidget *one) {
+                return layer->isVisible() && layer->parentWidget()->isAncestorOf(one) &&
+                       !layer->isAncestorOf(one);
+            });
+        }
         shown += &window;
         for (const QWidget *const widget : std::as_const(shown))
             classes += QByteArray(widget->metaObject()->className()).replace("etcdscope::", "");
