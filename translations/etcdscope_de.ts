@@ -27046,8 +27046,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel werden geladen…</translation>
     </message>
     <message>
-        <source>Key at revision %1</source>
-        <translation>Schlüssel bei Revision %1</translation>
+        <source>Revision %1</source>
+        <translation>Revision %1</translation>
     </message>
 </context>
 <context>

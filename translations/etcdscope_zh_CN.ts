@@ -26827,8 +26827,8 @@ Not available: %2</source>
         <translation>正在加载键…</translation>
     </message>
     <message>
-        <source>Key at revision %1</source>
-        <translation>修订版本 %1 时的键</translation>
+        <source>Revision %1</source>
+        <translation>修订版本 %1</translation>
     </message>
 </context>
 <context>

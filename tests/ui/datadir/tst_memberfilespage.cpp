@@ -249,7 +249,7 @@ private slots:
         run.part<QAbstractButton>("applyRequests")->click();
         auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
         QVERIFY(menu && menu->actions().size() == 2 && menu->actions().first()->isChecked());
-        QVERIFY(menu->actions().last()->text().endsWith(u"at r 11"));
+        QVERIFY(menu->actions().last()->text().endsWith(u"at revision 11"));
         menu->close();
         menu->actions().last()->trigger();
         ETCDSCOPE_SOON(run.part("applyRequests") &&

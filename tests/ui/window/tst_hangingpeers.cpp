@@ -86,7 +86,7 @@ void TestHangingPeers::aHangingHandshakeIsLeftAtOnce()
     reportTime("cancel connecting to a hanging peer", clock.elapsed(), 1'000);
     reportTime("longest gap while connecting is cancelled", gaps.longestGap() / 1'000, 1'000);
     // And it is begun anew by whoever wants that, alone.
-    auto *const again = view->findChild<QPushButton *>(QStringLiteral("emptyButton"));
+    auto *const again = view->findChild<QPushButton *>(QStringLiteral("connect.connect"));
     QTRY_VERIFY(again->isVisible());
     again->click();
     QCOMPARE(view->session().state(), Session::State::Connecting);

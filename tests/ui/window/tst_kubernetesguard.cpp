@@ -264,7 +264,7 @@ private slots:
         store("/w/shop/a", testing::storedWidget("a"));
         open();
         QVERIFY(goTo("/w/shop/a") && w->click("valueFormat") && w->pick("JSON") &&
-                tells("valueNote", "owns"));
+                tells("valueNote", "bypasses the Kubernetes API server"));
         QVERIFY(w->part<CodeEditor>("valueReader")->isReadOnly() && w->click("noteUnlock"));
         ETCDSCOPE_SOON(!w->part<CodeEditor>("valueReader")->isReadOnly());
     }
