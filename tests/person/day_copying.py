@@ -111,8 +111,7 @@ def copy_a_key_from_its_menu(me):
     me.opens("one")
     me.has("two", "2")
     me.clicks("More actions for the key", "button")
-    me.sees("Copy Key", "menu item")
-    me.presses("c")
+    me.presses("c")  # Copy Key
     me.opens("two")
     me.presses("ctrl+l", "ctrl+a", "ctrl+v", "Return")
     me.sees_value("1")

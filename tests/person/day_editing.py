@@ -235,7 +235,7 @@ def stage_two_edits_and_apply_them(me):
         me.opens(key)
         me.replaces_all("new")
         me.presses("ctrl+shift+s")
-        me.sees("Showing your staged value*")
+        me.sees("*Showing your staged value*", "alert")
     me.expects_on_server("host", "old")
     me.presses("ctrl+5")
     me.sees("Apply 2 Changes")

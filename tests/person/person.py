@@ -286,7 +286,7 @@ class Person:
             if api == "v2":
                 raise Skipped("this etcd has no v2 API")
             return
-        button = f"{api} API", "check box"
+        button = api, "check box"
         if not self.sees(*button).checked:
             if self.desk.has_mouse:
                 self.clicks(*button)

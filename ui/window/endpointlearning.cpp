@@ -24,8 +24,7 @@ EndpointLearning::EndpointLearning(Session &session, QWidget &view, MessageStack
                                    .text = tr("&Update Endpoints from Member List"),
                                    .group = tr("Session"),
                                    .effect = ActionRegistry::Effect::Reads,
-                                   .section = MenuSection::Endpoints,
-                                   .isRare = true}))
+                                   .section = MenuSection::Endpoints}))
 {
     connect(m_action, &QAction::triggered, this, &EndpointLearning::ask);
     connect(&session, &Session::stateChanged, this, &EndpointLearning::update);

@@ -196,6 +196,7 @@ void TestMainWindow::menusFollowTheTab()
     QVERIFY(!menus[4]->isEnabled()); // there is no cluster
     addSession();
     QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
+                                        "Update Endpoints from Member List|"
                                         "Save This Connection…|Sign In As…|-|Read-Only|"
                                         "Use v2 Quorum Reads|Allow v2 Writes…"));
     QVERIFY(menus[4]->isEnabled());

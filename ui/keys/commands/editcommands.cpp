@@ -87,7 +87,7 @@ QList<KeyCommand> KeyCommands::editing()
          .text = tr("New Key &Here…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {MenuBar, KeyMenus, NewKeyHere},
+         .places = {KeyMenus, NewKeyHere},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { startNewKeyHere(c, false); }},
         {.id = "keys.newDirectory",
