@@ -19,6 +19,7 @@ etcdscope_room(
   rpc
   v3
   v2
+  store
   cluster
   tunnel
   session

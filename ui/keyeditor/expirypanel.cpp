@@ -233,9 +233,9 @@ void ExpiryPanel::check()
     m_opener->setText(now.isRefreshing ? tr("Keeping Alive…") : now.expires ? tr("Set TTL…") : tr("no TTL"));
     m_opener->setVisible(now.exists);
     m_opener->setEnabled(now.expires || refusal.isEmpty());
-    m_opener->setToolTip(now.expires         ? QString()
-                         : refusal.isEmpty() ? tr("Set TTL…")
-                                             : plainToolTip(refusal));
+    m_opener->setToolTip(plainToolTip(now.expires         ? QString()
+                                      : refusal.isEmpty() ? tr("Set TTL…")
+                                                          : refusal));
     m_set->setEnabled(now.exists && notSo.isEmpty());
     m_set->setToolTip(plainToolTip(notSo));
     m_remove->setVisible(now.expires);

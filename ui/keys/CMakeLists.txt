@@ -73,6 +73,7 @@ etcdscope_room(
   ui_text
   ui_workspace
   ui_values
+  ui_query
   ui_tables
   ui_review
   ui_keytree

@@ -9,6 +9,7 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 
@@ -114,8 +115,8 @@ QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent, const QList<Comm
 {
     auto *const button = new QToolButton(parent);
     button->setObjectName(QStringLiteral("keyMore"));
-    button->setToolTip(KeyCommands::tr("More actions for the key"));
-    button->setAccessibleName(button->toolTip());
+    button->setAccessibleName(KeyCommands::tr("More actions for the key"));
+    button->setToolTip(plainToolTip(button->accessibleName()));
     button->setIcon(glyphIcon(Glyph::More));
     button->setAutoRaise(true);
     button->setFocusPolicy(Qt::StrongFocus);
