@@ -9,8 +9,8 @@
 #include "tests/support/putonstage.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/window/sessionview.h"
 #include "ui/window/connectingpage.h"
+#include "ui/window/sessionview.h"
 
 #include <QAbstractButton>
 #include <QAction>
