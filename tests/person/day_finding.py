@@ -12,7 +12,7 @@ def search_in_values(me):
     me.fills(FIELD, "needle")
     me.clicks("In values")
     me.sees("*1 of 2 values match*")
-    me.clicks(FIELD)
+    me.presses("ctrl+f")  # the middle of the field is one of its buttons
     me.presses("Down")
     me.sees_value("a needle in it")
     me.clicks("In values")

@@ -59,9 +59,7 @@ class Thing:
     @property
     def middle(self):
         box = self.object.get_extents(Atspi.CoordType.SCREEN)
-        is_line = self.object.get_state_set().contains(Atspi.StateType.SINGLE_LINE)
-        # The middle of a search field can be one of the buttons in it.
-        return box.x + box.width // (4 if is_line else 2), box.y + box.height // 2
+        return box.x + box.width // 2, box.y + box.height // 2
 
 
 @dataclass
