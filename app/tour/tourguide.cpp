@@ -159,7 +159,11 @@ void TourGuide::showMe(int step)
 
 bool TourGuide::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
+    // A pane changes its size when the checklist leaves it. Going back for that reason would never end.
+    const bool mayMove =
+        qobject_cast<Workspace *>(watched) || !m_panel || !qobject_cast<Workspace *>(m_panel->parent());
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide ||
+        (event->type() == QEvent::Resize && mayMove))
         placeSoon();
     return QObject::eventFilter(watched, event);
 }
