@@ -18,6 +18,7 @@ StorePulse::StorePulse(Maintenance *maintenance, QObject *parent)
     m_timer.setInterval(pulseInterval);
     connect(&m_timer, &QTimer::timeout, this, &StorePulse::beat);
     m_silent.setSingleShot(true);
+    m_silent.setTimerType(Qt::PreciseTimer); // a coarse one can fire before silence() is long enough
     connect(&m_silent, &QTimer::timeout, this, &StorePulse::fellSilent);
 }
 
