@@ -208,7 +208,9 @@ TextReplacer::Matches TextReplacer::find(const QString &text)
             wasEmpty = false;
             continue;
         }
-        matches.items.push_back({found.begin, found.end, expand(*found.groups)});
+        // Only the search is limited in time. The replacements are limited in size.
+        matches.items.push_back(
+            {found.begin, found.end, m_budget.exempt([&] { return expand(*found.groups); })});
         inserted += matches.items.back().text.size();
         if (std::ssize(matches.items) == maxMatches || inserted > maxInserted)
             matches.status = Status::TooLarge;

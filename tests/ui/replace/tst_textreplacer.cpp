@@ -105,7 +105,8 @@ private slots:
     {
         const QString text(300'000, u'a');
         QCOMPARE(TextReplacer({u"a"_s}).find(text).status, TextReplacer::Status::TooLarge);
-        QCOMPARE(TextReplacer(regex(u"(?=(.*))"_s, u"$1"_s)).find(text).status,
+        // The search is cheap, so that a slow machine does not reach the limit of time first.
+        QCOMPARE(TextReplacer(regex(u"(?=(.{1000}))"_s, u"$1"_s.repeated(100))).find(text).status,
                  TextReplacer::Status::TooLarge);
     }
 };
