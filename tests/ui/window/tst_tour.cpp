@@ -257,11 +257,12 @@ private slots:
     {
         QVERIFY(!action("playground.startMembers")->isEnabled());
         QVERIFY(!action("playground.openFiles")->isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(leader() != 0, patience);
-        const quint64 former = leader();
+        quint64 former = 0;
+        QVERIFY(QTest::qWaitFor([&] { return (former = leader()) != 0; }, patience));
         action("playground.stopLeader")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_run->said().contains(u"Stopped the leader"), patience);
-        QTRY_VERIFY_WITH_TIMEOUT(leader() != 0 && leader() != former, patience);
+        // One answer must say both: the former leader followed by none would pass two separate reads.
+        QVERIFY(QTest::qWaitFor([&] { return !QList<quint64>{0, former}.contains(leader()); }, patience));
         QCOMPARE(answering(), 2);
 
         QVERIFY(click("playground.showFiles"));
