@@ -3,6 +3,7 @@
 
 #include "core/session/profilesettings.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/text/errortext.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -60,7 +61,8 @@ QString ProfileServices::loadProblem() const
                          "The connections file is damaged, and there is no backup. It was saved as %1.")
                          .arg(QDir::toNativeSeparators(reading.setAside));
     if (reading.error)
-        return ServicesText::tr("The connections could not be loaded: %1").arg(reading.error->toString());
+        return withRawError(ServicesText::tr("The connections could not be loaded."),
+                            reading.error->toString());
     if (!reading.unread.isEmpty())
         return ServicesText::tr("%n connection setting(s) could not be read and were reset to safe defaults.",
                                 nullptr, int(reading.unread.size()));

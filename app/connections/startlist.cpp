@@ -14,6 +14,8 @@
 #include "ui/connections/connections.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/timetext.h"
 #include "ui/window/sessionview.h"
 
 #include <QDateTime>
@@ -330,7 +332,8 @@ void StartList::discardWork(const QString &id)
             else if (discarded.error().kind == ErrorKind::Conflict)
                 m_page->showProblem(isOpen);
             else
-                m_page->showProblem(tr("The work could not be discarded: %1").arg(discarded.error().detail));
+                m_page->showProblem(
+                    withRawError(tr("The work could not be discarded."), discarded.error().detail));
         });
 }
 

@@ -13,6 +13,7 @@
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
 #include "app/verbs/wal.h"
+#include "ui/text/audience.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <QCommandLineParser>
@@ -169,6 +170,7 @@ bool isForVerb(const QStringList &arguments, const ParsedCommandLine &forWindow)
 int runVerbOrHelp(const QStringList &given, const QString &version)
 {
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); // as the numbers of its queries
+    setAudience(Audience::Terminal);
     const QStringList arguments = withHelpAsOption(given);
     const std::optional<VerbCall> found = verbCallIn(arguments);
     if (!found)

@@ -9,6 +9,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
@@ -147,7 +148,7 @@ void JournalPanel::showMatches(const Matches &matches)
             const qint64 age = day.daysTo(QDate::currentDate());
             days.push_back({.title = age == 0   ? tr("Today")
                                      : age == 1 ? tr("Yesterday")
-                                                : QLocale().toString(day)});
+                                                : dayText(day.startOfDay())});
             dayBegins = day.startOfDay().toMSecsSinceEpoch();
         }
         days.back().rows.push_back(QByteArray::number(match.key()));
@@ -176,7 +177,7 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
     switch (column) {
     case TimeColumn: {
         const QDateTime time = QDateTime::fromMSecsSinceEpoch(run->time);
-        return {.text = time.toString(QStringLiteral("HH:mm")),
+        return {.text = clockText(run->time, TimeDetail::Minutes),
                 .toolTip = formatExactTime(time),
                 .tone = Tone::Muted};
     }

@@ -501,9 +501,8 @@ void ClusterWorkspace::exportTo(const QString &suggestedName, const std::functio
                 if (written)
                     emit messageRequested(tr("Exported to %1").arg(QDir::toNativeSeparators(path)));
                 else
-                    m_sheets->message().showMessage(
-                        Severity::Critical, tr("%1 could not be written: %2")
-                                                .arg(QDir::toNativeSeparators(path), written.error().detail));
+                    m_sheets->message().showMessage(Severity::Critical,
+                                                    fileNotWrittenText(path, written.error()));
             });
     });
 }

@@ -79,9 +79,8 @@ void ClusterWorkspace::send(MemberSheet &sheet)
                       error.serverMessage.contains(u"not enough started members")) {
                       const QString missing = MemberText::missingVoters(state(), change.id);
                       why = missing.isEmpty() ? tr("To protect quorum, etcd requires the voting members to "
-                                                   "be connected for five seconds first. (%1)")
-                                                    .arg(error.serverMessage)
-                                              : tr("%1 (%2)").arg(missing, error.serverMessage);
+                                                   "be connected for five seconds first.")
+                                              : missing;
                   }
                   const QString text = error.mayHaveHappened()
                                            ? tr("Outcome unknown: the member list does not show the change, "

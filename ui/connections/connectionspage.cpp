@@ -6,6 +6,7 @@
 #include "ui/connections/profiletree.h"
 #include "ui/connections/profiletreemodel.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
@@ -406,9 +407,7 @@ void ConnectionsPage::exportSelected()
         const auto written =
             WholeFile(path, WholeFile::Rights::Owner).write(m_connections.store().exported(ids));
         if (!written)
-            m_message->showMessage(
-                Severity::Critical,
-                tr("%1 could not be saved: %2").arg(QDir::toNativeSeparators(path), written.error().detail));
+            m_message->showMessage(Severity::Critical, fileNotWrittenText(path, written.error()));
         else
             m_message->showMessage(Severity::Note,
                                    tr("Saved to %1 without passwords.").arg(QDir::toNativeSeparators(path)));

@@ -3,6 +3,7 @@
 
 #include "core/diagnosis/knownhealth.h"
 #include "ui/text/format.h"
+#include "ui/text/timetext.h"
 
 #include <QCoreApplication>
 
@@ -11,10 +12,6 @@
 namespace etcdscope {
 
 namespace {
-
-constexpr qint64 secondsPerMinute = 60;
-constexpr qint64 secondsPerHour = 3'600;
-constexpr qint64 secondsPerDay = 86'400;
 
 struct RowStatusText
 {
@@ -90,23 +87,6 @@ void RowStatus::setWork(qsizetype staged, qsizetype edited)
         work += RowStatusText::tr("%Ln staged change(s)", nullptr, int(staged));
     if (edited > 0)
         work += RowStatusText::tr("%Ln edited key(s)", nullptr, int(edited));
-}
-
-QString timeAgoText(const QDateTime &time, const QDateTime &now)
-{
-    if (!time.isValid())
-        return {};
-    const qint64 age = time.secsTo(now);
-    if (age <= -secondsPerMinute)
-        return time.toLocalTime().date().toString(Qt::ISODate);
-    if (age < secondsPerMinute)
-        return RowStatusText::tr("just now");
-    if (age < secondsPerHour)
-        return RowStatusText::tr("%1 min ago").arg(age / secondsPerMinute);
-    if (age < secondsPerDay)
-        return RowStatusText::tr("%1 h ago").arg(age / secondsPerHour);
-    const qint64 days = time.toLocalTime().daysTo(now.toLocalTime());
-    return days <= 1 ? RowStatusText::tr("yesterday") : RowStatusText::tr("%1 days ago").arg(days);
 }
 
 QString healthSummary(const QList<RowStatus> &statuses)

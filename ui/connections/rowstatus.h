@@ -42,9 +42,6 @@ struct RecentItem
     bool operator==(const RecentItem &) const = default;
 };
 
-/// "just now", "2 min ago", "yesterday". Empty for an invalid time.
-[[nodiscard]] QString timeAgoText(const QDateTime &time, const QDateTime &now);
-
 /// "2 need attention, 1 does not answer". Empty if there is nothing of the kind.
 [[nodiscard]] QString healthSummary(const QList<RowStatus> &statuses);
 

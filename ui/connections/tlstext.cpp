@@ -5,6 +5,7 @@
 #include "core/net/tlsfiles.h"
 #include "core/net/tlstrust.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timetext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -113,19 +114,14 @@ public:
     }
 };
 
-QString dateText(const QDateTime &time)
-{
-    return time.toLocalTime().date().toString(Qt::ISODate);
-}
-
 /// What time makes of a certificate; empty when nothing.
 QString timeProblem(const QSslCertificate &certificate)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (certificate.expiryDate() < now)
-        return TlsText::tr("it expired on %1").arg(dateText(certificate.expiryDate()));
+        return TlsText::tr("it expired on %1").arg(dayText(certificate.expiryDate()));
     if (certificate.effectiveDate() > now)
-        return TlsText::tr("it is not valid before %1").arg(dateText(certificate.effectiveDate()));
+        return TlsText::tr("it is not valid before %1").arg(dayText(certificate.effectiveDate()));
     return {};
 }
 
@@ -175,7 +171,7 @@ FileFacts authorityFacts(const TlsFile &file)
                        TlsText::tr("%1 is not a CA. Only a server with this very certificate is trusted.")
                            .arg(subjectText(shown)));
     return factsOf(file, shown,
-                   TlsText::tr("%1, valid until %2").arg(subjectText(shown), dateText(shown.expiryDate())));
+                   TlsText::tr("%1, valid until %2").arg(subjectText(shown), dayText(shown.expiryDate())));
 }
 
 FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &client, bool isKeyLocked)
@@ -276,7 +272,7 @@ QString issuerText(const QSslCertificate &certificate)
 QString certificateText(const QSslCertificate &certificate)
 {
     return TlsText::tr("%1, issued by %2, valid until %3")
-        .arg(subjectText(certificate), issuerText(certificate), dateText(certificate.expiryDate()));
+        .arg(subjectText(certificate), issuerText(certificate), dayText(certificate.expiryDate()));
 }
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@
 #include "ui/text/datadir/membertext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
@@ -29,7 +30,7 @@ StatusPanel::Content contentOfCard(const MemberFilesText::Card &card, const Memb
         .glyph = Glyph::Download, .title = card.title, .sentence = card.line, .note = card.note};
     if (canShowRevision(files, card.revision)) {
         const QString number = formatNumber(card.revision);
-        const QString revision = MemberCards::tr("r %1").arg(number);
+        const QString revision = revisionText(card.revision);
         content.link = card.line.contains(revision) ? revision : number;
     }
     switch (card.mark) {

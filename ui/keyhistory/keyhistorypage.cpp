@@ -414,7 +414,6 @@ QString KeyHistoryPage::titleOf(const KeyVersion &version) const
         parts += formatSize(version.value->size());
     if (version.lease.idIfKnown() != 0)
         parts += tr("lease %1").arg(leaseText(version.lease.stored()));
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.time);
     // A version that is only kept here may be of a former history.
     const QString made = version.source == KeyVersion::Source::Store && !version.isOwn
                              ? revisionTimeText(&m_key.keys().feed().clock(), version.revision)
@@ -422,10 +421,7 @@ QString KeyHistoryPage::titleOf(const KeyVersion &version) const
     if (!made.isEmpty())
         parts += made;
     else if (version.time > 0)
-        parts +=
-            (version.isOwn ? tr("by you, %1") : tr("seen %1"))
-                .arg(time.toString(time.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
-                                                                       : QStringLiteral("yyyy-MM-dd HH:mm")));
+        parts += (version.isOwn ? tr("by you, %1") : tr("seen %1")).arg(momentText(version.time));
     return parts.join(QStringLiteral(" · "));
 }
 

@@ -5,6 +5,7 @@
 #include "core/models/operationlogmodel.h"
 #include "ui/log/operationtext.h"
 #include "ui/text/format.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -120,7 +121,7 @@ QVariant LogFilterModel::display(const QModelIndex &index) const
     const Operation &operation = m_log.operation(mapToSource(index).row());
     switch (Column(index.column())) {
     case Column::Time:
-        return operation.started.toLocalTime().toString(QStringLiteral("HH:mm:ss.zzz"));
+        return clockText(operation.started.toMSecsSinceEpoch(), TimeDetail::Milliseconds);
     case Column::Call:
         return shortCall(operation);
     case Column::Key:

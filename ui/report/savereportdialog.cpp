@@ -7,6 +7,7 @@
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
 #include "ui/report/reportpreview.h"
+#include "ui/text/errortext.h"
 #include "ui/text/report/reportdocument.h"
 #include "ui/text/report/reporthtml.h"
 #include "ui/text/report/reportmarkdown.h"
@@ -191,9 +192,7 @@ void SaveReportDialog::save(const QString &path)
         [this, path](const Result<void> &written) {
             if (written)
                 return accept();
-            m_errorBar->showMessage(
-                Severity::Critical,
-                tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), written.error().detail));
+            m_errorBar->showMessage(Severity::Critical, fileNotWrittenText(path, written.error()));
         });
 }
 

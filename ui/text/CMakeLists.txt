@@ -6,6 +6,8 @@ etcdscope_room(
   alert.h
   apptexts.cpp
   apptexts.h
+  audience.cpp
+  audience.h
   cluster/alerttext.cpp
   cluster/alerttext.h
   cluster/chartscale.cpp
@@ -27,6 +29,8 @@ etcdscope_room(
   pendingtext.cpp
   pendingtext.h
   revisiontext.h
+  timetext.cpp
+  timetext.h
   cluster/v2upgradetext.cpp
   cluster/v2upgradetext.h
   connections/importtext.cpp

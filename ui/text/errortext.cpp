@@ -9,8 +9,11 @@
 #include "core/net/transporterror.h"
 #include "core/net/v2hazard.h"
 #include "core/store/maintenance.h"
+#include "ui/text/audience.h"
 
 #include <QCoreApplication>
+#include <QDir>
+#include <QRegularExpression>
 
 namespace etcdscope {
 
@@ -215,6 +218,16 @@ bool isSilentHandshake(const Error &error)
     return error.kind == ErrorKind::Tls && error.detail.contains(u"handshake was not finished");
 }
 
+/// etcd's own words would only repeat our sentence. They stay in the details and in the log.
+bool isSaidInFull(const Error &error)
+{
+    static const QRegularExpression known(QStringLiteral(
+        "^etcdserver: (mvcc: database space exceeded|mvcc: required revision has been compacted|permission "
+        "denied|request is too large|request timed out|invalid auth token|user name is empty|corrupt "
+        "cluster|rpc not supported for learner)$"));
+    return error.serverMessage.contains(known);
+}
+
 } // namespace
 
 QString errorSentence(const Error &error)
@@ -241,9 +254,22 @@ QString errorSentence(const Error &error)
     else if (error.isRedirect())
         summary = ErrorText::tr("The server redirects to another address.");
     const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
-    if (words.isEmpty())
-        return summary;
-    return ErrorText::tr("%1 (%2)", "what happened, the technical words for it").arg(summary, words);
+    return audience() == Audience::Window && isSaidInFull(error) ? summary : withRawError(summary, words);
+}
+
+QString withRawError(const QString &sentence, const QString &raw)
+{
+    if (raw.isEmpty())
+        return sentence;
+    if (audience() == Audience::Terminal)
+        return QStringLiteral("%1 (%2)").arg(sentence, raw);
+    return ErrorText::tr("%1 Error: “%2”.", "a sentence, the technical words for it").arg(sentence, raw);
+}
+
+QString fileNotWrittenText(const QString &path, const Error &error)
+{
+    return withRawError(ErrorText::tr("%1 could not be written.").arg(QDir::toNativeSeparators(path)),
+                        error.detail);
 }
 
 QString v2HazardText(V2Hazard hazard)
@@ -350,12 +376,13 @@ Severity severityOf(const std::optional<Error> &error, Severity ofFailure)
 QString changeFailureText(const Error &error)
 {
     if (error.kind == ErrorKind::PermissionDenied)
-        return ErrorText::tr("This needs the root role. (%1)").arg(error.serverMessage);
+        return ErrorText::tr("This needs the root role.");
     const bool isPlainRefusal = error.fate == RequestFate::Answered && !error.mayPass() &&
                                 !error.concernsAll() && !isForeignAnswer(error) &&
                                 !error.serverMessage.isEmpty();
-    return isPlainRefusal ? ErrorText::tr("The cluster rejected the request: %1").arg(error.serverMessage)
-                          : errorText(error);
+    return isPlainRefusal
+               ? withRawError(ErrorText::tr("The cluster rejected the request."), error.serverMessage)
+               : errorText(error);
 }
 
 } // namespace etcdscope

@@ -12,12 +12,19 @@ namespace etcdscope {
 
 enum class V2Hazard;
 
-/// Returns one sentence for the user that says what went wrong. It includes the server's own words where they
-/// help. Never empty.
+/// Returns one sentence for the user that says what went wrong, withRawError() where that says more. Never
+/// empty.
 [[nodiscard]] QString errorSentence(const Error &error);
+
+/// Quotes the untranslated words of a server or of the system after a finished sentence, never inside it:
+/// The cluster cannot be reached. Error: “Connection refused”. `raw` may be empty.
+[[nodiscard]] QString withRawError(const QString &sentence, const QString &raw);
 
 /// Returns one sentence that says what the user can do; empty when there is no advice.
 [[nodiscard]] QString errorRemedy(const Error &error);
+
+/// Says that the file at `path` could not be written, and why.
+[[nodiscard]] QString fileNotWrittenText(const QString &path, const Error &error);
 
 /// Says why v2 entries are refused; empty for V2Hazard::None.
 [[nodiscard]] QString v2HazardText(V2Hazard hazard);

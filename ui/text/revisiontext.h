@@ -9,5 +9,7 @@ namespace etcdscope {
 /// shows only formatNumber(). positionText() chooses between the two for a store.
 [[nodiscard]] QString revisionText(qint64 revision);
 [[nodiscard]] QString indexText(qint64 index);
+/// revisionText() for a text that subcommands print too, where it is "r 48,213". See Audience.
+[[nodiscard]] QString sharedRevisionText(qint64 revision);
 
 } // namespace etcdscope

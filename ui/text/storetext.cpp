@@ -5,10 +5,12 @@
 #include "core/keys/feedlag.h"
 #include "core/session/link.h"
 #include "core/values/textconversion.h"
+#include "ui/text/audience.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/revisiontext.h"
+#include "ui/text/timetext.h"
 
 #include <QCoreApplication>
 
@@ -28,6 +30,12 @@ constexpr qint64 nearEnd = 10'000; // milliseconds
 QString revisionText(qint64 revision)
 {
     return StoreWords::tr("revision %1").arg(formatNumber(revision));
+}
+
+QString sharedRevisionText(qint64 revision)
+{
+    return audience() == Audience::Terminal ? QString(QLatin1String("r ") + formatNumber(revision))
+                                            : revisionText(revision);
 }
 
 QString indexText(qint64 index)
@@ -152,9 +160,7 @@ bool isNearEnd(qint64 milliseconds)
 
 QString timeOfDayText(qint64 moment)
 {
-    const QDateTime now = QDateTime::currentDateTime();
-    const QDateTime then = now.addMSecs(moment - steadyNow());
-    return then.date() == now.date() ? then.time().toString() : then.toString(u"yyyy-MM-dd HH:mm");
+    return momentText(QDateTime::currentMSecsSinceEpoch() + moment - steadyNow());
 }
 
 QString leaseText(qint64 lease)

@@ -6,6 +6,7 @@
 #include "core/timeline/logset.h"
 #include "ui/text/format.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timetext.h"
 #include "ui/timeline/logdialog.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/palette.h"
@@ -34,7 +35,7 @@ QString textOfQuote(const LogQuote &quote, QByteArray LogQuote::Line::*part)
     QString text;
     for (const LogQuote::Line &line : quote.lines) {
         if (line.time != 0)
-            text += QDateTime::fromMSecsSinceEpoch(line.time).toString(u"HH:mm:ss.zzz  ");
+            text += clockText(line.time, TimeDetail::Milliseconds) + u"  "_s;
         text += printable(line.writer.toUtf8()) + u"  "_s +
                 printable(QByteArray(line.*part).replace('\t', ' ').trimmed()) + u'\n';
     }

@@ -8,6 +8,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/text/timetext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -31,12 +32,6 @@ QString factRate(double perSecond)
 {
     return perSecond == 0 || perSecond >= 100 ? formatNumber(qRound64(perSecond))
                                               : QLocale().toString(perSecond, 'f', perSecond < 0.1 ? 2 : 1);
-}
-
-QString factTime(qint64 time)
-{
-    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time);
-    return moment.toString(moment.date() == QDate::currentDate() ? u"HH:mm" : u"yyyy-MM-dd HH:mm");
 }
 
 QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
@@ -66,7 +61,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     if (rate.now.writes > 0 && rate.since > 0)
         facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
                                                           : UsageFacts::tr("since %1"),
-                      factTime(rate.since)};
+                      momentText(rate.since, TimeDetail::Minutes)};
     const bool mayHaveManager = isKey && usage.whole()->isKubernetes;
     if (const QByteArray manager = mayHaveManager ? usage.managerOf(culprit.name) : QByteArray();
         !manager.isEmpty())

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
+#include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/textfaultsentence.h"
 #include "ui/values/exittext.h"
@@ -193,7 +194,7 @@ void ValueFiles::save(const QString &path)
                                           u' ' + exitText(exit))
                                       .trimmed());
             else
-                fail(tr("The value could not be saved to %1. %2").arg(shown(path), written.error().detail));
+                fail(fileNotWrittenText(shown(path), written.error()));
         });
 }
 

@@ -278,7 +278,7 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
             const RevisionClock *const clock = clockOf(event);
             return clock ? shortTimesText(*clock->timeOf(event.revision)) : tr("earlier");
         }
-        return QDateTime::fromMSecsSinceEpoch(event.time).time().toString(Qt::ISODateWithMs);
+        return clockText(event.time, TimeDetail::Milliseconds);
     case RevisionColumn:
         return event.isMarker() ? QString()
                : event.isOfV2   ? indexText(event.revision)

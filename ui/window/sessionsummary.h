@@ -22,7 +22,7 @@ struct SessionSummary
     };
 
     Level level = Level::Idle;
-    QString state;     ///< "live at r 48,213", "v2: reconnecting"
+    QString state;     ///< "live at revision 48,213", "v2: reconnecting"
     QString detail;    ///< the reason, in sentences; may be empty
     QString endpoint;  ///< "http://10.0.0.4:2379 (leader)"
     QString transport; ///< "gRPC", "gRPC and v2 API"; empty until known

@@ -25,13 +25,6 @@ QString spanOfTimesText(const QString &form, const RevisionClock::Times &times, 
 
 } // namespace
 
-QString momentText(qint64 time, QDate today)
-{
-    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time);
-    return moment.toString(moment.date() == today ? QStringView(u"HH:mm:ss")
-                                                  : QStringView(u"yyyy-MM-dd HH:mm:ss"));
-}
-
 QString timesText(const RevisionClock::Times &times, QDate today)
 {
     return spanOfTimesText(ClockWords::tr("between %1 and %2"), times, today);

@@ -246,8 +246,7 @@ void RecoveredKeysBar::write(const QList<RecoveredKey> &keys, bool isExport, con
         },
         [this, keys, shown = QDir::toNativeSeparators(path)](const Result<void> &written) {
             if (!written)
-                return m_message->showMessage(
-                    Severity::Critical, tr("%1 was not written. %2").arg(shown, written.error().detail));
+                return m_message->showMessage(Severity::Critical, fileNotWrittenText(shown, written.error()));
             const QString cautions = cautionsOf(keys);
             m_message->showMessage(
                 cautions.isEmpty() ? Severity::Note : Severity::Warning,

@@ -2,6 +2,7 @@
 #include "ui/workspace/timetolivefield.h"
 
 #include "ui/text/format.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/workspace/typedtext.h"
 
@@ -55,14 +56,9 @@ QString TimeToLiveField::endText() const
     const std::optional<qint64> time = seconds();
     if (!time)
         return {};
-    const QDateTime now = QDateTime::currentDateTime();
-    const QDateTime end = now.addSecs(*time);
-    const QString clock = end.toString(u"HH:mm");
-    const QString left = formatDuration(std::chrono::seconds(*time));
-    return end.date() == now.date()
-               ? tr("If set now, it expires in %1, at %2, unless renewed.").arg(left, clock)
-               : tr("If set now, it expires in %1, on %2 at %3, unless renewed.")
-                     .arg(left, end.date().toString(Qt::ISODate), clock);
+    const qint64 end = QDateTime::currentDateTime().addSecs(*time).toMSecsSinceEpoch();
+    return tr("If set now, it expires in %1, at %2, unless renewed.")
+        .arg(formatDuration(std::chrono::seconds(*time)), momentText(end, TimeDetail::Minutes));
 }
 
 QWidget *TimeToLiveField::makeEndNote()

@@ -35,7 +35,7 @@ private slots:
         QCOMPARE(MemberFilesText::verdict(m_files).headline, u"No problems found in these files."_s);
         QVERIFY(MemberFilesText::identityLine(m_files).startsWith(u"Name: test · Member: "));
         const QString line = MemberFilesText::databaseCard(m_files).line;
-        QVERIFY(line.startsWith(u"1 key") && line.endsWith(u" at r 2"));
+        QVERIFY(line.startsWith(u"1 key") && line.endsWith(u" at revision 2"));
         QCOMPARE(MemberFilesText::logCard(m_files).title, u"The WAL is intact"_s);
         QCOMPARE(MemberFilesText::asReported(MemberFilesText::logCard(m_files)).title,
                  u"The log is intact"_s);
@@ -48,7 +48,7 @@ private slots:
         facts.loss = {.certainKeys = 7, .uncertainKeys = 3};
         const MemberFilesText::Card card = MemberFilesText::savedCard(m_files);
         facts.loss.reset();
-        QVERIFY2(card.line.startsWith(u"7 certain key") && card.line.endsWith(u" at r 2"),
+        QVERIFY2(card.line.startsWith(u"7 certain key") && card.line.endsWith(u" at revision 2"),
                  qPrintable(card.line));
         QVERIFY2(card.note.startsWith(u"Also 3 uncertain key"), qPrintable(card.note));
     }

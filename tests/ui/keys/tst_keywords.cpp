@@ -2,6 +2,7 @@
 #include "core/base/error.h"
 #include "core/base/printable.h"
 #include "tests/support/testclass.h"
+#include "ui/text/audience.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
@@ -47,12 +48,18 @@ void TestKeyWords::everyKindOfErrorHasASentenceOfItsOwn()
 
 void TestKeyWords::theServersWordsAreKept()
 {
-    const Error error{.kind = ErrorKind::NoSpace,
-                      .serverMessage = QStringLiteral("etcdserver: mvcc: database space exceeded"),
-                      .detail = QStringLiteral("detail")};
-    QVERIFY(errorSentence(error).contains(error.serverMessage));
-    QVERIFY(!errorSentence(error).contains(error.detail));
+    Error error{.kind = ErrorKind::NoSpace,
+                .serverMessage = QStringLiteral("etcdserver: mvcc: database space exceeded"),
+                .detail = QStringLiteral("detail")};
+    const QString sentence = errorSentence({.kind = error.kind});
+    QCOMPARE(errorSentence(error), sentence);
     QVERIFY(errorText(error).endsWith(errorRemedy(error)));
+    setAudience(Audience::Terminal);
+    const QString printed = errorSentence(error);
+    setAudience(Audience::Window);
+    QCOMPARE(printed, sentence + QStringLiteral(" (etcdserver: mvcc: database space exceeded)"));
+    error.serverMessage = QStringLiteral("disk full");
+    QCOMPARE(errorSentence(error), sentence + QStringLiteral(" Error: “disk full”."));
 }
 
 void TestKeyWords::learnersAndRedirectsAreNamed()

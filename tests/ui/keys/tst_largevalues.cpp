@@ -184,7 +184,7 @@ private slots:
         files->load(huge.fileName());
         QTRY_VERIFY(fileMessage().contains(QStringLiteral("67,108,865 bytes; the limit is 67,108,864")));
         files->save(m_folder->filePath(QStringLiteral("no/such/folder")));
-        QTRY_VERIFY(fileMessage().contains(QStringLiteral("could not be saved")));
+        QTRY_VERIFY(fileMessage().contains(QStringLiteral("could not be written")));
         QVERIFY(!m_keys->keys->drafts().contains(key));
         QCOMPARE(m_keys->text()->bytes(), QByteArray("before"));
     }

@@ -242,7 +242,7 @@ private slots:
         tick("CustomResourceDefinition");
         QVERIFY(tells("namespaceHowTo", "twice") && tells("namespaceCommand", "-f staging.yaml"));
         QVERIFY(chooseFile("namespaceSave", path("none/a.yaml")) &&
-                tells("namespaceMessage", "was not written"));
+                tells("namespaceMessage", "could not be written"));
         QVERIFY(chooseName("shop") && tells("namespaceFate", "still in prod") &&
                 tells("namespaceCount", "0 of"));
         QVERIFY(!w->part("namespaceSave")->isEnabled());

@@ -48,7 +48,7 @@ private slots:
                  u"unreachable for about 1 s"_s);
         QCOMPARE(line({.kind = Kind::MemberRestarted, .member = u"a"_s}), u"a restarted |  | Cluster"_s);
         QCOMPARE(line({.kind = Kind::Compacted, .source = Source::You, .count = 300}),
-                 u"You compacted | history now starts at r 300 | You"_s);
+                 u"You compacted | history now starts at revision 300 | You"_s);
         QCOMPARE(line({.kind = Kind::Burst, .source = Source::Watch, .key = "/a/\n/", .isFolder = true}),
                  u"Burst of writes | below /a/\\x0a/ | Watch"_s);
         QCOMPARE(line({.kind = Kind::Burst, .isFolder = true}), u"Burst of writes |  | Cluster"_s);
@@ -58,9 +58,10 @@ private slots:
 
     void rowsHaveTheirFigures()
     {
-        QCOMPARE(line({.kind = Kind::Restored, .count = 490, .words = u"335"_s}),
-                 u"The cluster was restored or replaced | it was at r 490, next seen at r 335 | Cluster"_s);
-        QCOMPARE(EventText::of({.kind = Kind::Restored, .count = 490}).detail, u"it was at r 490"_s);
+        QCOMPARE(
+            line({.kind = Kind::Restored, .count = 490, .words = u"335"_s}),
+            u"The cluster was restored or replaced | it was at revision 490, next seen at revision 335 | Cluster"_s);
+        QCOMPARE(EventText::of({.kind = Kind::Restored, .count = 490}).detail, u"it was at revision 490"_s);
         QVERIFY(EventText::of({.kind = Kind::Burst, .count = 300}).detail.startsWith(u"300 write"));
         QCOMPARE(line({.kind = Kind::LeaderLost, .source = Source::Log, .member = u"a"_s, .term = 5}),
                  u"A member lost its leader | it was a | Log"_s);

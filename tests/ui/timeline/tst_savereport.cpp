@@ -421,7 +421,7 @@ private slots:
 
         saveAs(*dialog, m_folder.filePath(u"missing/a.md"_s));
         ETCDSCOPE_SOON(
-            dialog->findChild<MessageBar *>(u"reportError"_s)->text().contains(u"cannot be written"));
+            dialog->findChild<MessageBar *>(u"reportError"_s)->text().contains(u"could not be written"));
         saveAs(*dialog, m_folder.filePath(u"a.md"_s));
         ETCDSCOPE_SOON(dialog.isNull());
         QCOMPARE(contentOf(m_folder.filePath(u"a.md"_s)).simplified(), shown.simplified());

@@ -182,7 +182,7 @@ void TestRemoteFiles::failuresNameTheirCause()
 {
     const TunnelFailure missing = failureOf(onNode(u"nosuch.key"_s));
     QCOMPARE(missing.cause, Cause::FileMissing);
-    QVERIFY(tunnelText(missing).contains(u"does not exist on the SSH server. (nosuch.key)"));
+    QVERIFY(tunnelText(missing).contains(u"does not exist on the SSH server. Error: “nosuch.key”."));
     QVERIFY(put(u"home/large"_s, QByteArray(RemoteFileReader::maxFileSize + 1, 'x')));
     QCOMPARE(tunnelCause(onNode(u"large"_s)), int(Cause::FileTooLarge));
     QCOMPARE(tunnelCause(onNode(path(u"home"_s))), int(Cause::FileUnreadable));

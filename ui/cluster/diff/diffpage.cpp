@@ -9,6 +9,7 @@
 #include "core/session/session.h"
 #include "ui/cluster/diff/difflist.h"
 #include "ui/text/cluster/difftext.h"
+#include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
@@ -273,9 +274,7 @@ void DiffPage::exportList()
                     if (written)
                         emit messageRequested(tr("Exported to %1").arg(QDir::toNativeSeparators(path)));
                     else
-                        m_message->showMessage(Severity::Critical, tr("%1 could not be written: %2")
-                                                                       .arg(QDir::toNativeSeparators(path),
-                                                                            written.error().detail));
+                        m_message->showMessage(Severity::Critical, fileNotWrittenText(path, written.error()));
                 });
         });
 }

@@ -126,7 +126,7 @@ QString SnapshotPage::explanation() const
     case NotWritten:
         break;
     }
-    return tr("The file cannot be written: %1").arg(m_save->error().detail);
+    return withRawError(tr("The file cannot be written."), m_save->error().detail);
 }
 
 } // namespace etcdscope

@@ -15,6 +15,7 @@
 #include "ui/keyeditor/external/externaledit.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/text/decodingtext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/writetarget.h"
@@ -195,7 +196,7 @@ void ExternalEditor::launch(const Prepared &prepared)
     if (const Result<void> written = prepared.file->write(record, record.fileText); !written)
         return m_failure->showMessage(
             Severity::Critical,
-            tr("The temporary file could not be written: %1").arg(written.error().detail));
+            withRawError(tr("The temporary file could not be written."), written.error().detail));
     ExternalEdit *const former = editOf(record.draft.key);
     if (!startEditor(prepared.commandLine) && !former)
         return;

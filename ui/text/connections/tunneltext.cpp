@@ -135,11 +135,8 @@ QString tunnelRemedy(const TunnelFailure &failure)
 
 QString tunnelText(const TunnelFailure &failure)
 {
-    auto [sentence, remedy] = TunnelText::of(failure);
-    if (!failure.words.isEmpty())
-        sentence = TunnelText::tr("%1 (%2)", "what happened, the technical words for it")
-                       .arg(sentence, failure.words);
-    return QString(sentence + u' ' + remedy).trimmed();
+    const auto [sentence, remedy] = TunnelText::of(failure);
+    return QString(withRawError(sentence, failure.words) + u' ' + remedy).trimmed();
 }
 
 const TunnelFailure *tunnelFailure(const Session &session)

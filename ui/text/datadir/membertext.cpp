@@ -4,6 +4,7 @@
 #include "core/store/snapshotinfo.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -122,10 +123,9 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
     }
     const LogReplay::Reach stored = files.replay->reachOf(RecoveryChoice::Apply::None);
     const QStringList file{u"snap/"_s + files.databaseName, formatSize(files.databaseBytes)};
-    Card card{
-        .line =
-            tr("%1 at r %2", "keys, a revision").arg(keysText(stored.keys), formatNumber(stored.revision)),
-        .revision = stored.revision};
+    Card card{.line = tr("%1 at %2", "keys, a revision")
+                          .arg(keysText(stored.keys), sharedRevisionText(stored.revision)),
+              .revision = stored.revision};
     if (const std::optional<DatabaseLoss> &loss = files.facts().loss) {
         const bool isMild = fault && fault->effect == MemberFault::Effect::Starts;
         card.mark = isMild ? CardMark::Warning : CardMark::Critical;
@@ -185,11 +185,10 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
 {
     const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
     const bool hasDatabase = !files.databaseName.isEmpty();
-    Card card{
-        .title = tr("Recoverable data"),
-        .line =
-            tr("%1 at r %2", "keys, a revision").arg(keysText(agreed.keys), formatNumber(agreed.revision)),
-        .revision = agreed.revision};
+    Card card{.title = tr("Recoverable data"),
+              .line = tr("%1 at %2", "keys, a revision")
+                          .arg(keysText(agreed.keys), sharedRevisionText(agreed.revision)),
+              .revision = agreed.revision};
     if (!hasDatabase && agreed.requests == 0)
         return {
             .title = card.title, .line = tr("No keys"), .note = tr("Individual values may be in the WAL")};
@@ -218,8 +217,9 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     card.mark = CardMark::Warning;
     if (loss->isEndLost)
         card.revision = 0;
-    card.line =
-        loss->isEndLost ? keys : tr("%1 at r %2", "keys, a revision").arg(keys, formatNumber(card.revision));
+    card.line = loss->isEndLost
+                    ? keys
+                    : tr("%1 at %2", "keys, a revision").arg(keys, sharedRevisionText(card.revision));
     return card;
 }
 

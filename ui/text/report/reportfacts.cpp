@@ -13,6 +13,7 @@
 #include "core/timeline/logset.h"
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
+#include "ui/text/errortext.h"
 #include "ui/text/kinetext.h"
 #include "ui/text/usage/usagesentences.h"
 
@@ -119,7 +120,7 @@ void ReportFacts::takeUsage(const SessionUsage &of)
     isUsageOld = of.isCompactedSince() || of.changedSizes();
     usageFailure = of.survey() ? surveyFailureSentence(*of.survey()) : QString();
     if (hasTunnel && !usageFailure.isEmpty() && of.survey()->error())
-        usageFailure.remove(u" (%1)"_s.arg(of.survey()->error()->detail));
+        usageFailure.remove(withRawError({}, of.survey()->error()->detail));
 }
 
 QString ReportFacts::timeText(qint64 moment) const

@@ -7,6 +7,7 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 
 #include <QLocale>
 #include <QStringList>
@@ -262,8 +263,9 @@ private:
     [[nodiscard]] QString restoredRevisions() const
     {
         const qint64 after = m_event.words.toLongLong();
-        return joined({m_event.count > 0 ? tr("it was at r %1").arg(formatNumber(m_event.count)) : QString(),
-                       after > 0 ? tr("next seen at r %1").arg(formatNumber(after)) : QString()});
+        return joined(
+            {m_event.count > 0 ? tr("it was at %1").arg(sharedRevisionText(m_event.count)) : QString(),
+             after > 0 ? tr("next seen at %1").arg(sharedRevisionText(after)) : QString()});
     }
 
     [[nodiscard]] EventText leaderChanged() const
@@ -326,13 +328,13 @@ private:
 
     [[nodiscard]] EventText compacted() const
     {
-        const QString revision = formatNumber(m_event.count);
+        const QString revision = sharedRevisionText(m_event.count);
         if (m_event.words == u"repeated") {
-            return {tr("Compacted several times"), tr("the last time at r %1").arg(revision),
+            return {tr("Compacted several times"), tr("the last time at %1").arg(revision),
                     tr("Only the newest compactions are listed one by one.")};
         }
         return {m_isOwn ? tr("You compacted") : tr("Compacted"),
-                tr("history now starts at r %1").arg(revision)};
+                tr("history now starts at %1").arg(revision)};
     }
 
     [[nodiscard]] EventText leasesEnded() const

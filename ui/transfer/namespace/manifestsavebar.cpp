@@ -5,6 +5,7 @@
 #include "core/base/wholefile.h"
 #include "core/commands/shellcommand.h"
 #include "core/values/safefilename.h"
+#include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/flatstyle.h"
@@ -188,8 +189,8 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
     };
     m_saving = onWorker(this, write, [=, this](const std::pair<Result<void>, qsizetype> &outcome) {
         if (!outcome.first)
-            return m_message.showMessage(
-                Severity::Critical, tr("%1 was not written. %2").arg(shown, outcome.first.error().detail));
+            return m_message.showMessage(Severity::Critical,
+                                         fileNotWrittenText(shown, outcome.first.error()));
         const QString exposed = driveRightsWarning(path);
         const QString saved =
             exposed.isEmpty()
