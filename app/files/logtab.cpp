@@ -2,8 +2,7 @@
 #include "app/files/logtab.h"
 
 #include "ui/timeline/timelinepage.h"
-
-#include <QVBoxLayout>
+#include "ui/workspace/pageframe.h"
 
 namespace etcdscope {
 
@@ -11,9 +10,7 @@ LogTab::LogTab(OpenTabs &openTabs, ActionRegistry &registry)
     : m_page(std::make_unique<TimelinePage>(openTabs, m_logs, registry, this))
 {
     setObjectName(QStringLiteral("logTab"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_page.get());
+    framePage(*this, {.content = m_page.get()});
     setFocusProxy(m_page.get());
 }
 

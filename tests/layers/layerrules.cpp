@@ -267,6 +267,10 @@ const QList<Forbidden> &forbiddenInWindows()
          QStringLiteral("a label with a text comes from plainLabel()")},
         {QRegularExpression(QStringLiteral(R"(\bsetInformativeText\s*\(\s*+(?!%1))").arg(constant)),
          QStringLiteral("the texts of a question are set by setPlainText()")},
+        {QRegularExpression(QStringLiteral(R"(\A(?=.*\bnew\s+FrameRow\s*\(\s*FrameRow::Kind::Head\b))"
+                                           R"(.*\b(?:new\s+QVBoxLayout|newColumn)\s*\(\s*this\b)"),
+                            QRegularExpression::DotMatchesEverythingOption),
+         QStringLiteral("a page with a header is laid out by framePage()")},
     };
     return list;
 }

@@ -179,6 +179,8 @@ void TestLayers::breachIsFound_data()
     row("tooltip at once", "ui/keys/v.h", "QToolTip::showText(place, name);", tooltip);
     row("label", "ui/keys/v.h", "new QLabel(name, this);", "plainLabel()");
     row("question", "ui/keys/v.h", "box->setInformativeText(name);", "setPlainText()");
+    row("page with its own column", "ui/keys/v.h",
+        "newColumn(this)->addWidget(new FrameRow(FrameRow::Kind::Head, this));", "framePage()");
     row("core links GUI", "core/net/CMakeLists.txt", "target_link_libraries(etcdscope_net PRIVATE Qt6::Gui)",
         "core does not link Qt6::Gui");
     row("links backwards", "core/base/CMakeLists.txt",

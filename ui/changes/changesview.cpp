@@ -13,6 +13,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
@@ -40,7 +41,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <functional>
 #include <utility>
@@ -160,9 +160,7 @@ void ChangesView::buildLayout()
     m_review->addFooter(m_undoBar);
 
     auto *const left = new QWidget(this);
-    auto *const lists = new QVBoxLayout(left);
-    lists->setContentsMargins(0, 0, 0, 0);
-    lists->setSpacing(0);
+    QVBoxLayout *const lists = newColumn(left);
     m_undoNote->setContentsMargins(12, 3, 12, 3);
     lists->addWidget(m_stage, 1);
     lists->addWidget(m_undoNote);

@@ -15,18 +15,19 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>
 #include <QDate>
 #include <QDateTime>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
 #include <QModelIndex>
 #include <QPalette>
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include <optional>
 #include <utility>
@@ -70,12 +71,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     m_list->setMinimumHeight(2 * listRowHeight(fontMetrics()));
     m_note->setContentsMargins(12, 6, 12, 6);
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_head);
-    layout->addWidget(m_note);
-    layout->addWidget(m_list, 1);
+    framePage(*this, {.header = m_head, .facts = m_note, .content = m_list});
 
     connect(m_filter, &QLineEdit::textChanged, this, &JournalPanel::refresh);
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})

@@ -17,18 +17,19 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QList>
 #include <QPalette>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <vector>
@@ -61,11 +62,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     m_hint->setContentsMargins(12, 8, 12, 8);
     m_hint->setForegroundRole(QPalette::PlaceholderText);
     m_hint->setText(tr("Choose Stage instead of Save to collect changes here."));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{m_head, m_list, m_hint, newLine(this)})
-        layout->addWidget(part);
+    framePage(*this, {.header = m_head, .content = m_list, .empty = m_hint, .footer = newLine(this)});
 }
 
 void StagePanel::addHeadButton(QWidget *button)

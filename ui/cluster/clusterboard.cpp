@@ -14,6 +14,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -33,7 +34,6 @@
 #include <QStringList>
 #include <QToolButton>
 #include <QUrl>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <map>
@@ -95,7 +95,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
 
 void ClusterBoard::buildCharts(const ClusterActions &actions)
 {
-    auto *const tools = new FrameRow(FrameRow::Kind::Tools, m_chartPanel);
+    auto *const tools = new FrameRow(FrameRow::Kind::Head, m_chartPanel);
     tools->parts().setContentsMargins(8, 0, 8, 1);
     auto *const span = new QComboBox(tools);
     span->setObjectName(QStringLiteral("chartSpan"));
@@ -158,9 +158,7 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
                                           head));
 
     auto *const lower = new QWidget;
-    m_lower = new QVBoxLayout(lower);
-    m_lower->setContentsMargins(0, 0, 0, 0);
-    m_lower->setSpacing(0);
+    m_lower = newColumn(lower);
     m_lower->addWidget(m_metricsField);
     m_lower->addWidget(m_chartPanel, 1);
     m_lower->addWidget(m_metricsNote);

@@ -3,17 +3,16 @@
 
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPaintEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyle>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -134,11 +133,9 @@ private:
 
 FindingList::FindingList(QWidget *parent)
     : QWidget(parent)
-    , m_layout(new QVBoxLayout(this))
+    , m_layout(newColumn(this))
 {
     setObjectName(QStringLiteral("findings"));
-    m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(0);
 }
 
 void FindingList::setFindings(std::vector<FindingText> findings)

@@ -6,6 +6,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/pageframe.h"
@@ -15,7 +16,6 @@
 #include <QPushButton>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -43,9 +43,7 @@ public:
         row->setSpacing(8);
         row->addWidget(m_button);
         row->addWidget(m_summary, 1);
-        auto *const layout = new QVBoxLayout(this);
-        layout->setContentsMargins(0, 0, 0, 0);
-        layout->setSpacing(0);
+        QVBoxLayout *const layout = newColumn(this);
         layout->addLayout(row);
         layout->addWidget(body);
         layout->addWidget(newLine(this));
@@ -104,9 +102,7 @@ HealthPane::HealthPane(const ClusterState &state, QWidget *parent)
     m_recentSection = new PaneSection(tr("Recent events"), QStringLiteral("recentToggle"), recent);
     m_recentSection->setObjectName(QStringLiteral("clusterRecent"));
     auto *const content = new QWidget(this);
-    m_column = new QVBoxLayout(content);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
+    m_column = newColumn(content);
     m_column->addWidget(m_problems);
     for (PaneSection *section : {m_checkSection, m_noteSection, m_recentSection})
         m_column->addWidget(section);

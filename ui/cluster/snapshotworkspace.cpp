@@ -22,6 +22,7 @@
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
@@ -38,7 +39,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -269,9 +269,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     setFirstFocus(*page, m_list);
 
     auto *const content = new QWidget(page);
-    auto *const layout = new QVBoxLayout(content);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(content);
     layout->addWidget(buildLoss(page));
     layout->addWidget(buildFacts(page));
     layout->addWidget(m_objectCheck->newOffer(page));

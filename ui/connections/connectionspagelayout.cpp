@@ -8,6 +8,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
@@ -85,9 +86,7 @@ void ConnectionsPage::buildLayout(ActionRegistry &actions)
     auto *const inside = new QVBoxLayout(outline);
     inside->setContentsMargins(1, 1, 1, 1);
     inside->addWidget(m_stack);
-    auto *const list = new QVBoxLayout(m_list);
-    list->setContentsMargins(0, 0, 0, 0);
-    list->setSpacing(8);
+    QVBoxLayout *const list = newColumn(m_list, 8);
     list->addWidget(head);
     list->addWidget(outline, 1);
 
@@ -95,9 +94,7 @@ void ConnectionsPage::buildLayout(ActionRegistry &actions)
     reason->setObjectName(QStringLiteral("connections.reason"));
     actions.explainIn(this, reason);
     m_links = buildLinks();
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout *const layout = newColumn(this, 8);
     layout->addWidget(m_message);
     layout->addWidget(reason);
     layout->addWidget(m_list, 1);
@@ -128,9 +125,7 @@ QWidget *ConnectionsPage::buildHead()
         fillMenu(*menu, {m_newFolder, m_import, m_export});
         menu->popup(more->mapToGlobal(more->rect().bottomLeft()));
     });
-    auto *const row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    QHBoxLayout *const row = newRow(head, 8);
     row->addWidget(title);
     row->addWidget(m_summary, 1);
     for (QWidget *const button : std::initializer_list<QWidget *>{check, create, more})
@@ -141,9 +136,7 @@ QWidget *ConnectionsPage::buildHead()
 QWidget *ConnectionsPage::buildLinks()
 {
     auto *const links = new QWidget(this);
-    auto *const row = new QHBoxLayout(links);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout *const row = newRow(links, 4);
     row->addStretch(1);
     for (const auto &[question, action, space] :
          {std::tuple{tr("Behind SSH or a proxy?"), m_create, 24},
@@ -167,9 +160,7 @@ QWidget *ConnectionsPage::buildRowButtons()
     QToolButton *const more = dotsButton("connections.rowMenu", tr("More actions"), buttons);
     connect(more, &QToolButton::clicked, this,
             [this, more] { showMenu(more->mapToGlobal(more->rect().bottomLeft())); });
-    auto *const row = new QHBoxLayout(buttons);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout *const row = newRow(buttons, 4);
     // A screen reader sees no widgets inside a list. Enter and the Menu key do the same as these.
     for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
         button->setFocusPolicy(Qt::NoFocus);

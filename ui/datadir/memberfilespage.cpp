@@ -13,10 +13,12 @@
 #include "ui/text/datadir/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -24,7 +26,6 @@
 #include <QPainter>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -64,11 +65,8 @@ MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMa
 {
     setObjectName(QStringLiteral("memberFilesPage"));
     Preferences &preferences = session.firstLink()->keys().preferences();
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(buildHead(actions));
-    layout->addWidget(buildIdentity());
+    FrameRow *const head = buildHead(actions);
+    QWidget *const identity = buildIdentity();
     m_cards = new MemberCards(openTabs, m_files, actions.saveSnapshot, this);
     m_list = new RequestList(m_files, preferences, registry, this);
     m_pane = new RequestPane(openTabs, m_files, preferences, registry, this);
@@ -77,8 +75,8 @@ MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMa
     m_parts->splitter().setStretchFactor(0, 3);
     m_parts->splitter().setStretchFactor(1, 2);
     m_parts->splitter().setSizes({731, 488});
-    layout->addWidget(m_cards);
-    layout->addWidget(m_parts, 1);
+    framePage(*this,
+              {.header = head, .facts = identity, .content = stacked({m_cards, m_parts}, m_parts, this)});
 
     QAction *const find = registry.add(this, {.id = "requests.find",
                                               .text = tr("&Find"),
@@ -111,7 +109,7 @@ MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMa
     takeOutcomes();
 }
 
-QWidget *MemberFilesPage::buildHead(const Actions &actions)
+FrameRow *MemberFilesPage::buildHead(const Actions &actions)
 {
     const MemberFaultText verdict = MemberFilesText::verdict(*m_files);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);

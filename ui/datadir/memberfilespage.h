@@ -11,6 +11,7 @@ class QAction;
 namespace etcdscope {
 
 class ActionRegistry;
+class FrameRow;
 class ListAndPage;
 class MemberCards;
 class OpenTabs;
@@ -53,7 +54,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *buildHead(const Actions &actions);
+    [[nodiscard]] FrameRow *buildHead(const Actions &actions);
     [[nodiscard]] QWidget *buildIdentity();
     void showList();
     void showRevision(qint64 revision);

@@ -8,17 +8,16 @@
 #include "ui/datadir/savesnapshotdialog.h"
 #include "ui/datadir/survivorspage.h"
 #include "ui/datadir/survivortext.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <optional>
 #include <utility>
@@ -95,8 +94,7 @@ QWidget *QuorumGuide::newSafeWayPage()
 {
     auto *const page = new QWidget(this);
     page->setObjectName(u"quorumSafeWay"_s);
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(page, styleSpacing);
     const auto add = [&](const QString &title, const QString &text) {
         QLabel *const head = makeSentences(u"quorumHeading"_s, page);
         head->setText(title);
@@ -128,8 +126,7 @@ QWidget *QuorumGuide::newCommandsPage()
     makeBold(m_title);
     m_warning->setObjectName(u"quorumWarning"_s);
     m_warning->setClosable(false);
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(page, styleSpacing);
     layout->addWidget(m_title);
     layout->addWidget(m_warning);
     layout->addWidget(m_commands, 1);

@@ -19,13 +19,14 @@
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QComboBox>
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -108,7 +109,8 @@ void RequestList::buildLayout()
     m_stop->setObjectName(QStringLiteral("requestSearchStop"));
     setButtonRole(*m_stop, ButtonRole::Link);
     m_stop->hide();
-    auto *const lineRow = new QHBoxLayout;
+    auto *const line = new QWidget(this);
+    auto *const lineRow = new QHBoxLayout(line);
     lineRow->setContentsMargins(0, 0, 12, 0);
     lineRow->setSpacing(8);
     lineRow->addWidget(m_line, 1);
@@ -121,13 +123,7 @@ void RequestList::buildLayout()
     m_nothing->setVisible(isEmpty);
     m_table->setVisible(!isEmpty);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addLayout(lineRow);
-    layout->addWidget(m_table, 1);
-    layout->addWidget(m_nothing, 1);
+    framePage(*this, {.header = head, .facts = line, .content = m_table, .empty = m_nothing});
     orderTabsByLayout(*this);
 }
 

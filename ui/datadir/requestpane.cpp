@@ -14,6 +14,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
@@ -31,7 +32,6 @@
 #include <QHeaderView>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <numeric>
@@ -73,7 +73,7 @@ RequestPane::RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     , m_conditions(makeSentences(QStringLiteral("requestConditions"), this))
     , m_lack(new NoteLine(Glyph::Warning, QStringLiteral("requestLack"), this))
     , m_table(new RowTable(*m_keys, {0, 13, 17}, this))
-    , m_tools(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_tools(new FrameRow(FrameRow::Kind::Head, this))
     , m_side(new QButtonGroup(this))
     , m_banner(new StatusPanel(QStringLiteral("requestBanner"), StatusPanel::Form::Banner, this))
     , m_stack(new PageStack(this))
@@ -153,14 +153,8 @@ void RequestPane::buildLayout()
     m_stack->addWidget(m_cover);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
-    auto *const body = new QWidget(this);
-    auto *const parts = new QVBoxLayout(body);
-    parts->setContentsMargins(0, 0, 0, 0);
-    parts->setSpacing(0);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{m_doubt, m_conditions, m_lack, m_table, m_tools, m_banner})
-        parts->addWidget(part);
-    parts->addWidget(m_stack, 1);
+    QWidget *const value = newPane({.header = m_tools, .facts = m_banner, .content = m_stack}, this);
+    QWidget *const body = stacked({m_doubt, m_conditions, m_lack, m_table, value}, value, this);
     m_stack->setMinimumHeight(6 * fontMetrics().height());
 
     framePage(*this, {.header = head, .facts = second, .content = inScrollArea(body, this), .footer = m_bar});

@@ -8,6 +8,7 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -16,14 +17,12 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -82,8 +81,7 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     choice->addWidget(m_installation);
     choice->addWidget(m_members);
     choice->addStretch();
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(this, styleSpacing);
     layout->addLayout(choice);
     layout->addWidget(m_note);
     layout->addWidget(m_steps, 1);

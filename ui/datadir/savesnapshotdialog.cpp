@@ -12,6 +12,7 @@
 #include "ui/text/datadir/savetext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/driverights.h"
@@ -28,7 +29,6 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QScreen>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -109,8 +109,7 @@ bool SaveSnapshotDialog::event(QEvent *event)
 QWidget *SaveSnapshotDialog::buildChoices()
 {
     auto *const choices = new QWidget(this);
-    auto *const layout = new QVBoxLayout(choices);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(choices, styleSpacing);
     QLabel *const note = makeSentences(u"saveSnapshotNote"_s, choices);
     note->setText(
         tr("Writes a snapshot from which etcd can restore a cluster, including leases, users and roles. It "

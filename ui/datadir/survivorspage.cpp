@@ -10,6 +10,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -19,13 +20,11 @@
 #include <QAction>
 #include <QDir>
 #include <QFileDialog>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScopedValueRollback>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <array>
@@ -143,8 +142,7 @@ void SurvivorsPage::layOut()
     makeBold(m_headline);
     makeBold(m_lossTitle);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(this, styleSpacing);
     for (QWidget *const part : std::array<QWidget *, 3>{m_message, m_headline, m_table})
         layout->addWidget(part);
     layout->addLayout(buttons);

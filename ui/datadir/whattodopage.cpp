@@ -5,16 +5,16 @@
 #include "ui/datadir/statuspanel.h"
 #include "ui/text/datadir/membertext.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStringList>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -62,9 +62,7 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
     page->setObjectName(QStringLiteral("whatToDo"));
     auto *const content = new QWidget(page);
     content->setBackgroundRole(QPalette::Base);
-    auto *const column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(content);
     const std::vector<MemberFaultText> faults = MemberFilesText::faults(files);
     QStringList said;
     if (faults.empty())
@@ -83,11 +81,7 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
     for (QAction *action : actions)
         buttons->parts().addWidget(newActionButton(action, page));
 
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(area, 1);
-    layout->addWidget(buttons);
+    framePage(*page, {.content = area, .footer = buttons});
     return page;
 }
 

@@ -11,6 +11,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/writetarget.h"
 
@@ -60,21 +61,17 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     buttons->parts().addStretch(1);
     buttons->parts().addWidget(m_close);
     buttons->parts().addWidget(m_action);
-    auto *const page = new QVBoxLayout;
+    auto *const content = new QWidget(this);
+    auto *const page = new QVBoxLayout(content);
     page->setContentsMargins(16, 12, 16, 12);
     page->setSpacing(8);
     page->addWidget(new TargetHeader(target, this));
     page->addWidget(m_title);
-    page->addWidget(m_message);
     page->addWidget(m_progress);
     page->addWidget(m_text);
     page->addWidget(m_exceptions, 1);
     page->addStretch(0);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(page, 1);
-    layout->addWidget(buttons);
+    framePage(*this, {.notices = {m_message}, .content = content, .footer = buttons});
 
     connect(m_undo, &QPushButton::clicked, this, [this] {
         const quint64 run = m_run ? m_run->id() : 0;

@@ -185,22 +185,21 @@ void KeyPage::buildLayout(Link &link)
     auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
     connect(&link.pulse(), &StorePulse::changed, stale,
             [stale, &link] { stale->setText(localReadText(link)); });
-    QList<MessageBar *> notices{m_lock->bar(), m_format->bar(), object->defect(),
-                                (new ChangeNote(m_key, this))->bar(), stale->bar()};
+    QList<QWidget *> notes{object,          m_links,          m_lock->bar(),
+                           m_format->bar(), object->defect(), (new ChangeNote(m_key, this))->bar(),
+                           stale->bar()};
     if (m_leaseNote)
-        notices += m_leaseNote->bar();
+        notes += m_leaseNote->bar();
     for (ExpiryPanel *const expiry : std::initializer_list<ExpiryPanel *>{m_timeToLive, m_lease}) {
         if (expiry) {
             facts->parts().addWidget(expiry);
-            notices += &expiry->message();
+            notes += &expiry->message();
         }
     }
-    notices += {m_message, m_fileMessage, m_refusal};
+    notes += {m_message, m_fileMessage, m_refusal};
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
-    framePage(*this, {.header = m_header,
-                      .facts = facts,
-                      .content = newPane({.content = m_body, .footer = object}, this),
-                      .footer = newPane({.facts = m_links, .notices = notices, .content = m_footer}, this)});
+    framePage(*this,
+              {.header = m_header, .facts = facts, .content = m_body, .notes = notes, .footer = m_footer});
 
     const auto placeControls = [this, tools](ValueEditor &editor) {
         editor.lendControls(*tools, m_footer->formats());
@@ -346,8 +345,7 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 {
     auto *const bar = new MessageBar(this);
     bar->setObjectName(name);
-    auto *const notices = static_cast<QBoxLayout *>(m_refusal->parentWidget()->layout());
-    notices->insertWidget(notices->indexOf(m_refusal), bar);
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_refusal), bar);
     orderTabsByLayout(*this);
     return bar;
 }

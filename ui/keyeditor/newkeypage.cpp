@@ -17,11 +17,13 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/timetolivefield.h"
@@ -35,7 +37,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -145,17 +146,16 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     above->setSpacing(8);
     above->addWidget(new TargetHeader(target, this));
     above->addLayout(form);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(m_message);
-    layout->addLayout(above);
-    layout->addWidget(m_fileMessage);
-    layout->addWidget(m_value, 1);
-    layout->addWidget(m_limit);
-    layout->addStretch(0);
-    layout->addWidget(buttons);
+    auto *const content = new QWidget(this);
+    QVBoxLayout *const column = newColumn(content);
+    column->addLayout(above);
+    column->addWidget(m_value, 1);
+    column->addStretch(0);
+    framePage(*this, {.header = head,
+                      .notices = {m_message},
+                      .content = content,
+                      .notes = {m_fileMessage, m_limit},
+                      .footer = buttons});
 
     m_value->setKeySpace(keys);
     new AppCompleter(

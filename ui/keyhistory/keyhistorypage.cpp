@@ -35,6 +35,7 @@
 #include <QComboBox>
 #include <QDate>
 #include <QDateTime>
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QList>
@@ -43,7 +44,6 @@
 #include <QSignalBlocker>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <optional>
@@ -124,8 +124,6 @@ void KeyHistoryPage::buildLayout()
     m_title->setSeparator(m_key.keys().index().separator());
     m_facts->setObjectName(QStringLiteral("historyFacts"));
     m_effect->setObjectName(QStringLiteral("historyEffect"));
-    m_note->setContentsMargins(16, 4, 12, 4);
-    m_leaseEffect->setContentsMargins(m_note->contentsMargins());
     m_other->setObjectName(QStringLiteral("historyOther"));
     m_other->setAccessibleName(tr("Compared with"));
     m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -154,14 +152,13 @@ void KeyHistoryPage::buildLayout()
     m_question->setObjectName(QStringLiteral("historyQuestion"));
 
     // The notes differ from version to version. Here they move neither the diff's first line nor the slider.
-    QList<QWidget *> parts{m_view, m_note, m_leaseEffect, m_question, version, m_slider};
+    QList<QWidget *> notes{m_note, m_leaseEffect, m_question, version, m_slider};
     QWidget *footer = nullptr;
     if (files) { // nothing is restored into files, but into a cluster
         for (QWidget *const unused : QList<QWidget *>{m_effect, m_stage, m_restore})
             unused->hide();
         m_request = new NoteLine(Glyph::History, QStringLiteral("historyRequest"), this);
-        m_request->setContentsMargins(m_note->contentsMargins());
-        parts.insert(1, m_request);
+        notes.prepend(m_request);
         connect(m_request, &NoteLine::linkClicked, this,
                 [this] { Workspace::lead(this, ToWalEntry{m_log->stepOf(*chosen())->row}); });
         footer = m_recovered =
@@ -172,13 +169,8 @@ void KeyHistoryPage::buildLayout()
             buttons->parts().addWidget(part, part == m_effect);
         footer = buttons;
     }
-    auto *const content = new QWidget(this);
-    auto *const column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *const part : std::as_const(parts))
-        column->addWidget(part, part == m_view);
-    framePage(*this, {.header = m_header, .facts = facts, .content = content, .footer = footer});
+    framePage(*this,
+              {.header = m_header, .facts = facts, .content = m_view, .notes = notes, .footer = footer});
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_slider);
 }

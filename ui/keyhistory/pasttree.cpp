@@ -14,10 +14,10 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/text/format.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAbstractItemModel>
 #include <QAction>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -58,10 +58,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     new KeyColumns(tree, m_keys.store().features(), *values);
     m_browser->setWritable(false);
     m_browser->setLimitedByRights(m_place.isLimitedByRights);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_browser);
-    layout->addWidget(m_nothing);
+    framePage(*this, {.content = m_browser, .empty = m_nothing});
 
     connect(static_cast<PastStore *>(&m_keys.store()), &PastStore::compacted, this, &PastTree::compacted,
             Qt::QueuedConnection);

@@ -19,18 +19,19 @@
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemView>
 #include <QCheckBox>
+#include <QHBoxLayout>
 #include <QItemSelectionModel>
 #include <QModelIndex>
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <optional>
 #include <vector>
@@ -78,12 +79,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
                          : unchangeableText());
     buttons->parts().addWidget(promise, 1);
     buttons->parts().addWidget(m_stage);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(parts, 1);
-    layout->addWidget(buttons);
+    framePage(*this, {.header = head, .content = parts, .footer = buttons});
 
     connect(m_model, &QAbstractItemModel::dataChanged, this, &RestorePanel::countTicks);
     connect(m_model, &QAbstractItemModel::modelReset, this, &RestorePanel::countTicks);

@@ -15,6 +15,7 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
@@ -22,6 +23,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/typedrevision.h"
 
 #include <QAbstractSlider>
@@ -37,7 +39,6 @@
 #include <QShowEvent>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -103,7 +104,6 @@ void TimeTravelPage::buildLayout()
     m_number->setFixedWidth(18 * fontMetrics().horizontalAdvance(u'0'));
     if (m_present.store().features().changes)
         m_number->setToolTip(plainToolTip(revisionFieldHint()));
-    m_outdated->setContentsMargins(16, 4, 12, 4);
     QLabel *const label = plainLabel(tr("&Revision"), this);
     label->setBuddy(m_number);
     addColon(*label);
@@ -114,7 +114,7 @@ void TimeTravelPage::buildLayout()
         head->parts().addWidget(part, part == m_title);
     m_head = head;
     tintHead();
-    (new QVBoxLayout(m_left))->setContentsMargins(0, 0, 0, 0);
+    newColumn(m_left);
     auto *const sides = new QSplitter(this);
     sides->setChildrenCollapsible(false);
     sides->setSizePolicy(QSizePolicy::Preferred,
@@ -122,11 +122,11 @@ void TimeTravelPage::buildLayout()
     sides->addWidget(m_left);
     sides->addWidget(m_panel);
     sides->setSizes({4'500, 7'500});
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{head, m_back, sides, m_outdated, m_message, m_slider})
-        layout->addWidget(part, part == sides);
+    framePage(*this, {.header = head,
+                      .facts = m_back,
+                      .content = sides,
+                      .notes = {m_outdated, m_message},
+                      .footer = m_slider});
     setFirstFocus(*this, m_slider);
 }
 

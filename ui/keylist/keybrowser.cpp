@@ -31,15 +31,15 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/environmentlook.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QScopedValueRollback>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 #include <functional>
 #include <utility>
@@ -144,19 +144,15 @@ void KeyBrowser::buildLayout()
     m_head->setContentsMargins(8, 0, 8, 1);
     m_head->addWidget(m_search, 1);
     m_head->addWidget(m_layoutButtons);
-    m_column = new QVBoxLayout(this);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
-    m_column->addWidget(head);
-    m_column->addWidget(m_missing);
-    m_column->addWidget(m_status);
-    m_column->addWidget(&m_search->note());
-    m_column->addWidget(m_exact);
-    m_column->addWidget(m_load);
-    m_column->addWidget(m_stack, 3);
-    m_column->addWidget(m_bar);
+    auto *const content = new QWidget(this);
+    QVBoxLayout *const column = newColumn(content);
+    column->addWidget(m_exact);
+    column->addWidget(newPane({.content = m_stack, .footer = m_bar}, this), 3);
     if (m_hidden)
-        m_column->addWidget(m_hidden, 2);
+        column->addWidget(m_hidden, 2);
+    // updateHeads() shows either the line of the search or that of the loading.
+    QWidget *const facts = stacked({m_status, &m_search->note(), m_load}, nullptr, this);
+    framePage(*this, {.header = head, .facts = facts, .notices = {m_missing}, .content = content});
 }
 
 void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)

@@ -15,7 +15,6 @@
 class QAction;
 class QHBoxLayout;
 class QStackedWidget;
-class QVBoxLayout;
 
 namespace etcdscope {
 
@@ -183,7 +182,6 @@ private:
     ResultBar *m_bar;
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
-    QVBoxLayout *m_column = nullptr;
     Call<void> m_lookingForApp;
     QTimer m_purge;       // deleted rows are seen to go
     QByteArray m_awaited; // to be shown when it is loaded

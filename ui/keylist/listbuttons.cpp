@@ -2,10 +2,10 @@
 #include "ui/keylist/listbuttons.h"
 
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QToolButton>
 
@@ -14,9 +14,7 @@ namespace etcdscope {
 ListButtons::ListButtons(QAction &create, const QList<QAction *> &more, QWidget *parent)
     : QWidget(parent)
 {
-    auto *const row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout *const row = newRow(this, 4);
     const auto add = [this, row](const char *name, Glyph glyph) {
         auto *const button = new QToolButton(this);
         button->setObjectName(QLatin1String(name));

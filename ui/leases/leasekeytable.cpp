@@ -7,9 +7,8 @@
 #include "ui/values/linetext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/taborder.h"
-
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -38,9 +37,7 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
     m_list->setObjectName(name);
     m_list->setAccessibleName(tr("Attached keys"));
     setFirstFocus(*this, m_list);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(betweenLines(m_list));
+    newColumn(this)->addWidget(betweenLines(m_list));
 }
 
 void LeaseKeyTable::setContents(LeaseContents contents)

@@ -3,6 +3,7 @@
 
 #include "ui/log/logpanel.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QBoxLayout>
 
@@ -16,9 +17,7 @@ LogWorkspace::LogWorkspace(OperationLogModel &log, CommandSource commands, Actio
     , m_panel(new LogPanel(log, std::move(commands), actions, Qt::Vertical, this))
 {
     setObjectName(QStringLiteral("log.workspace"));
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_panel);
+    framePage(*this, {.content = m_panel});
 }
 
 QString LogWorkspace::title() const

@@ -16,11 +16,14 @@
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QFocusEvent>
 #include <QLabel>
@@ -28,7 +31,6 @@
 #include <QShowEvent>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -80,6 +82,7 @@ void ObjectCheckPage::buildLayout(QAction *back)
     makeBold(m_title);
     m_state->setObjectName(QStringLiteral("objectCheckState"));
     m_run->setObjectName(QStringLiteral("objectCheckRun"));
+    setButtonRole(*m_run, ButtonRole::Link);
     m_nothing->setObjectName(QStringLiteral("objectCheckNothing"));
     m_progress->setFixedSize(160, 8);
 
@@ -92,25 +95,18 @@ void ObjectCheckPage::buildLayout(QAction *back)
     };
     connect(&m_link.keys().preferences(), &Preferences::encryptionFileChanged, this, fitChooser);
     fitChooser();
-    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
-    tools->parts().setContentsMargins(head->parts().contentsMargins());
+    auto *const tools = new FrameRow(FrameRow::Kind::Second, this);
     tools->parts().addWidget(m_state, 1);
     tools->parts().addWidget(m_progress);
     tools->parts().addWidget(m_run);
     tools->parts().addWidget(newHeadButton(back, tools));
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(tools);
-    for (NoteLine *note : {m_gaps, m_remarks}) {
+    for (NoteLine *note : {m_gaps, m_remarks})
         note->setContentsMargins(16, 4, 12, 4);
-        layout->addWidget(note);
-    }
-    layout->addWidget(m_belowNotes);
-    layout->addWidget(m_nothing, 1);
-    layout->addWidget(m_view, 1);
+    QWidget *const report = newPane({.content = m_view, .empty = m_nothing}, this);
+    framePage(*this, {.header = head,
+                      .facts = tools,
+                      .content = stacked({m_gaps, m_remarks, m_belowNotes, report}, report, this)});
 }
 
 void ObjectCheckPage::check()

@@ -9,6 +9,7 @@
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -16,7 +17,6 @@
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <utility>
 #include <vector>
@@ -65,9 +65,7 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     m_parts->setLeastWidths(260, 480);
     m_parts->splitter().setSizes({520, 700});
     orderTabsByLayout(m_parts->splitter());
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_parts);
+    framePage(*this, {.content = m_parts});
 
     connect(m_list, &GroupedList::chosen, this,
             [this](const QByteArray &row) { m_page->setAdvice(adviceOf(row)); });

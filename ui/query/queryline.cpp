@@ -8,6 +8,7 @@
 #include "ui/text/format.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -19,7 +20,6 @@
 #include <QString>
 #include <QStringList>
 #include <QTextDocumentFragment>
-#include <QVBoxLayout>
 #include <QWidget>
 
 #include <utility>
@@ -56,9 +56,7 @@ QueryLine::QueryLine(QWidget *parent)
 {
     setObjectName(QStringLiteral("queryLine"));
     m_label->setTextFormat(Qt::RichText); // every text that goes into it is escaped
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_label);
+    newColumn(this)->addWidget(m_label);
     connect(m_label, &QLabel::linkActivated, this, [this](const QString &name) {
         if (QAction *const decrypt = name == u"decrypt" ? decryptionActionAround(*this) : nullptr)
             return decrypt->trigger();

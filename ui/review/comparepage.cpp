@@ -24,6 +24,7 @@
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QComboBox>
 #include <QFrame>
@@ -110,20 +111,16 @@ ComparePage::ComparePage(QWidget *parent)
     head->parts().addWidget(m_secret);
     connect(m_secret, &SecretButton::switched, this, &ComparePage::compare);
     head->parts().addWidget(close);
-    auto *const sides = new QHBoxLayout;
-    sides->setContentsMargins(12, 0, 12, 0);
+    auto *const content = new QWidget(this);
+    auto *const sides = new QHBoxLayout(content);
+    sides->setContentsMargins(12, 6, 12, 6);
     sides->addLayout(build(m_sides[0], QStringLiteral("compareLeft"),
                            {tr("Left cluster"), tr("Left key"), tr("Left value")}),
                      1);
     sides->addLayout(build(m_sides[1], QStringLiteral("compareRight"),
                            {tr("Right cluster"), tr("Right key"), tr("Right value")}),
                      1);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(head);
-    column->addLayout(sides, 1);
-    column->addWidget(m_message);
-    column->addWidget(buildFooter());
+    framePage(*this, {.header = head, .content = content, .notes = {m_message}, .footer = buildFooter()});
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_sides[1].key);
     for (const size_t i : {0, 1})

@@ -22,13 +22,14 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/stagekey.h"
 
+#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -36,9 +37,9 @@ namespace etcdscope {
 
 namespace {
 
-QWidget *titledRow(FrameRow::Kind kind, const QString &title, QLabel *note, const QWidgetList &tools)
+FrameRow *titledRow(const QString &title, QLabel *note, const QWidgetList &tools)
 {
-    auto *const row = new FrameRow(kind);
+    auto *const row = new FrameRow(FrameRow::Kind::Head);
     QLabel *const label = plainLabel(title, row);
     makeBold(label);
     note->setForegroundRole(QPalette::PlaceholderText);
@@ -52,14 +53,8 @@ QWidget *titledRow(FrameRow::Kind kind, const QString &title, QLabel *note, cons
 
 QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools, QWidget *text)
 {
-    auto *const pane = new QWidget;
-    auto *const column = new QVBoxLayout(pane);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(titledRow(FrameRow::Kind::Tools, title, note, tools));
-    column->addWidget(text, 1);
     text->setAccessibleName(title);
-    return pane;
+    return newPane({.header = titledRow(title, note, tools), .content = text}, nullptr);
 }
 
 } // namespace
@@ -191,16 +186,12 @@ void ResolvePage::buildLayout()
     footer->parts().addWidget(m_back);
     footer->parts().addWidget(m_stage);
     footer->parts().addWidget(m_save);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(titledRow(FrameRow::Kind::Head, tr("Resolve Conflicts"), m_key,
-                                {m_secret, m_position, m_previous, m_next}));
+    FrameRow *const head =
+        titledRow(tr("Resolve Conflicts"), m_key, {m_secret, m_position, m_previous, m_next});
     m_cause->setContentsMargins(16, 6, 12, 6);
-    column->addWidget(m_cause);
-    column->addWidget(m_message);
-    column->addWidget(m_stack, 1);
-    column->addWidget(footer);
+    framePage(
+        *this,
+        {.header = head, .facts = m_cause, .notices = {m_message}, .content = m_stack, .footer = footer});
     orderTabsByLayout(*this);
 }
 

@@ -8,8 +8,10 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QButtonGroup>
 #include <QLabel>
@@ -17,7 +19,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -53,17 +54,8 @@ ReviewPage::ReviewPage(QWidget *parent)
     }
     m_scroll->widget()->setBackgroundRole(QPalette::Base);
     m_scroll->widget()->setAutoFillBackground(true);
-    auto *const sections = new QVBoxLayout(m_scroll->widget());
-    sections->addStretch(1);
-    auto *const layout = new QVBoxLayout(this);
-    for (QVBoxLayout *const column : {sections, layout}) {
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(0);
-    }
-    layout->addWidget(head);
-    layout->addWidget(m_pager);
-    layout->addWidget(m_scroll, 1);
-    layout->addWidget(m_nothing, 1);
+    newColumn(m_scroll->widget())->addStretch(1);
+    framePage(*this, {.header = head, .facts = m_pager, .content = m_scroll, .empty = m_nothing});
 
     const QScrollBar *const bar = m_scroll->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this, [this] { m_wanted = -1; });

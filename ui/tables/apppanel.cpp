@@ -16,19 +16,20 @@
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/workspace.h"
 
 #include <QHeaderView>
 #include <QMenu>
-#include <QVBoxLayout>
 
 #include <numeric>
 
@@ -125,13 +126,10 @@ void AppPanel::buildLayout()
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_problems->setContentsMargins(16, 4, 12, 4);
     m_stagedProblems->setVisible(m_isEditable);
-    for (NoteLine *const note : {m_note, m_staged})
-        note->setContentsMargins(16, 3, 12, 3);
     m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_facts->setMinimumWidth(6 * fontMetrics().height());
     m_tables->setFixedHeight(FrameRow::heightOf(FrameRow::Kind::Second, fontMetrics()) - 1);
-    auto *const facts = new QHBoxLayout(new QWidget(this));
-    facts->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const facts = newRow(new QWidget(this), styleSpacing);
     facts->addWidget(m_facts, 1);
     facts->addWidget(m_tables);
     m_header->parts().addWidget(m_filter, 2);
@@ -139,12 +137,10 @@ void AppPanel::buildLayout()
     auto *const head = new FrameRow(FrameRow::Kind::Second, this);
     head->parts().addWidget(plainLabel(tr("Problems"), this));
     m_problemsHead = head;
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *const part :
-         QList<QWidget *>{m_header, m_view, m_message, m_note, head, m_problems, m_staged, m_stagedProblems})
-        column->addWidget(part, part == m_view ? 1 : 0);
+    QWidget *const problems = newPane({.facts = head, .content = m_problems}, this);
+    framePage(*this, {.header = m_header,
+                      .content = m_view,
+                      .notes = {m_message, m_note, problems, m_staged, m_stagedProblems}});
 }
 
 void AppPanel::lendControls()

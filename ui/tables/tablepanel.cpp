@@ -29,6 +29,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/stagedproblems.h"
@@ -38,6 +39,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QFrame>
+#include <QHBoxLayout>
 #include <QHideEvent>
 #include <QItemSelectionModel>
 #include <QLabel>
@@ -49,7 +51,6 @@
 #include <QSplitter>
 #include <QStringList>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -96,21 +97,10 @@ void TablePanel::buildLayout()
     halves->setCollapsible(0, false);
     halves->setSizes({3'000, 1'000});
     halves->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    auto *const page = new QWidget(this);
-    auto *const column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_line);
-    column->addWidget(halves, 1);
-    for (NoteLine *const note :
-         {m_indexNote, m_progress, m_staged}) { // below, so that no row moves under the pointer
-        note->setContentsMargins(16, 3, 12, 3);
-        column->addWidget(note);
-    }
-    column->addWidget(m_problems);
-    (new QVBoxLayout(this))->addWidget(m_sheets);
-    layout()->setContentsMargins(0, 0, 0, 0);
-    m_sheets->setPage(page);
+    framePage(*this, {.content = m_sheets});
+    m_sheets->setPage(newPane(
+        {.facts = m_line, .content = halves, .notes = {m_indexNote, m_progress, m_staged, m_problems}},
+        this));
 }
 
 QWidget *TablePanel::makePreview()
@@ -133,11 +123,7 @@ QWidget *TablePanel::makePreview()
     keepsRoom.setRetainSizeWhenHidden(true);
     m_value->setSizePolicy(keepsRoom);
     m_value->setMinimumHeight(listRowHeight(fontMetrics()));
-    auto *const column = new QVBoxLayout(preview);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(head);
-    column->addWidget(m_value, 1);
+    framePage(*preview, {.header = head, .content = m_value});
     connect(m_value, &CodeEditor::loaded, this, [this] {
         const DecodedValue &value = m_value->decoded().value;
         m_format->setText(value.layers.isEmpty() ? QString()

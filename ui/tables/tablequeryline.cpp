@@ -15,13 +15,12 @@
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QString>
 #include <QStringList>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -51,9 +50,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
         links->addWidget(link);
     }
     links->addStretch(1);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(this);
     column->addLayout(lineRow);
     column->addLayout(links);
 

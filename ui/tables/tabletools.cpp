@@ -9,9 +9,9 @@
 #include "ui/text/keytext.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/formatmenu.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
 
-#include <QHBoxLayout>
 #include <QList>
 
 namespace etcdscope {
@@ -35,13 +35,10 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     m_filter->setToolTip(tr("Searches names and decoded values. Conditions work as in Keys."));
     m_filter->setMinimumWidth(100);
     m_columns->setWords(tr("Columns"));
-    auto *const search = new QHBoxLayout(this);
-    search->setContentsMargins(0, 0, 0, 0);
-    search->setSpacing(4);
+    QHBoxLayout *const search = newRow(this, 4);
     search->addWidget(m_filter, 1);
     search->addWidget(m_filter->makeStar(preferences, this));
-    auto *const choices = new QHBoxLayout(m_choices);
-    choices->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const choices = newRow(m_choices, styleSpacing);
     for (QWidget *const button : {m_keyType, m_format, m_columns})
         choices->addWidget(button);
     connect(m_filter, &QueryField::queryChanged, this, [this] {

@@ -11,10 +11,12 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlistmodel.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAction>
 #include <QElapsedTimer>
@@ -25,7 +27,6 @@
 #include <QStyle>
 #include <QStyledItemDelegate>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <functional>
@@ -107,12 +108,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
                           tr("Events name folders and members, and seldom single keys."));
     buildTable(menu);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_table, m_empty, m_noMatch})
-        layout->addWidget(part, 1);
+    framePage(*this, {.header = head, .content = stacked({m_table, m_empty, m_noMatch}, nullptr, this)});
     setTabOrder(slow, m_field);
     setTabOrder(m_field, m_table);
 

@@ -6,6 +6,7 @@
 #include "ui/text/timeline/eventtext.h"
 #include "ui/timeline/logdialog.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -16,7 +17,6 @@
 #include <QFileDialog>
 #include <QFrame>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QMimeData>
 #include <QProgressBar>
@@ -89,9 +89,7 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     m_add->setDefaultAction(m_addFile);
     m_add->setAccessibleName(ActionRegistry::plainTextOf(m_addFile));
 
-    auto *const layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QHBoxLayout *const layout = newRow(this, 4);
     layout->addLayout(m_chips);
     layout->addWidget(m_progress);
     layout->addWidget(m_stop);
@@ -244,9 +242,7 @@ void LogBar::addChip(size_t index)
     remove->setToolTip(plainToolTip(remove->accessibleName()));
     connect(remove, &QToolButton::clicked, this, [this, path = file.path] { m_logs.remove(path); });
 
-    auto *const layout = new QHBoxLayout(chip);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QHBoxLayout *const layout = newRow(chip);
     layout->addWidget(open);
     layout->addWidget(remove);
     m_chips->addWidget(chip, 0, Qt::AlignVCenter);

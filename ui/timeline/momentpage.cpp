@@ -10,6 +10,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
@@ -22,7 +23,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <chrono>
@@ -63,9 +63,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     second->parts().addWidget(m_facts, 1);
 
     auto *const body = new QWidget;
-    auto *const column = new QVBoxLayout(body);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(body);
     column->addWidget(m_text);
     column->addWidget(m_whyNot);
     // The ranking scrolls by itself. With its preferred height, the page would scroll too.

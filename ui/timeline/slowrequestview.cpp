@@ -9,6 +9,7 @@
 #include "ui/timeline/loglinesdialog.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 
@@ -87,9 +88,7 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     foot->setContentsMargins(16, 6, 12, 6);
     foot->addWidget(m_note, 1);
     foot->addWidget(m_lines, 0, Qt::AlignLeft);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(this);
     layout->addWidget(m_summary);
     layout->addWidget(m_incomplete);
     layout->addWidget(m_list, 1);

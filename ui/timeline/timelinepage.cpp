@@ -16,6 +16,7 @@
 #include "ui/timeline/timelinecharts.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -31,7 +32,6 @@
 #include <QKeyEvent>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <optional>
@@ -152,12 +152,7 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_parts->splitter().setStretchFactor(1, 2);
     m_parts->splitter().setSizes({732, 488});
 
-    auto *const content = new QWidget(this);
-    auto *const column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_charts);
-    column->addWidget(m_parts, 1);
+    QWidget *const content = stacked({m_charts, m_parts}, m_parts, this);
     m_notice = new MessageBar(this);
     framePage(*this, {.header = m_head, .notices = {m_notice, m_logBar->messageBar()}, .content = content});
     m_usualState = saveState();

@@ -17,11 +17,13 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/backbutton.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/workspace.h"
@@ -40,7 +42,6 @@
 #include <QSizePolicy>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -84,11 +85,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     sides->addWidget(m_editor);
     sides->addWidget(m_sheets);
     sides->setSizes({7'000, 5'000});
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(newHead());
-    layout->addWidget(sides, 1);
+    framePage(*this, {.header = newHead(), .content = sides});
     m_sheets->setPage(newAnswerPage());
     setFirstFocus(*this, m_editor);
 
@@ -107,7 +104,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     follow();
 }
 
-QWidget *TransactionPage::newHead()
+FrameRow *TransactionPage::newHead()
 {
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     const auto addButton = [head](const QString &text, const char *name, QMenu *menu) {
@@ -158,33 +155,25 @@ QWidget *TransactionPage::newAnswerPage()
     m_run->setObjectName(QStringLiteral("txnRun"));
     setButtonRole(*m_run, ButtonRole::Main);
 
-    auto *const page = new QWidget(this);
-    auto *const layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    const auto addTitle = [&](const QWidget *part) {
-        auto *const row = new FrameRow(FrameRow::Kind::Tools, page);
+    const auto newTitle = [this](const QWidget *part) {
+        auto *const row = new FrameRow(FrameRow::Kind::Head, this);
         QLabel *const title = plainLabel(part->accessibleName(), row);
         makeBold(title);
         row->parts().addWidget(title);
-        layout->addWidget(row);
+        return row;
     };
-    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, page);
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addWidget(m_keepFormer, 1);
     buttons->parts().addWidget(m_run);
     for (QWidget *const part : QList<QWidget *>{m_words, m_responses})
         part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    addTitle(m_words);
-    layout->addWidget(m_words, 1);
-    layout->addWidget(newLine(page));
-    addTitle(m_responses);
-    layout->addWidget(m_outcome);
-    layout->addWidget(m_responses, 1);
-    m_undoNote->setContentsMargins(16, 3, 12, 3);
-    layout->addWidget(m_undoNote);
-    layout->addWidget(m_state);
-    layout->addWidget(buttons);
-    return page;
+    auto *const halves = new QWidget(this);
+    QVBoxLayout *const column = newColumn(halves);
+    column->addWidget(
+        newPane({.header = newTitle(m_words), .content = m_words, .footer = newLine(this)}, this), 1);
+    column->addWidget(
+        newPane({.header = newTitle(m_responses), .notices = {m_outcome}, .content = m_responses}, this), 1);
+    return newPane({.content = halves, .notes = {m_undoNote, m_state}, .footer = buttons}, this);
 }
 
 QMenu *TransactionPage::newCopyMenu()

@@ -18,6 +18,7 @@ class QPushButton;
 
 namespace etcdscope {
 
+class FrameRow;
 class KeySpace;
 class MessageBar;
 class RowTextView;
@@ -48,7 +49,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *newHead();
+    [[nodiscard]] FrameRow *newHead();
     [[nodiscard]] QWidget *newAnswerPage();
     [[nodiscard]] QMenu *newCopyMenu();
     void replaceText(const QString &text);

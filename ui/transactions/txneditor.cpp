@@ -9,14 +9,15 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>
 #include <QFrame>
+#include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -40,16 +41,11 @@ TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
     m_note->setContentsMargins(16, 4, 12, 4);
     m_stack->addWidget(inScrollArea(m_form, this));
     m_stack->addWidget(m_text);
-    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
+    auto *const tools = new FrameRow(FrameRow::Kind::Head, this);
     tools->parts().addLayout(
         newSegments(*m_pages, {{tr("Form"), "txnAsForm"}, {tr("Text"), "txnAsText"}}, this));
     tools->parts().addStretch(1);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(tools);
-    layout->addWidget(m_note);
-    layout->addWidget(m_stack, 1);
+    framePage(*this, {.header = tools, .facts = m_note, .content = m_stack});
     setFirstFocus(*this, m_pages->button(FormPage));
     connect(m_pages, &QButtonGroup::idClicked, this, &TxnEditor::turnTo);
     connect(m_form, &TxnForm::changed, this, &TxnEditor::changed);

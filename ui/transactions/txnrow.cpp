@@ -7,6 +7,7 @@
 #include "ui/text/storetext.h"
 #include "ui/transactions/txnform.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/typedtext.h"
@@ -14,12 +15,10 @@
 
 #include <QComboBox>
 #include <QFrame>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QLocale>
 #include <QSignalBlocker>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -56,8 +55,7 @@ TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kin
     m_fields->addStretch(0);
     m_fields->addWidget(remove);
     m_fields->setSpacing(4);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QVBoxLayout *const layout = newColumn(this, styleSpacing);
     layout->addLayout(m_fields);
     setFirstFocus(*this, m_kind);
     connect(remove, &QToolButton::clicked, this, &TxnRow::removalRequested);

@@ -24,6 +24,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -40,7 +41,6 @@
 #include <QLabel>
 #include <QPalette>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -148,9 +148,7 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
     m_names->setHeaderHidden(true);
     m_names->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_names->hide();
-    auto *const preview = new QVBoxLayout(m_previewParts);
-    preview->setContentsMargins(0, 0, 0, 0);
-    preview->setSpacing(4);
+    QVBoxLayout *const preview = newColumn(m_previewParts, 4);
     for (QWidget *const part : QList<QWidget *>{m_salvaged, m_count, m_names, m_about})
         preview->addWidget(part);
     card().add(m_previewParts);

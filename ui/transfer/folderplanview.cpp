@@ -7,13 +7,13 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listcell.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 
 #include <QCheckBox>
 #include <QStringList>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <functional>
@@ -43,9 +43,7 @@ FolderPlanView::FolderPlanView(QWidget *parent)
     m_files->setAccessibleName(tr("Files in the folder"));
     m_files->setHeaderHidden(true);
     m_deletes->setObjectName(QStringLiteral("exportDelete"));
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    QVBoxLayout *const column = newColumn(this, 4);
     for (QWidget *const part : QList<QWidget *>{m_note, m_files, m_deletes})
         column->addWidget(part);
     connect(m_deletes, &QCheckBox::toggled, m_files, &GroupedList::refresh);

@@ -5,6 +5,7 @@
 #include "ui/transfer/importtext.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/formlayout.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -26,9 +27,7 @@ ImportOptions::ImportOptions(const QString &name, QWidget *parent)
     : QWidget(parent)
 {
     setObjectName(name + QLatin1String("Options"));
-    auto *const lines = new QVBoxLayout(this);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(8);
+    QVBoxLayout *const lines = newColumn(this, 8);
     for (const auto addFields :
          {&ImportOptions::addGeneralFields, &ImportOptions::addTableFields, &ImportOptions::addCheckBoxes}) {
         auto *const line = new QHBoxLayout;

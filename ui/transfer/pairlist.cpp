@@ -8,6 +8,7 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -19,7 +20,6 @@
 #include <QSplitter>
 #include <QStyledItemDelegate>
 #include <QThreadPool>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -230,9 +230,7 @@ PairList::PairList(const QString &name, QWidget *parent)
     m_stack->setMinimumHeight(3 * fontMetrics().height());
     m_stack->addWidget(m_empty);
     m_stack->addWidget(halves);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(this);
     column->addWidget(newLine(this));
     column->addWidget(m_stack, 1);
     setFirstFocus(*this, m_table);

@@ -15,6 +15,7 @@
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -29,7 +30,6 @@
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -57,9 +57,7 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
     , m_form(new FormLayout)
     , m_note(new NoteLine(Glyph::Information, name + QLatin1String("Note"), this))
 {
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    QVBoxLayout *const column = newColumn(this, 4);
     column->addLayout(m_form);
     column->addWidget(m_note);
     column->addStretch();

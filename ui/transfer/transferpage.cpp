@@ -7,15 +7,16 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -28,7 +29,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     , m_summary(new CutLabel(m_strip))
     , m_edit(new QPushButton(tr("Edit"), m_strip))
     , m_sides(new QHBoxLayout)
-    , m_column(new QVBoxLayout(this))
+    , m_column(newColumn(new QWidget(this)))
     , m_status(makeSentences(name + QLatin1String("Status"), this))
     , m_progress(new JobBar(name + QLatin1String("Progress"), this))
 {
@@ -36,9 +37,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_message->setObjectName(name + QLatin1String("Message"));
     m_progress->setFixedHeight(4);
     m_forms->setObjectName(QStringLiteral("transferForms"));
-    auto *const forms = new QVBoxLayout(m_forms);
-    forms->setContentsMargins(0, 0, 0, 0);
-    forms->setSpacing(8);
+    QVBoxLayout *const forms = newColumn(m_forms, 8);
     forms->addLayout(m_sides);
     m_sides->setSpacing(24);
 
@@ -48,9 +47,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_edit->setAutoDefault(true);
     m_edit->hide();
     m_strip->hide();
-    auto *const strip = new QHBoxLayout(m_strip);
-    strip->setContentsMargins(0, 0, 0, 0);
-    strip->setSpacing(8);
+    QHBoxLayout *const strip = newRow(m_strip, 8);
     strip->addWidget(m_summary, 1);
     strip->addWidget(m_edit);
     auto *const both = new QVBoxLayout;
@@ -67,10 +64,8 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_card->buttons().addLayout(state, 1);
     m_stop = addButton(tr("Stop"), "Stop");
     m_stop->hide();
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
-    m_column->addWidget(m_message);
     m_column->addWidget(m_card);
+    framePage(*this, {.notices = {m_message}, .content = m_column->parentWidget()});
     connect(m_progress, &JobBar::ticked, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
     connect(m_edit, &QPushButton::clicked, this, [this] {

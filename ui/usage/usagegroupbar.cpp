@@ -12,12 +12,12 @@
 #include "ui/usage/usagenode.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -75,8 +75,7 @@ void UsageGroupBar::makeField()
     m_field->installEventFilter(this);
     m_fieldNote = new CutLabel(this);
     m_fieldNote->setObjectName(QStringLiteral("usageGroupNote"));
-    auto *const row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const row = newRow(this, styleSpacing);
     row->addWidget(m_field, 2);
     row->addWidget(m_fieldNote, 3);
     hide();

@@ -9,6 +9,7 @@
 #include "ui/usage/usagenode.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/workspace.h"
@@ -16,7 +17,6 @@
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QItemSelectionModel>
 #include <QKeySequence>
 #include <QPushButton>
@@ -33,9 +33,7 @@ UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selecti
     , m_model(model)
     , m_selection(selection)
 {
-    auto *const buttons = new QHBoxLayout(this);
-    buttons->setContentsMargins(0, 0, 0, 0);
-    buttons->setSpacing(8);
+    QHBoxLayout *const buttons = newRow(this, 8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     const auto add = [&](const char *id, const QString &text, Glyph glyph, Target target) {
         QAction *const action = registry.add(

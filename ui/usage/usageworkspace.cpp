@@ -14,13 +14,13 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
 #include <QKeyEvent>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <functional>
@@ -38,9 +38,7 @@ UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, Ac
     , m_sheets(new SheetStack(QStringLiteral("usage"), this))
 {
     setObjectName(QStringLiteral("usageWorkspace"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_sheets);
+    framePage(*this, {.content = m_sheets});
     buildActions();
     connect(m_sheets, &SheetStack::sheetLeft, this, &UsageWorkspace::focusFirst);
     connect(m_usage, &SessionUsage::surveyChanged, this, &UsageWorkspace::followSurvey);

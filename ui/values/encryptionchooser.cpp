@@ -6,13 +6,13 @@
 #include "ui/text/encryptiontext.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -46,9 +46,7 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     m_menu->addAction(tr("&Stop Decrypting"), this, [choose] { choose(false); })
         ->setObjectName(QStringLiteral("encryptionStop"));
 
-    auto *const layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QHBoxLayout *const layout = newRow(this, 8);
     layout->addWidget(label, 0, Qt::AlignRight);
     layout->addWidget(m_button);
     connect(&preferences, &Preferences::encryptionFileChanged, this, &EncryptionChooser::refresh);

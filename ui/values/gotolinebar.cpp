@@ -16,7 +16,7 @@
 namespace etcdscope {
 
 GoToLineBar::GoToLineBar(QWidget *parent)
-    : FrameRow(Kind::Tools, parent)
+    : FrameRow(Kind::Head, parent)
     , m_field(new QLineEdit(this))
 {
     setObjectName(QStringLiteral("goToLineBar"));

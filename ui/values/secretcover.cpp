@@ -6,8 +6,9 @@
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/workspace/pageframe.h"
 
-#include <QVBoxLayout>
+#include <QHBoxLayout>
 
 #include <optional>
 #include <utility>
@@ -37,7 +38,7 @@ QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding)
 SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
-    , m_tools(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_tools(new FrameRow(FrameRow::Kind::Head, this))
     , m_button(new SecretButton(name, this))
     , m_stack(new PageStack(this))
     , m_rows(new RowTextView(this))
@@ -49,11 +50,7 @@ SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
     m_button->show();
     m_stack->addWidget(editor);
     m_stack->addWidget(m_rows);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_tools);
-    layout->addWidget(m_stack, 1);
+    framePage(*this, {.header = m_tools, .content = m_stack});
     connect(m_button, &SecretButton::switched, this, &SecretCover::arrange);
     arrange();
 }

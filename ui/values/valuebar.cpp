@@ -3,18 +3,18 @@
 
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/workspace/itempage.h"
 
 #include <QButtonGroup>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QToolButton>
 
 namespace etcdscope {
 
 ValueBar::ValueBar(const QString &name, QWidget *parent)
-    : FrameRow(Kind::Tools, parent)
+    : FrameRow(Kind::Head, parent)
     , m_name(name)
     , m_choice(new QWidget(this))
     , m_format(new QWidget(this))
@@ -25,9 +25,7 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
     m_remark->setObjectName(name + QLatin1String("Remark"));
     m_encoding->setToolTip(tr("Shows the value in another format without changing it."));
 
-    auto *const row = new QHBoxLayout(m_choice);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    QHBoxLayout *const row = newRow(m_choice);
     auto *const group = new QButtonGroup(this); // one of them is checked
     for (const ValueViewer &viewer : valueViewers()) {
         QToolButton *const button = makeButton(viewer);
@@ -37,8 +35,7 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
         row->addWidget(button);
     }
     joinButtons(group->buttons());
-    auto *const format = new QHBoxLayout(m_format);
-    format->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const format = newRow(m_format, styleSpacing);
     format->addWidget(m_encoding);
     format->addWidget(m_remark, 1);
     parts().addWidget(m_choice);

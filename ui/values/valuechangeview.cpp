@@ -13,13 +13,14 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/rowtextview.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QHBoxLayout>
 #include <QList>
 #include <QSizePolicy>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -29,7 +30,7 @@ namespace etcdscope {
 ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_name(name)
-    , m_tools(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_tools(new FrameRow(FrameRow::Kind::Head, this))
     , m_title(new CutLabel(this))
     , m_secret(new SecretButton(name, this))
     , m_manner(new QButtonGroup(this))
@@ -49,11 +50,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     m_stack->addWidget(m_rows);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_stack->setMinimumHeight(3 * fontMetrics().height());
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_tools);
-    layout->addWidget(m_stack, 1);
+    framePage(*this, {.header = m_tools, .content = m_stack});
     connect(m_manner, &QButtonGroup::idClicked, this, [this](int id) {
         m_wantsValue = id == 1;
         arrange();

@@ -20,10 +20,11 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 
+#include <QHBoxLayout>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -76,22 +77,15 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_stack->addWidget(m_image);
     m_image->installEventFilter(this);
     m_image->setAcceptDrops(true);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(m_bar);
-    layout->addWidget(m_findBar);
     m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
-    layout->addWidget(m_stack, 1);
-    layout->addWidget(m_problemList);
     m_problemList->setContentsMargins(16, 2, 12, 2);
     m_problemList->setBackgroundRole(QPalette::AlternateBase);
     m_problemList->setAutoFillBackground(true);
-    layout->addWidget(m_inspector);
     m_inspector->hide();
-    m_objectNote->setContentsMargins(16, 4, 12, 4);
-    layout->addWidget(m_objectNote); // notes are below the value, so that they never move its text
-    layout->addWidget(m_noteBar);
+    framePage(*this, {.header = m_bar,
+                      .facts = m_findBar,
+                      .content = m_stack,
+                      .notes = {m_problemList, m_inspector, m_objectNote, m_noteBar}});
 
     m_commit.setSingleShot(true);
     m_commit.setInterval(commitPause);

@@ -82,6 +82,8 @@ etcdscope_room(
   keyhint.h
   keylabel.cpp
   keylabel.h
+  layouts.cpp
+  layouts.h
   linerow.cpp
   linerow.h
   listandpage.cpp

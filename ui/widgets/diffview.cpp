@@ -4,11 +4,11 @@
 #include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 
 #include <QLabel>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -29,9 +29,7 @@ DiffView::DiffView(QWidget *parent)
     m_rows->setAccessibleName(tr("Diff"));
     m_rows->setAccessibleDescription(tr("Alt+Down and Alt+Up move between changes."));
     setFirstFocus(*this, m_rows);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(this);
     auto *const head = new QHBoxLayout;
     head->setContentsMargins(16, 0, 12, 4);
     head->addWidget(m_summary, 1);

@@ -2,6 +2,7 @@
 #include "ui/widgets/filefield.h"
 
 #include "core/base/filepaths.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 
@@ -49,9 +50,7 @@ FileField::FileField(const char *objectName, const QString &accessibleName, QWid
     setObjectName(m_line->objectName() + QStringLiteral(".field"));
     setAccessibleName(accessibleName);
     setFirstFocus(*this, m_line);
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    QHBoxLayout *const layout = newRow(this, 4);
     layout->addWidget(m_line, 1);
     layout->addWidget(m_browse);
     connect(m_line, &QLineEdit::textChanged, this, &FileField::changed);

@@ -4,11 +4,11 @@
 #include "ui/widgets/announce.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QStyle>
@@ -75,9 +75,7 @@ void FindBar::buildLayout()
     find->addWidget(m_result);
     find->addWidget(m_previous);
     find->addWidget(m_next);
-    auto *const replace = new QHBoxLayout(m_replaceRow);
-    replace->setContentsMargins(0, 0, 0, 0);
-    replace->setSpacing(6);
+    QHBoxLayout *const replace = newRow(m_replaceRow, 6);
     replace->addWidget(m_replacement, 1);
     replace->addWidget(m_replace);
     replace->addWidget(m_replaceAll);
@@ -91,9 +89,7 @@ void FindBar::buildLayout()
     controls->addLayout(m_rows, 1);
     controls->addWidget(m_close, 0, Qt::AlignTop);
     m_note->setContentsMargins(16, 0, 8, 5);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(this);
     column->addLayout(controls);
     column->addWidget(m_note);
     column->addWidget(newLine(this));

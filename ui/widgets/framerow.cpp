@@ -2,16 +2,15 @@
 #include "ui/widgets/framerow.h"
 
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/wrappingrow.h"
 
 #include <QButtonGroup>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QScrollArea>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -50,8 +49,6 @@ int FrameRow::heightOf(Kind kind, const QFontMetrics &font)
         return font.height() + 10;
     case Kind::Section:
         return font.height() + 12;
-    case Kind::Tools:
-        return fieldHeight(font) + 10;
     case Kind::Actions:
         break;
     }
@@ -69,14 +66,8 @@ QWidget *newLine(QWidget *parent)
 
 QWidget *betweenLines(QWidget *view)
 {
-    auto *const whole = new QWidget(view->parentWidget());
-    auto *const layout = new QVBoxLayout(whole);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(newLine(whole));
-    layout->addWidget(view, 1);
-    layout->addWidget(newLine(whole));
-    return whole;
+    QWidget *const parent = view->parentWidget();
+    return stacked({newLine(parent), view, newLine(parent)}, view, parent);
 }
 
 void FrameRow::paintEvent(QPaintEvent *)

@@ -29,7 +29,6 @@ public:
         Head,    ///< what the page is about, and what can be done with it
         Second,  ///< below the head: facts, or the heads of columns
         Section, ///< above a part of a list
-        Tools,   ///< below these: other ways to look at the page
         Actions  ///< below the page: what can be written, with the main button last; it wraps
     };
 

@@ -5,6 +5,7 @@
 #include "core/session/signedout.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/aboutdialog.h"
 #include "ui/window/alertbutton.h"
@@ -271,8 +272,7 @@ void MainWindow::buildTabs()
     m_tabs->setDocumentMode(true);
     m_tabs->setMovable(true);
     m_tabs->setElideMode(Qt::ElideMiddle);
-    auto *const corner = new QHBoxLayout(m_corner);
-    corner->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const corner = newRow(m_corner, styleSpacing);
     corner->addWidget(m_lock);
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);

@@ -7,6 +7,7 @@
 #include "core/store/snapshotinfo.h"
 #include "ui/text/datadir/losstext.h"
 #include "ui/text/datadir/membertext.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/opentabs.h"
 
@@ -58,9 +59,7 @@ RecoveryBars::RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidge
     , m_progress(new QProgressBar(m_reading))
 {
     setObjectName(QStringLiteral("session.recovery"));
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(this);
     const SnapshotFacts &facts = files.facts();
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
     if (facts.loss)

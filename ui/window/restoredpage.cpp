@@ -2,9 +2,9 @@
 #include "ui/window/restoredpage.h"
 
 #include "ui/widgets/emptyview.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -19,9 +19,7 @@ RestoredPage::RestoredPage(const QString &name, QWidget *parent)
     m_view->setObjectName(QStringLiteral("session.restoredView"));
     m_view->setContent(tr("%1 was open when you quit").arg(name), tr("It reconnects when you show this tab."),
                        tr("Open"));
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_view);
+    framePage(*this, {.content = m_view});
     connect(m_view, &EmptyView::activated, this, &RestoredPage::requested);
 }
 

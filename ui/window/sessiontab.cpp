@@ -2,13 +2,13 @@
 #include "ui/window/sessiontab.h"
 
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/window/alertbutton.h"
 #include "ui/window/statusline.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QCoreApplication>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QToolButton>
 
@@ -76,8 +76,7 @@ TabEnd::TabEnd(QWidget *parent)
     m_close->setIconSize(QSize(12, 12));
     m_close->setAutoRaise(true);
     m_close->setFocusPolicy(Qt::NoFocus); // Ctrl+W does it
-    auto *const layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const layout = newRow(this, styleSpacing);
     layout->setSpacing(gap);
     layout->addWidget(m_alert);
     layout->addWidget(m_close);

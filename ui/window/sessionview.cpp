@@ -11,6 +11,7 @@
 #include "ui/log/operationtext.h"
 #include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
@@ -284,9 +285,7 @@ void SessionView::buildLayout()
     upper->addWidget(m_rail);
     upper->addWidget(m_frame[1]);
     upper->addLayout(middle, 1);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(this);
     layout->addWidget(new EnvironmentStripe(m_session->settings().environment, this));
     layout->addLayout(upper, 1);
     layout->addWidget(m_frame[2]);

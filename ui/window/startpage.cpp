@@ -3,6 +3,7 @@
 
 #include "ui/connections/connectionspage.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/connectcard.h"
@@ -78,9 +79,7 @@ StartPage::StartPage(QWidget *parent)
     area->setFocusPolicy(Qt::NoFocus);
     area->setWidgetResizable(true);
     area->setWidget(m_content);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(area);
+    newColumn(this)->addWidget(area);
 
     connect(m_connect, &ConnectCard::addressEntered, m_problem, &MessageBar::dismiss);
     connect(m_connect, &ConnectCard::linkEntered, m_problem, &MessageBar::dismiss);

@@ -6,6 +6,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/alertbutton.h"
 #include "ui/window/joblabel.h"
@@ -183,9 +184,7 @@ void StatusLine::addJob(const Job &job)
     bar->setAccessibleName(name->text());
     bar->setFixedSize(48, 4);
     bar->setJob(&job);
-    auto *const row = new QHBoxLayout(part);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    QHBoxLayout *const row = newRow(part, 4);
     row->addWidget(name);
     row->addWidget(bar);
     static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_note), part);

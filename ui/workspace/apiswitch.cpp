@@ -4,11 +4,11 @@
 #include "core/session/session.h"
 #include "ui/text/format.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/taborder.h"
 
 #include <QButtonGroup>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QToolButton>
 
 namespace etcdscope {
@@ -26,9 +26,7 @@ ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
 {
     setObjectName(name);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    auto *const row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    QHBoxLayout *const row = newRow(this);
     row->addStretch();
     addButtons();
     connect(&session, &Session::linkAdded, this, &ApiSwitch::addButtons);

@@ -2,13 +2,13 @@
 #include "ui/workspace/confirmationfield.h"
 
 #include "ui/text/format.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QLabel>
 #include <QLineEdit>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -21,9 +21,7 @@ ConfirmationField::ConfirmationField(const WriteTarget &target, const QString &n
     m_typed->setObjectName(name + QLatin1String("Typed"));
     m_typed->setFont(monospaceFont());
     m_ask->setBuddy(m_typed);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout *const layout = newColumn(this, 8);
     layout->addWidget(m_ask);
     layout->addWidget(m_typed);
     connect(m_typed, &QLineEdit::textChanged, this, &ConfirmationField::changed);

@@ -5,6 +5,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
@@ -22,7 +23,7 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     : m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_heading(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
-    , m_body(new QVBoxLayout(new QWidget(this)))
+    , m_body(newColumn(new QWidget(this)))
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
 {
     setObjectName(name + QLatin1String("Page"));
@@ -43,8 +44,6 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     m_buttons->parts().addStretch(1);
     m_buttons->hide();
 
-    m_body->setContentsMargins(0, 0, 0, 0);
-    m_body->setSpacing(0);
     framePage(*this,
               {.header = m_head, .facts = second, .content = m_body->parentWidget(), .footer = m_buttons});
 }

@@ -2,18 +2,17 @@
 #include "ui/workspace/pageframe.h"
 
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
-
-#include <QVBoxLayout>
+#include "ui/widgets/noteline.h"
 
 namespace etcdscope {
 
 void framePage(QWidget &page, const PageParts &parts)
 {
     Q_ASSERT(parts.content && !page.layout());
-    auto *const layout = new QVBoxLayout(&page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(&page);
+    layout->setObjectName(QStringLiteral("pageFrame"));
     const auto add = [layout](QWidget *part, int stretch) {
         if (part)
             layout->addWidget(part, stretch);
@@ -24,6 +23,11 @@ void framePage(QWidget &page, const PageParts &parts)
         add(notice, 0);
     add(parts.content, 1);
     add(parts.empty, 1);
+    for (QWidget *const note : parts.notes) {
+        if (qobject_cast<NoteLine *>(note))
+            note->setContentsMargins(16, 4, 12, 4);
+        add(note, 0);
+    }
     add(parts.footer, 0);
 }
 

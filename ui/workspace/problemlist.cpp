@@ -8,6 +8,7 @@
 #include "ui/widgets/announce.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/ignoredchecksdialog.h"
 
@@ -42,9 +43,7 @@ ProblemList::ProblemList(const QString &name, QWidget *parent)
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(2);
+    QVBoxLayout *const layout = newColumn(this, 2);
     layout->addWidget(m_summary);
     layout->addWidget(m_scroll);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
@@ -117,9 +116,7 @@ void ProblemList::present(const ProblemReport &report, Mode mode)
         return;
 
     auto *const rows = new QWidget;
-    auto *const layout = new QVBoxLayout(rows);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(rows);
     for (qsizetype i = 0; i < m_report.rows.size(); ++i)
         layout->addWidget(makeRow(i));
     if (QWidget *const old = m_scroll->takeWidget()) // one of its buttons may be the caller

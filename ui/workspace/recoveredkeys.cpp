@@ -14,6 +14,7 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentlook.h"
@@ -132,9 +133,7 @@ RecoveredKeysBar::RecoveredKeysBar(OpenTabs &openTabs, const QString &name, quin
         button->setAutoDefault(true); // Enter presses it while it has the focus
         row->addWidget(button);
     }
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(this);
     column->addWidget(m_message);
     column->addLayout(row);
     m_refresh.setInterval(std::chrono::seconds(1));

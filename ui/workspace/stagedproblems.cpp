@@ -5,9 +5,8 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/preferences/preferences.h"
+#include "ui/widgets/layouts.h"
 #include "ui/workspace/problemlist.h"
-
-#include <QVBoxLayout>
 
 #include <utility>
 #include <vector>
@@ -21,9 +20,7 @@ StagedProblems::StagedProblems(KeySpace &keys, const QString &name, QWidget *par
 {
     m_list->offerIgnoring(keys.preferences(), keys.index().separator());
     m_list->setContentsMargins(16, 6, 12, 6);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_list);
+    newColumn(this)->addWidget(m_list);
 
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &StagedProblems::start);

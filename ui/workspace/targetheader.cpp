@@ -2,11 +2,11 @@
 #include "ui/workspace/targetheader.h"
 
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/writetarget.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -31,9 +31,7 @@ TargetHeader::TargetHeader(WriteTarget &target, QWidget *parent)
     row->setSpacing(8);
     row->addWidget(badge);
     row->addWidget(address, 1);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(8);
+    QVBoxLayout *const layout = newColumn(this, 8);
     layout->addLayout(row);
     layout->addWidget(m_locked);
     connect(&target, &WriteTarget::changed, this, &TargetHeader::update);

@@ -14,7 +14,10 @@
 #include "ui/transfer/transferworkspace.h"
 #include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheet.h"
 
 #include <QAbstractScrollArea>
@@ -78,6 +81,51 @@ QString faultOf(const SessionView &view, int *lowest)
     return {};
 }
 
+bool isFramed(const QWidget &part)
+{
+    return part.layout() && part.layout()->objectName() == u"pageFrame";
+}
+
+/// Cards and sheets are forms, and the sections of a list or a review have heads of their own.
+bool isInFormOrList(const QWidget *part)
+{
+    const QByteArrayList owners{"Card", "SheetLayer", "TargetHeader", "FoundKeys", "ReviewSection"};
+    for (; part; part = part->parentWidget()) {
+        if (owners.contains(QByteArray(part->metaObject()->className()).replace("etcdscope::", "")))
+            return true;
+    }
+    return false;
+}
+
+/// Whether `strip` fills a slot of a frame, alone or in turn with others.
+bool isInSlot(QWidget &strip)
+{
+    QWidget *const holder = strip.parentWidget();
+    if (isFramed(*holder))
+        return holder->layout()->indexOf(&strip) >= 0;
+    if (!holder->parentWidget() || !isFramed(*holder->parentWidget()))
+        return false;
+    const auto *const frame = static_cast<const QBoxLayout *>(holder->parentWidget()->layout());
+    const auto rows = holder->findChildren<FrameRow *>(Qt::FindDirectChildrenOnly);
+    return frame->stretch(frame->indexOf(holder)) == 0 &&
+           std::ranges::count_if(rows, [](const FrameRow *row) { return !row->isHidden(); }) <= 1;
+}
+
+/// Names the rows and message bars of `page`, also hidden ones, that stand outside the slots of a frame.
+QStringList strayStrips(const QWidget &page)
+{
+    QStringList found;
+    if (!isFramed(page))
+        found += u"the page has no frame"_s;
+    for (QWidget *const part : page.findChildren<QWidget *>()) {
+        const bool isStrip = qobject_cast<FrameRow *>(part) || qobject_cast<MessageBar *>(part);
+        if (isStrip && !isInFormOrList(part) && !isInSlot(*part))
+            found += u"%1 %2 in %3"_s.arg(QLatin1String(part->metaObject()->className()), part->objectName(),
+                                          QLatin1String(part->parentWidget()->metaObject()->className()));
+    }
+    return found;
+}
+
 } // namespace
 
 class TestFirstRow : public QObject
@@ -115,6 +163,7 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(bool(w.view->summary().alert), 60'000);
 
         QStringList tops;
+        QStringList strays;
         for (const char *page : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
                                  "transfer", "log"}) {
             QVERIFY(w.view->showWorkspace(page));
@@ -125,8 +174,25 @@ private slots:
             QTRY_VERIFY2(faultOf(*w.view, &top).isEmpty(),
                          qPrintable(QLatin1String(page) + u": "_s + faultOf(*w.view, &top)));
             tops += u"%1 %2"_s.arg(QLatin1String(page)).arg(top);
+            for (const QString &stray : strayStrips(*w.view->workspace(page)))
+                strays += QLatin1String(page) + u": "_s + stray;
         }
+        QVERIFY2(strays.isEmpty(), qPrintable(strays.join(u'\n')));
         qInfo().noquote() << tops.join(u", ");
+    }
+
+    void aStripOutsideTheFrameIsFound()
+    {
+        QWidget page;
+        auto *const content = new QWidget;
+        QCOMPARE(strayStrips(page).size(), 1);
+        framePage(
+            page,
+            {.header = new FrameRow(FrameRow::Kind::Head), .notices = {new MessageBar}, .content = content});
+        QCOMPARE(strayStrips(page), QStringList());
+        newColumn(content)->addWidget(new FrameRow(FrameRow::Kind::Second));
+        content->layout()->addWidget(new MessageBar);
+        QCOMPARE(strayStrips(page).size(), 2);
     }
 
     void aSheetStandsOverItsPage()

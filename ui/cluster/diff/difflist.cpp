@@ -12,12 +12,12 @@
 #include "ui/text/storetext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 
 #include <QByteArrayList>
 #include <QComboBox>
 #include <QPoint>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <array>
@@ -56,9 +56,7 @@ DiffList::DiffList(MemberDiff &job, const Preferences &preferences, QWidget *par
     halves->addWidget(m_values);
     halves->setChildrenCollapsible(false);
     halves->setSizes({3'000, 2'000});
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(halves);
+    newColumn(this)->addWidget(halves);
     setFocusProxy(m_list);
     connect(m_list, &GroupedList::chosen, this, &DiffList::offerPairs);
     connect(m_pairs, &QComboBox::activated, this, &DiffList::showValues);

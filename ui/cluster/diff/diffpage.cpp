@@ -17,6 +17,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -32,7 +33,6 @@
 #include <QPushButton>
 #include <QStringList>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <memory>
@@ -97,8 +97,7 @@ void DiffPage::buildLayout(QAction *back)
         m_buttons->parts().addWidget(part);
     m_conclusions->setContentsMargins(16, 4, 12, 4);
     auto *const result = new QWidget(this);
-    m_result = new QVBoxLayout(result);
-    m_result->setContentsMargins(0, 0, 0, 0);
+    m_result = newColumn(result, styleSpacing);
     m_result->addWidget(m_conclusions);
     framePage(*this, {.header = head,
                       .facts = m_facts,

@@ -5,6 +5,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -44,9 +45,7 @@ ToolPage::ToolPage(const QString &name, QAction *back)
     m_buttons->parts().addStretch(1);
 
     auto *const content = new QWidget(this);
-    auto *const column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout *const column = newColumn(content);
     column->addLayout(m_top);
     column->addLayout(m_body, 1);
     framePage(*this, {.header = head, .notices = {m_notice}, .content = content, .footer = m_buttons});

@@ -7,9 +7,10 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/workspace/pageframe.h"
 
+#include <QHBoxLayout>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -27,11 +28,7 @@ ReplaceDiff::ReplaceDiff(char separator, QWidget *parent)
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_key, 1);
     head->parts().addWidget(m_open);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(head);
-    column->addWidget(m_change, 1);
+    framePage(*this, {.header = head, .content = m_change});
     connect(m_open, &QToolButton::clicked, this, [this] { emit openRequested(QByteArray(m_key->key())); });
     present(nullptr);
 }

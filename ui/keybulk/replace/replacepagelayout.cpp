@@ -7,9 +7,11 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 
@@ -18,7 +20,6 @@
 #include <QPushButton>
 #include <QSplitter>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -81,7 +82,7 @@ QLayout *ReplacePage::buildFields()
 
 void ReplacePage::buildLayout()
 {
-    auto *const status = new FrameRow(FrameRow::Kind::Tools, this);
+    auto *const status = new FrameRow(FrameRow::Kind::Head, this);
     status->parts().addWidget(m_summary, 1);
     status->parts().addWidget(m_showSkipped);
     status->parts().addWidget(m_stop);
@@ -91,18 +92,13 @@ void ReplacePage::buildLayout()
     buttons->parts().addWidget(m_cancel);
     buttons->parts().addWidget(m_stage);
     placeCancel(*m_cancel);
-    auto *const left = new QWidget(this);
+    auto *const fields = new QWidget(this);
+    fields->setLayout(buildFields());
+    QWidget *const lists = newPane({.header = status, .content = m_matches, .empty = m_skipped}, this);
+    QWidget *const left = newPane(
+        {.content = stacked({fields, lists}, lists, this), .notes = {m_problems}, .footer = buttons}, this);
     left->setAutoFillBackground(true);
     left->setBackgroundRole(QPalette::Window);
-    auto *const column = new QVBoxLayout(left);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addLayout(buildFields());
-    column->addWidget(status);
-    column->addWidget(m_matches, 1);
-    column->addWidget(m_skipped, 1);
-    column->addWidget(m_problems);
-    column->addWidget(buttons);
     m_skipped->hide();
     auto *const splitter = new QSplitter(this);
     splitter->setObjectName(QStringLiteral("replaceSplitter"));
@@ -110,9 +106,7 @@ void ReplacePage::buildLayout()
     splitter->addWidget(left);
     splitter->addWidget(m_diff);
     splitter->setSizes({560, 660});
-    auto *const whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->addWidget(splitter);
+    framePage(*this, {.content = splitter});
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_text);
 }

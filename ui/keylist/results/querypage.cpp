@@ -8,9 +8,9 @@
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -35,9 +35,7 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     parts->setSizes({7'500, 2'500});
     m_stack->addWidget(m_empty);
     m_stack->addWidget(parts);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_stack);
+    framePage(*this, {.content = m_stack});
     connect(m_empty, &EmptyView::activated, &search, &ConditionSearch::run);
     connect(m_preview, &ResultPreview::openRequested, m_table, &ResultTable::chooseCurrent);
     connect(m_table, &ResultTable::placeChanged, this, &QueryPage::followPlace);

@@ -15,12 +15,13 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/syntaxcolours.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QEvent>
+#include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTextBlock>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
@@ -49,11 +50,7 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     head->parts().addWidget(m_title, 1'000); // up to its maximum width
     head->parts().addWidget(m_note, 1);
     head->parts().addWidget(m_open);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addWidget(head);
-    layout->addWidget(m_text, 1);
+    framePage(*this, {.facts = head, .content = m_text});
     connect(m_open, &QPushButton::clicked, this, &ResultPreview::openRequested);
     connect(&keys.preferences(), &Preferences::changed, this,
             [this, secrets = keys.preferences().rules().secrets()]() mutable {

@@ -10,13 +10,12 @@
 #include "ui/text/format.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -62,9 +61,7 @@ FoundKeys::FoundKeys(SearchResults &names, ValueMatches &values, QWidget *parent
     m_hints->setContentsMargins(12, 6, 12, 6);
     m_hints->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    QVBoxLayout *const layout = newColumn(this);
     for (const Section &section : {m_names, m_values}) {
         layout->addWidget(section.head);
         layout->addWidget(section.list);

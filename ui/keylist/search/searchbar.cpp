@@ -16,11 +16,11 @@
 #include "ui/text/query/searchtext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QApplication>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QSignalBlocker>
@@ -78,12 +78,8 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
     m_field->installEventFilter(this);
     m_field->showFindShortcut();
     m_field->setControls(m_controls);
-    auto *const whole = new QHBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->addWidget(m_field);
-    auto *const line = new QHBoxLayout(m_controls);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(2);
+    newRow(this)->addWidget(m_field);
+    QHBoxLayout *const line = newRow(m_controls, 2);
     buildModes();
     for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu})
         line->addWidget(button);

@@ -12,12 +12,12 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace etcdscope {
@@ -57,15 +57,13 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, Write
     QPushButton *const newKey =
         buttonFor(actions.actionAt(CommandPlace::NewKeyHere), QStringLiteral("directoryNewKey"), this);
     setButtonRole(*newKey, ButtonRole::Main);
-    auto *const buttons = new QHBoxLayout(m_buttons);
-    buttons->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const buttons = newRow(m_buttons, styleSpacing);
     buttons->addWidget(
         buttonFor(actions.actionAt(CommandPlace::Delete), QStringLiteral("directoryDelete"), this));
     buttons->addWidget(buttonFor(actions.actionAt(CommandPlace::NewDirectory),
                                  QStringLiteral("directoryNewDirectory"), this));
     buttons->addWidget(newKey);
-    auto *const row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *const row = newRow(this, styleSpacing);
     row->addWidget(m_facts->label(), 1);
     row->addWidget(m_timeToLive);
     connect(m_timeToLive, &TimeToLivePanel::written, this, &DirectoryPage::read);

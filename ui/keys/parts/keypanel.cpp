@@ -68,10 +68,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     m_empty->setObjectName(QStringLiteral("panelEmpty"));
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
-    // The notices are below the page, so that they move none of its text.
-    framePage(*this, {.header = m_header,
-                      .content = m_stack,
-                      .footer = newPane({.notices = {m_kept}, .content = m_note}, this)});
+    framePage(*this, {.header = m_header, .content = m_stack, .notes = {m_kept, m_note}});
     m_kept->setObjectName(QStringLiteral("keptNote"));
     m_note->setObjectName(QStringLiteral("bulkNote"));
     m_noteTime.setSingleShot(true);

@@ -19,13 +19,14 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <optional>
@@ -126,7 +127,6 @@ void ManifestPreview::buildLayout()
     m_nothing->setAutoFillBackground(true);
     m_nothing->setMinimumHeight(12 *
                                 fontMetrics().height()); // its layout expects longer lines than it allows
-    m_advice->setContentsMargins(16, 4, 12, 4);
     m_dropped->setForegroundRole(QPalette::PlaceholderText);
     m_dropped->setContentsMargins(16, 6, 12, 6);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
@@ -141,11 +141,9 @@ void ManifestPreview::buildLayout()
     second->parts().addWidget(m_facts, 1);
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_nothingArea);
-    auto *const column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *const part : QList<QWidget *>{head, second, m_stack, newLine(this), m_advice, m_dropped})
-        column->addWidget(part, part == m_stack ? 1 : 0);
+    framePage(
+        *this,
+        {.header = head, .facts = second, .content = m_stack, .notes = {newLine(this), m_advice, m_dropped}});
 }
 
 void ManifestPreview::setFile(const SharedPlan &plan, const QBitArray &ticked)

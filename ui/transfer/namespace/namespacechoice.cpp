@@ -68,8 +68,9 @@ NamespaceChoice::NamespaceChoice(NamespaceReader &reader, bool isLive, MessageBa
 
 void NamespaceChoice::buildSourceRow()
 {
-    auto *const row = new FrameRow(FrameRow::Kind::Tools, m_page);
+    auto *const row = new FrameRow(FrameRow::Kind::Head, m_page);
     m_sourceRow = row;
+    row->parts().setSpacing(8);
     m_prefixLabel = addLabelledField(*row, tr("&Prefix"), m_prefix, "namespacePrefix");
     m_prefix->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_prefix->setMinimumContentsLength(16);

@@ -15,6 +15,7 @@ class QWidget;
 namespace etcdscope {
 
 class CutLabel;
+class FrameRow;
 class MessageBar;
 class NamespaceReader;
 
@@ -29,9 +30,9 @@ public:
     NamespaceChoice(NamespaceReader &reader, bool isLive, MessageBar &message, QWidget *page);
 
     /// The prefix and the revision. A snapshot with one cluster needs neither, so the row hides itself there.
-    [[nodiscard]] QWidget *sourceRow() const { return m_sourceRow; }
+    [[nodiscard]] FrameRow *sourceRow() const { return m_sourceRow; }
     /// The namespace, what has become of it, and the count.
-    [[nodiscard]] QWidget *nameRow() const { return m_nameRow; }
+    [[nodiscard]] FrameRow *nameRow() const { return m_nameRow; }
     [[nodiscard]] QWidget *firstField() const;
 
     /// As clustersOf() returns them.
@@ -53,8 +54,8 @@ private:
     const bool m_isLive;
     MessageBar &m_message;
     QWidget *m_page;
-    QWidget *m_sourceRow = nullptr;
-    QWidget *m_nameRow = nullptr;
+    FrameRow *m_sourceRow = nullptr;
+    FrameRow *m_nameRow = nullptr;
     CutLabel *m_hint = nullptr;
     QLabel *m_prefixLabel = nullptr;
     QComboBox *m_prefix;

@@ -22,6 +22,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -107,22 +108,17 @@ void NamespacePage::buildLayout()
     m_lists->addWidget(m_list);
     (new QVBoxLayout(m_encryptionRow))->addWidget(m_encryption);
     m_encryptionRow->layout()->setContentsMargins(16, 6, 8, 0);
-    const auto stack = [](QWidget *owner, const QList<QWidget *> &parts, const QWidget *stretched) {
-        auto *const column = new QVBoxLayout(owner);
-        column->setContentsMargins(0, 0, 0, 0);
-        column->setSpacing(0);
-        for (QWidget *const part : parts)
-            column->addWidget(part, part == stretched ? 1 : 0);
-    };
-    auto *const left = new QWidget(this);
-    stack(left, {m_choice->nameRow(), m_lists}, m_lists);
+    QWidget *const left = newPane({.header = m_choice->nameRow(), .content = m_lists}, this);
     m_sides->setChildrenCollapsible(false);
     m_sides->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // or it could not become narrow
     m_sides->addWidget(left);
     m_sides->addWidget(m_preview);
     m_sides->setSizes({5'100, 4'900});
-    stack(this, {m_message, m_encryptionRow, m_choice->sourceRow(), m_sides, newLine(this), m_saveBar},
-          m_sides);
+    framePage(*this, {.facts = m_encryptionRow,
+                      .notices = {m_message},
+                      .content = newPane({.header = m_choice->sourceRow(), .content = m_sides}, this),
+                      .notes = {newLine(this)},
+                      .footer = m_saveBar});
     setFirstFocus(*this, m_choice->firstField());
 }
 
