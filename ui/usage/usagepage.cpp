@@ -192,13 +192,7 @@ void UsagePage::showNotice(MessageBar &bar, const Notice &notice)
     if (!bar.isHidden() && bar.severity() == notice.severity && bar.property("identity") == identity) {
         // Only a figure has changed. As a new message it would come to the front, and be read aloud, each
         // second.
-        if (const QString former = bar.text(); former != notice.text) {
-            auto *const label = bar.findChild<QLabel *>(QStringLiteral("messageText"));
-            label->setText(notice.text);
-            bar.setAccessibleName(bar.accessibleName().replace(former, notice.text));
-            label->setAccessibleName(bar.accessibleName());
-        }
-        return;
+        return bar.updateText(notice.text);
     }
     bar.setProperty("identity", identity);
     bar.showMessage(notice.severity, notice.text, notice.details);

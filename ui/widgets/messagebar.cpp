@@ -212,18 +212,23 @@ void MessageBar::showMessage(Severity severity, const QString &text, const QStri
         m_serial = ++lastSerial;
     m_isQuestion = false;
     m_severity = severity;
-    m_text->setText(text);
+    updateText(text);
     setToolTip(plainToolTip(details));
-    setAccessibleName(severity == Severity::Critical  ? tr("Error: %1").arg(text)
-                      : severity == Severity::Warning ? tr("Warning: %1").arg(text)
-                                                      : tr("Information: %1").arg(text));
-    m_text->setAccessibleName(accessibleName());
     setAccessibleDescription(details);
     updateLook();
     show();
     if (m_queue)
         m_queue->add(this);
     announce(*this, accessibleName());
+}
+
+void MessageBar::updateText(const QString &text)
+{
+    m_text->setText(text);
+    setAccessibleName(m_severity == Severity::Critical  ? tr("Error: %1").arg(text)
+                      : m_severity == Severity::Warning ? tr("Warning: %1").arg(text)
+                                                        : tr("Information: %1").arg(text));
+    m_text->setAccessibleName(accessibleName());
 }
 
 QPushButton *MessageBar::addButton(const QString &text, const QString &objectName)

@@ -38,6 +38,10 @@ public:
     /// shown in the tooltip.
     void showMessage(Severity severity, const QString &text, const QString &details = {});
 
+    /// Changes the text of the current message, for example a figure in it. The message keeps its buttons and
+    /// its turn, and is not announced again.
+    void updateText(const QString &text);
+
     /// Adds a button to the current message, after the others. The bar owns the button. Connect to its
     /// clicked().
     QPushButton *addButton(const QString &text, const QString &objectName);

@@ -54,6 +54,17 @@ private slots:
         QCOMPARE(accessible->text(QAccessible::Description), QStringLiteral("code 8"));
     }
 
+    void anUpdatedTextKeepsTheButtons()
+    {
+        m_bar->showMessage(Severity::Warning, QStringLiteral("90 % full"));
+        const QPushButton *const button =
+            m_bar->addButton(QStringLiteral("Compact"), QStringLiteral("compact"));
+        m_bar->updateText(QStringLiteral("91 % full"));
+        QCOMPARE(m_bar->text(), QStringLiteral("91 % full"));
+        QCOMPARE(m_bar->accessibleName(), QStringLiteral("Warning: 91 % full"));
+        QVERIFY(button->isVisible());
+    }
+
     void buttonsBelongToTheirMessage()
     {
         m_bar->showMessage(Severity::Note, QStringLiteral("one"));
