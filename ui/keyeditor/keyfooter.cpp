@@ -133,6 +133,7 @@ void KeyFooter::updateStatus()
 void KeyFooter::resizeEvent(QResizeEvent *event)
 {
     FrameRow::resizeEvent(event);
+    updateNote();
     m_statusUpdate.start();
 }
 
@@ -162,7 +163,9 @@ void KeyFooter::updateNote()
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
-    parts().setStretch(1, m_note->text().isEmpty() ? 1 : 2); // the format yields to the note, not the status
+    // The format yields to the note and to a narrow pane, and the status does not.
+    const bool isNarrow = width() < 36 * fontMetrics().height();
+    parts().setStretch(1, isNarrow ? 4 : m_note->text().isEmpty() ? 1 : 2);
     update();
 }
 
