@@ -59,7 +59,7 @@ RecoveryBars::RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidge
     , m_progress(new QProgressBar(m_reading))
 {
     setObjectName(QStringLiteral("session.recovery"));
-    QVBoxLayout *const column = newColumn(this);
+    newColumn(this);
     const SnapshotFacts &facts = files.facts();
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
     if (facts.loss)
