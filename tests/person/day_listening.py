@@ -31,8 +31,9 @@ def hear_key_value_and_conflict(me):
         orca.says("*Warning: Another client changed this key at *")
         me.presses("ctrl+s")
         orca.says("Back*", "*Conflict 1 of 1*18080*9090*")
-        for words in ("Overwrite Theirs*", "Discard My Edit*"):
-            me.presses("shift+Tab")
+        me.clicks("Result", "text")
+        for key, words in (("Escape", "Overwrite Theirs*"), ("shift+Tab", "Discard My Edit*")):
+            me.presses(key)
             orca.says(words)
         me.clicks("Discard My Edit")
         orca.says("*Your edit was discarded.*")

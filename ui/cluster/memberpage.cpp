@@ -4,7 +4,6 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
@@ -22,7 +21,7 @@
 namespace etcdscope {
 
 MemberPage::MemberPage(const ClusterActions &actions)
-    : ItemPage(QStringLiteral("memberDetails"), actions.showBoard, actions.ofMember())
+    : ItemPage(QStringLiteral("memberDetails"), nullptr, actions.ofMember())
     , m_note(new NoteLine(Glyph::Information, QStringLiteral("memberStart"), this))
     , m_command(new QPlainTextEdit(this))
 {
@@ -36,10 +35,7 @@ MemberPage::MemberPage(const ClusterActions &actions)
     m_table->setObjectName(QStringLiteral("memberFigures"));
     m_table->setAccessibleName(tr("Metrics"));
     heading().setAccessibleName(tr("Member"));
-    // Back comes first, as on the other pages that take the place of the board.
-    QHBoxLayout &head = static_cast<FrameRow *>(heading().parentWidget())->parts();
-    head.setContentsMargins(8, 0, 8, 1);
-    head.insertItem(0, head.takeAt(1));
+    addBackButton(actions.showBoard);
     m_note->setContentsMargins(16, 6, 12, 6);
     m_command->setObjectName(QStringLiteral("memberCommand"));
     m_command->setAccessibleName(tr("Command"));

@@ -22,7 +22,7 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/itempage.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QFocusEvent>
@@ -87,6 +87,8 @@ void ObjectCheckPage::buildLayout(QAction *back)
     m_progress->setFixedSize(160, 8);
 
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().addWidget(newBackButton(back, head));
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_chooser);
     const auto fitChooser = [this, head] { // it has further lines while a file cannot be used
@@ -99,7 +101,6 @@ void ObjectCheckPage::buildLayout(QAction *back)
     tools->parts().addWidget(m_state, 1);
     tools->parts().addWidget(m_progress);
     tools->parts().addWidget(m_run);
-    tools->parts().addWidget(newHeadButton(back, tools));
 
     for (NoteLine *note : {m_gaps, m_remarks})
         note->setContentsMargins(16, 4, 12, 4);

@@ -21,6 +21,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/stagekey.h"
@@ -30,6 +31,7 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -170,7 +172,10 @@ void ResolvePage::buildLayout()
         tr("Previous"), "resolvePrevious", [this] { goTo(m_current - 1); }, Qt::SHIFT | Qt::Key_F7);
     m_next = newButton(
         tr("Next"), "resolveNext", [this] { goTo(m_current + 1); }, Qt::Key_F7);
-    m_back = newButton(tr("Back"), "resolveBack", [this] { emit left(); });
+    m_back = newBackButton("resolveBack", tr("Back to Value"), this);
+    connect(m_back, &QToolButton::clicked, this, &ResolvePage::left);
+    m_overwrite =
+        newButton(tr("Overwrite Theirs…"), "resolveOverwrite", [this] { emit overwriteRequested(); });
     m_stage = newButton(tr("Stage"), "resolveStage", [this] { finish(true); });
     m_save = newButton(tr("Save…"), "resolveSave", [this] { finish(false); });
     setButtonRole(*m_save, ButtonRole::Main);
@@ -180,14 +185,14 @@ void ResolvePage::buildLayout()
     auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
     footer->parts().addWidget(
         newButton(tr("Discard My Edit"), "resolveDiscard", [this] { emit discardRequested(); }));
-    footer->parts().addWidget(
-        newButton(tr("Overwrite Theirs…"), "resolveOverwrite", [this] { emit overwriteRequested(); }));
+    footer->parts().addWidget(m_overwrite);
     footer->parts().addWidget(m_status, 1);
-    footer->parts().addWidget(m_back);
     footer->parts().addWidget(m_stage);
     footer->parts().addWidget(m_save);
     FrameRow *const head =
         titledRow(tr("Resolve Conflicts"), m_key, {m_secret, m_position, m_previous, m_next});
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().insertWidget(0, m_back);
     m_cause->setContentsMargins(16, 6, 12, 6);
     framePage(
         *this,
@@ -415,7 +420,7 @@ bool ResolvePage::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
         return false;
-    m_back->setFocus(Qt::TabFocusReason);
+    (m_save->isEnabled() ? m_save : m_overwrite)->setFocus(Qt::TabFocusReason);
     return true;
 }
 

@@ -16,6 +16,7 @@
 class QLabel;
 class QPushButton;
 class QStackedWidget;
+class QToolButton;
 
 namespace etcdscope {
 
@@ -111,7 +112,8 @@ private:
     std::array<QPushButton *, 4> m_choices{}; // by Resolution::Choice
     QPushButton *m_previous = nullptr;
     QPushButton *m_next = nullptr;
-    QPushButton *m_back = nullptr;
+    QToolButton *m_back = nullptr;
+    QPushButton *m_overwrite = nullptr;
     QPushButton *m_stage = nullptr;
     QPushButton *m_save = nullptr;
 };

@@ -23,11 +23,11 @@
 #include "ui/usage/usagetable.h"
 #include "ui/usage/usagetreemap.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
@@ -43,6 +43,7 @@
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStringList>
+#include <QToolButton>
 
 #include <algorithm>
 #include <initializer_list>
@@ -186,15 +187,14 @@ QWidget *UsageBreakdown::Private::makeMapPane()
     m_map = new UsageTreemap(*model, *table->selectionModel(), &q);
 
     auto *const trail = new FrameRow(FrameRow::Kind::Second, &q);
-    auto *const back = new QPushButton(UsageBreakdown::tr("Back"), trail);
-    back->setObjectName(QStringLiteral("usageMapBack"));
-    setButtonRole(*back, ButtonRole::Link);
+    QToolButton *const back = newBackButton("usageMapBack", {}, trail);
+    trail->parts().setContentsMargins(8, 0, 8, 1);
     auto *const folder = new CutLabel(trail);
     folder->setObjectName(QStringLiteral("usageMapTitle"));
     trail->parts().addWidget(back);
     trail->parts().addWidget(folder, 1);
     trail->hide();
-    connect(back, &QPushButton::clicked, m_map, [map = m_map] {
+    connect(back, &QToolButton::clicked, m_map, [map = m_map] {
         map->setFocus(Qt::OtherFocusReason);
         map->goBack();
     });
@@ -202,7 +202,7 @@ QWidget *UsageBreakdown::Private::makeMapPane()
         folder->setText(usageRowName(*map->folder().row));
         trail->setVisible(map->canGoBack());
     });
-    m_mapPane = newPane({.facts = head, .content = m_map, .footer = trail}, &q);
+    m_mapPane = newPane({.header = trail, .facts = head, .content = m_map}, &q);
     return m_mapPane;
 }
 

@@ -8,6 +8,7 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QAction>
@@ -36,7 +37,8 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
 
     m_head->parts().setContentsMargins(12, 0, 8, 1); // the label has a margin of its own
     m_head->parts().addWidget(m_heading, 1);
-    m_head->parts().addWidget(newHeadButton(shown, this));
+    if (shown)
+        m_head->parts().addWidget(newHeadButton(shown, this));
     m_head->parts().addWidget(
         newMoreButton(name + QLatin1String("PageMore"), tr("More actions for the selection"), more, this));
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
@@ -48,10 +50,16 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
               {.header = m_head, .facts = second, .content = m_body->parentWidget(), .footer = m_buttons});
 }
 
+void ItemPage::addBackButton(QAction *action)
+{
+    m_head->parts().setContentsMargins(8, 0, 8, 1);
+    m_head->parts().insertWidget(0, newBackButton(action, this));
+}
+
 QToolButton *ItemPage::addHeadButton(QAction *action)
 {
     QToolButton *const button = newHeadButton(action, this);
-    m_head->parts().insertWidget(1, button);
+    m_head->parts().insertWidget(m_head->parts().indexOf(m_heading) + 1, button);
     return button;
 }
 

@@ -23,13 +23,15 @@ class ItemPage : public QWidget
     Q_DISABLE_COPY_MOVE(ItemPage)
 
 protected:
-    /// The object names of its parts begin with `name`. `shown` has a button in the head, and `more` are in
-    /// its menu.
+    /// The object names of its parts begin with `name`. `shown`, if given, has a button in the head, and
+    /// `more` are in its menu.
     ItemPage(const QString &name, QAction *shown, const QList<QAction *> &more);
 
     [[nodiscard]] KeyLabel &heading() const { return *m_heading; }
     [[nodiscard]] FactsLabel &facts() const { return *m_facts; }
     [[nodiscard]] QVBoxLayout &body() const { return *m_body; }
+    /// See newBackButton().
+    void addBackButton(QAction *action);
     /// Adds a button to the head, before the others.
     QToolButton *addHeadButton(QAction *action);
     /// Adds a button at the bottom, after the others.

@@ -1,23 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/results/backtoresults.h"
 
-#include "ui/widgets/flatstyle.h"
+#include "ui/workspace/backbutton.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
+#include <QToolButton>
 
 namespace etcdscope {
 
 BackToResults::BackToResults(QWidget *parent)
     : FrameRow(Kind::Second, parent)
 {
-    auto *const back = new QPushButton(tr("Back to Results"), this);
-    back->setObjectName(QStringLiteral("resultBack"));
-    back->setAutoDefault(false);
-    setButtonRole(*back, ButtonRole::Link);
+    QToolButton *const back = newBackButton("resultBack", tr("Back to Results"), this);
+    parts().setContentsMargins(8, 0, 8, 1);
     parts().addWidget(back);
     parts().addStretch(1);
-    connect(back, &QPushButton::clicked, this, &BackToResults::clicked);
+    connect(back, &QToolButton::clicked, this, &BackToResults::clicked);
     setFocusProxy(back);
     hide();
 }
