@@ -317,10 +317,8 @@ void Application::askLink(const QString &text)
     SessionSettings settings;
     settings.endpoints = link->endpoints;
     const auto production = m_profiles->productionAt(settings);
-    auto *const prompt =
-        new LinkPrompt(*link, production ? profileTitle(*production) : QString(), m_window.get());
-    connect(prompt, &LinkPrompt::confirmed, this, [this, link = *link] { openLink(link); });
-    prompt->open();
+    LinkPrompt::show(*m_window, *link, production ? profileTitle(*production) : QString(),
+                     [this, link = *link] { openLink(link); });
 }
 
 void Application::openLink(const EtcdLink &link)

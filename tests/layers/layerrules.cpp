@@ -265,12 +265,12 @@ const QList<Forbidden> &forbiddenInWindows()
              QStringLiteral(R"(\bnew\s+QLabel\s*\(\s*+(?!%1|\w+\s*\)|\w+->parentWidget\(\)\s*\)))")
                  .arg(constant)),
          QStringLiteral("a label with a text comes from plainLabel()")},
-        {QRegularExpression(QStringLiteral(R"(\bsetInformativeText\s*\(\s*+(?!%1))").arg(constant)),
-         QStringLiteral("the texts of a question are set by setPlainText()")},
         {QRegularExpression(QStringLiteral(R"(\A(?=.*\bnew\s+FrameRow\s*\(\s*FrameRow::Kind::Head\b))"
                                            R"(.*\b(?:new\s+QVBoxLayout|newColumn)\s*\(\s*this\b)"),
                             QRegularExpression::DotMatchesEverythingOption),
          QStringLiteral("a page with a header is laid out by framePage()")},
+        {QRegularExpression(QStringLiteral(R"(\bQMessageBox\b|\bQInputDialog\b)")),
+         QStringLiteral("a question is shown by ask()")},
     };
     return list;
 }

@@ -57,7 +57,7 @@ Files cleanTree()
          QStringLiteral("#include \"ui/keys/v.h\"\nvoid f() { a->setToolTip(tr(\"x\", \"y\")); "
                         "a->setToolTip(plainToolTip(b)); a->setToolTip(0, plainToolTip(b)); "
                         "a->setToolTip({}); a->setToolTip(b->toolTip()); new QLabel(this); "
-                        "new QLabel(tr(\"x\"), this); a->setInformativeText(tr(\"x\")); }\n")},
+                        "new QLabel(tr(\"x\"), this); }\n")},
         {QStringLiteral("app/main.cpp"),
          QStringLiteral("#include \"ui/window/m.h\"\n#include \"core/net/b.h\"\n")},
     };
@@ -178,9 +178,10 @@ void TestLayers::breachIsFound_data()
     row("tooltip of a model", "ui/keys/v.h", "case Qt::ToolTipRole: return name;", tooltip);
     row("tooltip at once", "ui/keys/v.h", "QToolTip::showText(place, name);", tooltip);
     row("label", "ui/keys/v.h", "new QLabel(name, this);", "plainLabel()");
-    row("question", "ui/keys/v.h", "box->setInformativeText(name);", "setPlainText()");
     row("page with its own column", "ui/keys/v.h",
         "newColumn(this)->addWidget(new FrameRow(FrameRow::Kind::Head, this));", "framePage()");
+    row("message box", "ui/keys/v.h", "new QMessageBox(this);", "ask()");
+    row("input dialog", "app/main.cpp", "QInputDialog::getText(this, a, b);", "ask()");
     row("core links GUI", "core/net/CMakeLists.txt", "target_link_libraries(etcdscope_net PRIVATE Qt6::Gui)",
         "core does not link Qt6::Gui");
     row("links backwards", "core/base/CMakeLists.txt",

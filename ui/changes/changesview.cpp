@@ -21,6 +21,7 @@
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/stagedproblems.h"
@@ -311,15 +312,12 @@ void ChangesView::discardAll()
 void ChangesView::askToForget()
 {
     m_stack->setCurrentWidget(m_sides);
-    MessageBar &message = m_sheets->message();
-    message.showMessage(Severity::Warning, tr("Clear the change history and its previous values from this "
-                                              "computer? These changes can no longer be undone."));
-    message.markAsQuestion();
-    connect(message.addButton(tr("Clear History"), QStringLiteral("journalForget")), &QPushButton::clicked,
-            this, [this] {
-                m_keys.journal().clear();
-                m_sheets->message().dismiss();
-            });
+    ask(*this,
+        {.name = "journalQuestion",
+         .title = tr("Clear the change history?"),
+         .text =
+             tr("Its previous values are deleted from this computer. These changes can no longer be undone."),
+         .answers = {{tr("Clear History"), "journalForget", [this] { m_keys.journal().clear(); }}}});
 }
 
 int ChangesView::unsavedCount() const

@@ -11,11 +11,10 @@
 #include "ui/connections/testdialog.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
+#include "ui/workspace/question.h"
 
 #include <QDir>
-#include <QMessageBox>
 #include <QPointer>
-#include <QPushButton>
 #include <QWidget>
 
 #include <array>
@@ -115,26 +114,19 @@ void Connections::askAboutSudo(const ProfileImport &read, QWidget *window,
     QStringList paths = profile.tls.files();
     for (QString &path : paths)
         path = visibleText(path).left(200);
-    auto *box = new QMessageBox(
-        QMessageBox::Question, tr("Read Files with sudo"),
-        tr("Run “sudo -n cat” on %1 to read these files? They stay in memory.", "an SSH server")
-                .arg(profile.tunnel.host) +
-            QLatin1String("\n\n") + paths.join(u'\n'),
-        QMessageBox::Cancel, window);
-    box->setObjectName(QStringLiteral("sudo"));
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    const auto offer = [&](const QString &text, const char *name, QMessageBox::ButtonRole role,
-                           bool usesSudo) {
+    const auto choice = [&](bool usesSudo) {
         Profile chosen = profile;
         chosen.tls.usesSudo = usesSudo;
-        connect(named(box->addButton(text, role), name, text), &QPushButton::clicked, box,
-                [chosen, proceed] { proceed(chosen); });
+        return [chosen, proceed] { proceed(chosen); };
     };
-    offer(tr("&Use sudo"), "sudo.use", QMessageBox::YesRole, true);
-    offer(tr("&Without sudo"), "sudo.without", QMessageBox::NoRole, false);
-    box->setDefaultButton(QMessageBox::Cancel); // a second Enter is no consent
-    box->open();
+    etcdscope::ask(
+        *window,
+        {.name = "sudo",
+         .title = tr("Run “sudo -n cat” on %1 to read these files? They stay in memory.", "an SSH server")
+                      .arg(profile.tunnel.host),
+         .text = paths.join(u'\n'),
+         .answers = {{tr("&Without sudo"), "sudo.without", choice(false), ButtonRole::Ordinary},
+                     {tr("&Use sudo"), "sudo.use", choice(true), ButtonRole::Main}}});
 }
 
 void Connections::prepareQuietly(const Profile &profile,

@@ -8,18 +8,16 @@
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/savepath.h"
 
 #include <QDir>
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QStackedWidget>
 
@@ -307,21 +305,12 @@ void ConnectionsPage::openSelected()
 void ConnectionsPage::confirmDiscard()
 {
     const QModelIndex row = m_tree->currentIndex().siblingAtColumn(0);
-    auto *box =
-        new QMessageBox(QMessageBox::Question, tr("Discard Unsaved Work"), {}, QMessageBox::NoButton, this);
-    box->setObjectName(QStringLiteral("connections.discardQuestion"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    setPlainText(*box, tr("Discard the unsaved work for %1?").arg(row.data().toString()),
-                 m_model->statusAt(row).work.join(u'\n') + QLatin1String("\n\n") +
-                     tr("The cluster is not changed. This cannot be undone."));
-    QPushButton *go = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    setButtonRole(*go, ButtonRole::Danger);
-    go->setObjectName(QStringLiteral("connections.discard"));
-    QPushButton *stay = box->addButton(QMessageBox::Cancel);
-    box->setDefaultButton(stay);
-    box->setEscapeButton(stay);
-    connect(go, &QPushButton::clicked, this, [this, id = m_model->idAt(row)] { emit workDiscarded(id); });
-    box->open();
+    ask(*this, {.name = "connections.discardQuestion",
+                .title = tr("Discard the unsaved work for %1?").arg(row.data().toString()),
+                .text = m_model->statusAt(row).work.join(u'\n') + QLatin1String("\n\n") +
+                        tr("The cluster is not changed. This cannot be undone."),
+                .answers = {{tr("&Discard"), "connections.discard",
+                             [this, id = m_model->idAt(row)] { emit workDiscarded(id); }}}});
 }
 
 void ConnectionsPage::createFolder()
@@ -352,20 +341,12 @@ void ConnectionsPage::confirmRemoval()
     } else {
         question = tr("Delete all selected items?");
     }
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Delete"), {}, QMessageBox::NoButton, this);
-    box->setObjectName(QStringLiteral("connections.question"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    setPlainText(
-        *box, question,
-        tr("The clusters are not changed. You can undo this until you delete something else or quit."));
-    QPushButton *go = box->addButton(tr("&Delete"), QMessageBox::DestructiveRole);
-    setButtonRole(*go, ButtonRole::Danger);
-    go->setObjectName(QStringLiteral("connections.delete"));
-    QPushButton *stay = box->addButton(QMessageBox::Cancel);
-    box->setDefaultButton(stay);
-    box->setEscapeButton(stay);
-    connect(go, &QPushButton::clicked, this, &ConnectionsPage::remove);
-    box->open();
+    ask(*this,
+        {.name = "connections.question",
+         .title = question,
+         .text =
+             tr("The clusters are not changed. You can undo this until you delete something else or quit."),
+         .answers = {{tr("&Delete"), "connections.delete", [this] { remove(); }}}});
 }
 
 void ConnectionsPage::remove()

@@ -15,11 +15,11 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/question.h"
 
 #include <QBoxLayout>
 #include <QLabel>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
@@ -252,20 +252,11 @@ void ProfileForm::reject()
         QDialog::reject();
         return;
     }
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Unsaved changes"),
-                                m_purpose == Purpose::New ? tr("Discard this new connection?")
-                                                          : tr("Discard your changes to this connection?"),
-                                QMessageBox::NoButton, this);
-    box->setObjectName(QStringLiteral("form.unsaved"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *discard = box->addButton(tr("&Discard"), QMessageBox::DestructiveRole);
-    discard->setObjectName(QStringLiteral("form.discard"));
-    QPushButton *keep = box->addButton(tr("&Keep Editing"), QMessageBox::RejectRole);
-    keep->setObjectName(QStringLiteral("form.keepEditing"));
-    box->setDefaultButton(keep);
-    box->setEscapeButton(keep);
-    connect(discard, &QPushButton::clicked, this, &ProfileForm::closeWithoutAsking);
-    box->open();
+    ask(*this, {.name = "form.unsaved",
+                .title = m_purpose == Purpose::New ? tr("Discard this new connection?")
+                                                   : tr("Discard your changes to this connection?"),
+                .answers = {{tr("&Discard"), "form.discard", [this] { closeWithoutAsking(); }}},
+                .cancel = {tr("&Keep Editing"), "form.keepEditing"}});
 }
 
 void ProfileForm::present(const Profile &profile)

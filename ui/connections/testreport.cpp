@@ -6,12 +6,10 @@
 #include "core/net/unixendpoint.h"
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
-#include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 
 #include <QCoreApplication>
 #include <QLocale>
-#include <QMessageBox>
-#include <QPushButton>
 
 namespace etcdscope {
 
@@ -104,34 +102,28 @@ void showServerCertificate(const ConnectionTest &test, const ConnectionTest::End
     const ConnectionTest::StageResult &stage = result.stage(ConnectionTest::Stage::Tls);
     const QSslCertificate &certificate = result.chain.first();
     const QByteArray fingerprint = fingerprintOf(certificate);
-    auto *const box = new QMessageBox(parent);
-    box->setWindowTitle(TestReport::tr("Server Certificate"));
-    box->setObjectName(QStringLiteral("test.question"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
     // The names last: whoever made the certificate chose them, and may have written a fingerprint there.
     const QString names = u'\n' + TestReport::tr("Valid for: %1").arg(validNames(certificate));
     if (!canAccept(stage.cause)) {
-        setPlainText(*box, endpointText(result.endpoint),
-                     TestReport::tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprint)) +
-                         QStringLiteral("\n\n") + certificateText(certificate) + names);
-        box->open();
+        ask(*parent, {.name = "test.question",
+                      .title = endpointText(result.endpoint),
+                      .text = TestReport::tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprint)) +
+                              QStringLiteral("\n\n") + certificateText(certificate) + names,
+                      .cancel = {TestReport::tr("Close")}});
         return;
     }
-    box->setIcon(QMessageBox::Warning);
-    setPlainText(
-        *box, TestReport::tr("Accept this certificate for %1?").arg(endpointText(result.endpoint)),
-        TestReport::tr(
-            "SHA-256: %1\n\nCheck this fingerprint with the cluster's administrator. Otherwise an attacker "
-            "could read and change everything.\n\n%2\n\nThe certificate claims, without proof: %3")
-            .arg(fingerprintText(fingerprint), causeText(stage), certificateText(certificate) + names));
-    QPushButton *const accepts = box->addButton(TestReport::tr("&Accept"), QMessageBox::DestructiveRole);
-    accepts->setObjectName(QStringLiteral("test.accepts"));
-    QPushButton *const refuses = box->addButton(TestReport::tr("&Do Not Accept"), QMessageBox::RejectRole);
-    box->setDefaultButton(refuses);
-    box->setEscapeButton(refuses);
-    QObject::connect(accepts, &QPushButton::clicked, parent,
-                     [accept, all = stillShown(test, accepted) << fingerprint] { accept(all); });
-    box->open();
+    ask(*parent,
+        {.name = "test.question",
+         .title = TestReport::tr("Accept this certificate for %1?").arg(endpointText(result.endpoint)),
+         .text =
+             TestReport::tr(
+                 "SHA-256: %1\n\nCheck this fingerprint with the cluster's administrator. Otherwise an "
+                 "attacker "
+                 "could read and change everything.\n\n%2\n\nThe certificate claims, without proof: %3")
+                 .arg(fingerprintText(fingerprint), causeText(stage), certificateText(certificate) + names),
+         .answers = {{TestReport::tr("&Accept"), "test.accepts",
+                      [accept, all = stillShown(test, accepted) << fingerprint] { accept(all); }}},
+         .cancel = {TestReport::tr("&Do Not Accept")}});
 }
 
 } // namespace etcdscope

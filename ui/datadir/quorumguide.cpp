@@ -11,10 +11,10 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 
 #include <QFileDialog>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -227,19 +227,12 @@ void QuorumGuide::checkFiles()
     m_files = opening->services();
     if (!files->mayHaveV2Keys)
         return showSaveDialog();
-    auto *const question =
-        new QMessageBox(QMessageBox::Warning, windowTitle(),
-                        tr("This member may have v2 keys. A snapshot has only v3 keys, so the restored "
-                           "cluster will lack them. They remain in the old data directory, which is kept."),
-                        QMessageBox::Cancel, this);
-    question->setObjectName(u"quorumV2Question"_s);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *const proceed =
-        question->addButton(tr("Continue Without v2 Keys"), QMessageBox::DestructiveRole);
-    proceed->setObjectName(u"quorumWithoutV2"_s);
-    question->setDefaultButton(QMessageBox::Cancel);
-    connect(proceed, &QPushButton::clicked, this, &QuorumGuide::showSaveDialog, Qt::QueuedConnection);
-    question->open();
+    ask(*this,
+        {.name = "quorumV2Question",
+         .title = tr("Continue without v2 keys?"),
+         .text = tr("This member may have v2 keys. A snapshot has only v3 keys, so the restored "
+                    "cluster will lack them. They remain in the old data directory, which is kept."),
+         .answers = {{tr("Continue Without v2 Keys"), "quorumWithoutV2", [this] { showSaveDialog(); }}}});
 }
 
 void QuorumGuide::showSaveDialog()

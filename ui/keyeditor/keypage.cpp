@@ -38,6 +38,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -515,16 +516,14 @@ void KeyPage::stage(bool isVerbatim)
 void KeyPage::askToReplaceStaged(bool isVerbatim)
 {
     updateFooter();
-    m_refusal->showMessage(Severity::Warning,
-                           tr("This key is staged to be deleted or renamed. Stage your edit instead?"));
-    m_refusal->markAsQuestion();
-    connect(m_refusal->addButton(tr("Replace Staged Change"), QStringLiteral("replaceStagedButton")),
-            &QPushButton::clicked, this, [this, isVerbatim] {
-                m_refusal->dismiss();
-                m_key.keys().pending().unstage(
-                    [this](const StagedChange &one) { return one.write.key == m_key.key(); });
-                stage(isVerbatim);
-            });
+    const auto replace = [this, isVerbatim] {
+        m_key.keys().pending().unstage(
+            [this](const StagedChange &one) { return one.write.key == m_key.key(); });
+        stage(isVerbatim);
+    };
+    ask(*this, {.name = "replaceStagedQuestion",
+                .title = tr("This key is staged to be deleted or renamed. Stage your edit instead?"),
+                .answers = {{tr("Replace Staged Change"), "replaceStagedButton", replace}}});
 }
 
 void KeyPage::setResolving(bool isResolving)

@@ -24,6 +24,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/timetolivefield.h"
@@ -188,7 +189,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
         if (isEmpty())
             cancel();
         else
-            askToDiscard(*m_message, [this] { cancel(); });
+            askToDiscard(*this, [this] { cancel(); });
     });
     new FormKeys(*this, [this] { create(false); });
     connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
@@ -275,15 +276,11 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
         const QString wanted = printable(key);
         if (m_key->text().startsWith(wanted))
             return;
-        m_message->showMessage(Severity::Note,
-                               tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted));
-        m_message->markAsQuestion();
-        connect(m_message->addButton(tr("Use This Name"), QStringLiteral("useNameButton")),
-                &QPushButton::clicked, this, [this, wanted] {
-                    m_message->dismiss();
-                    m_key->setText(wanted);
-                    focusKey();
-                });
+        ask(*this, {.name = "useNameQuestion",
+                    .title = tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted),
+                    .answers = {{tr("Use This Name"), "useNameButton",
+                                 [this, wanted] { m_key->setText(wanted); }, ButtonRole::Main}},
+                    .cancel = {tr("Keep Name"), "keepNameButton"}});
         return;
     }
     m_suggested = printable(key);

@@ -88,7 +88,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
-    backButton().setText(tr("Back"));
+    addHeader();
     target.showText(this, [this](const QString &) { nameButton(); });
 }
 
@@ -233,7 +233,9 @@ void SaveSheet::compareWith(const AppProblems &apps)
             m_compared = true;
             check();
             if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
-                (warnsOfApiServer() || hasProblems() || m_overwrites ? backButton() : confirmButton())
+                (warnsOfApiServer() || hasProblems() || m_overwrites
+                     ? backButton()
+                     : static_cast<QAbstractButton &>(confirmButton()))
                     .setFocus();
         });
 }

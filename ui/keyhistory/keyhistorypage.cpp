@@ -19,13 +19,13 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/recoveredkeys.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -83,7 +83,6 @@ KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &ta
     , m_other(new QComboBox(this))
     , m_leaseEffect(new NoteLine(Glyph::Information, QStringLiteral("historyLeaseEffect"), this))
     , m_effect(new CutLabel(this))
-    , m_question(new MessageBar(this))
     , m_copy(newButton(tr("Copy Value"), "historyCopy", [this] { copyValue(); }))
     , m_travel(newButton(
           tr("Keys at This Revision"), "historyTravel",
@@ -149,10 +148,9 @@ void KeyHistoryPage::buildLayout()
     m_facts->setMinimumWidth(12 * fontMetrics().height());
     facts->parts().addWidget(m_facts, 1);
     facts->parts().addWidget(m_travel);
-    m_question->setObjectName(QStringLiteral("historyQuestion"));
 
     // The notes differ from version to version. Here they move neither the diff's first line nor the slider.
-    QList<QWidget *> notes{m_note, m_leaseEffect, m_question, version, m_slider};
+    QList<QWidget *> notes{m_note, m_leaseEffect, version, m_slider};
     QWidget *footer = nullptr;
     if (files) { // nothing is restored into files, but into a cluster
         for (QWidget *const unused : QList<QWidget *>{m_effect, m_stage, m_restore})
@@ -475,8 +473,8 @@ void KeyHistoryPage::updateButtons()
                                   ? tr("The key has this value now.")
                                   : QString();
     m_stage->setEnabled(isRead && !m_log && objection.isEmpty());
-    if (!m_stage->isEnabled())
-        m_question->dismiss();
+    if (!m_stage->isEnabled() && m_question)
+        m_question->cancel();
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
     m_effectText = (!m_stage->isEnabled() ? objection
@@ -547,22 +545,21 @@ void KeyHistoryPage::copyValue()
 
 void KeyHistoryPage::askToReplace(bool stages)
 {
-    m_question->showMessage(Severity::Warning,
-                            m_key.draft()
-                                ? tr("Replace your unsaved edit of this key with the selected version?")
-                                : tr("Replace the staged change of this key with the selected version?"));
-    m_question->markAsQuestion();
-    connect(m_question->addButton(tr("Replace"), QStringLiteral("historyReplace")), &QPushButton::clicked,
-            this, [this, stages] {
-                m_key.keys().pending().discard(m_key.key());
-                restore(stages);
-            });
+    const auto replace = [this, stages] {
+        m_key.keys().pending().discard(m_key.key());
+        restore(stages);
+    };
+    m_question =
+        &ask(*this,
+             {.name = "historyQuestion",
+              .title = m_key.draft() ? tr("Replace your unsaved edit of this key with the selected version?")
+                                     : tr("Replace the staged change of this key with the selected version?"),
+              .answers = {{tr("Replace"), "historyReplace", replace}}});
 }
 
 void KeyHistoryPage::restore(bool stages)
 {
     PendingChanges &pending = m_key.keys().pending();
-    m_question->dismiss();
     if (pending.hasValue(m_key.key()))
         return askToReplace(stages);
     // An edit has no lease. The stage shows both differences, and asks if the lease has ended.
@@ -582,7 +579,6 @@ void KeyHistoryPage::restore(bool stages)
 
 void KeyHistoryPage::showEvent(QShowEvent *)
 {
-    m_question->dismiss();
     m_again.start(0);
 }
 

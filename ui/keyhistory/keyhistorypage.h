@@ -4,6 +4,7 @@
 #include "core/history/keyhistory.h"
 #include "core/history/keytimeline.h"
 
+#include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
@@ -24,7 +25,7 @@ class FrameRow;
 class KeyLabel;
 class LogHistory;
 class NoteLine;
-class MessageBar;
+class QuestionSheet;
 class OpenKey;
 class OpenTabs;
 class OutcomeMatching;
@@ -111,7 +112,7 @@ private:
     QComboBox *m_other;
     NoteLine *m_leaseEffect;
     QLabel *m_effect;
-    MessageBar *m_question;
+    QPointer<QuestionSheet> m_question;
     QPushButton *m_copy;
     QPushButton *m_travel;
     QPushButton *m_stage;

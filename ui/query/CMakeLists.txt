@@ -23,6 +23,7 @@ etcdscope_room(
   edit
   widgets
   ui_text
+  ui_workspace
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

@@ -6,15 +6,13 @@
 #include "core/query/querytext.h"
 #include "ui/query/queryfield.h"
 #include "ui/text/query/keptqueries.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 
 #include <QAction>
-#include <QDialog>
-#include <QDialogButtonBox>
 #include <QJsonObject>
 #include <QKeySequence>
 #include <QLineEdit>
@@ -23,7 +21,6 @@
 #include <QPushButton>
 #include <QString>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -147,29 +144,29 @@ void QueryStar::addEditing(QMenu &menu)
 /// `oldName` is empty for a query that is not kept yet.
 void QueryStar::askForName(const QJsonObject &query, const QString &oldName, const QString &proposal)
 {
-    auto *const dialog = new QDialog(this);
-    dialog->setObjectName(QStringLiteral("queryNaming"));
-    dialog->setWindowTitle(oldName.isEmpty() ? tr("Save Query") : tr("Rename Query"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    auto *const name = new QLineEdit(dialog);
+    auto *const name = new QLineEdit;
     name->setObjectName(QStringLiteral("queryName"));
-    name->setAccessibleName(withoutMnemonic(tr("&Name")));
     name->setMaxLength(maxQueryNameLength);
-    name->setMinimumWidth(340);
+    name->setText(proposal);
+    name->selectAll();
     auto *const note = new FieldNote(name);
-    auto *const buttons = new QDialogButtonBox(dialog);
-    QPushButton *const confirm = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
-    confirm->setObjectName(QStringLiteral("queryNameConfirm"));
-    confirm->setDefault(true);
-    setButtonRole(*confirm, ButtonRole::Main);
-    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole)
-        ->setObjectName(QStringLiteral("queryNameCancel"));
-    auto *const form = new FormLayout;
-    auto *const layout = new QVBoxLayout(dialog);
-    layout->addLayout(form);
-    form->addRow(tr("&Name"), name);
-    form->addRow(QString(), note);
-    layout->addWidget(buttons);
+    const auto save = [this, name, query, oldName] {
+        const QString typed = name->text().simplified();
+        if (!m_preferences || typed == oldName)
+            return;
+        m_preferences->setQuery(typed, query);
+        if (!oldName.isEmpty())
+            m_preferences->setQuery(oldName, {});
+    };
+    QPushButton *const confirm =
+        &ask(m_field, {.name = "queryNaming",
+                       .title = oldName.isEmpty() ? tr("Save Query") : tr("Rename Query"),
+                       .answers = {{tr("Save"), "queryNameConfirm", save, ButtonRole::Main}},
+                       .cancel = {.name = "queryNameCancel"},
+                       .field = name,
+                       .fieldLabel = tr("&Name"),
+                       .fieldNote = note})
+             .firstButton();
 
     const auto check = [this, name, note, confirm, oldName] {
         const QString typed = name->text().simplified();
@@ -181,22 +178,8 @@ void QueryStar::askForName(const QJsonObject &query, const QString &oldName, con
         else
             note->explain(tr("The query is saved on this computer, for this connection."));
     };
-    connect(name, &QLineEdit::textChanged, dialog, check);
-    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    connect(dialog, &QDialog::accepted, this, [this, name, query, oldName] {
-        const QString typed = name->text().simplified();
-        if (!m_preferences || typed == oldName)
-            return;
-        m_preferences->setQuery(typed, query);
-        if (!oldName.isEmpty())
-            m_preferences->setQuery(oldName, {});
-    });
-    name->setText(proposal);
-    name->selectAll();
-    name->setFocus();
+    connect(name, &QLineEdit::textChanged, confirm, check);
     check();
-    dialog->open();
 }
 
 } // namespace etcdscope

@@ -9,6 +9,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/question.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -19,7 +20,6 @@
 #include <QDir>
 #include <QFontDatabase>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
@@ -306,22 +306,13 @@ void SettingsDialog::save()
 
 void SettingsDialog::confirmDeletion()
 {
-    auto *const question = new QMessageBox(this);
-    question->setObjectName(QStringLiteral("settings.question"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setIcon(QMessageBox::Warning);
-    question->setWindowTitle(tr("Clear Local Data"));
-    setPlainText(
-        *question, tr("Delete unsaved edits, the change history and the key cache from this computer?"),
-        tr("This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected."));
-    QPushButton *const remove = question->addButton(tr("Delete"), QMessageBox::DestructiveRole);
-    remove->setObjectName(QStringLiteral("settings.question.delete"));
-    setButtonRole(*remove, ButtonRole::Danger);
-    QPushButton *const cancel = question->addButton(tr("Cancel"), QMessageBox::RejectRole);
-    cancel->setObjectName(QStringLiteral("settings.question.cancel"));
-    question->setDefaultButton(cancel);
-    connect(remove, &QPushButton::clicked, this, &SettingsDialog::deletionRequested);
-    question->open();
+    ask(*this,
+        {.name = "settings.question",
+         .title = tr("Delete unsaved edits, the change history and the key cache from this computer?"),
+         .text = tr(
+             "This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected."),
+         .answers = {{tr("Delete"), "settings.question.delete", [this] { emit deletionRequested(); }}},
+         .cancel = {.name = "settings.question.cancel"}});
 }
 
 } // namespace etcdscope

@@ -5,8 +5,10 @@
 #include "core/edit/keyspace.h"
 #include "core/transactions/txnparser.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 
-#include <QInputDialog>
+#include <QLineEdit>
+#include <QPushButton>
 
 #include <vector>
 
@@ -71,21 +73,10 @@ void TemplateMenu::fill()
 
 void TemplateMenu::askForName()
 {
-    auto *const question = new QInputDialog(parentWidget());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setWindowTitle(tr("Save as Template"));
-    question->setLabelText(tr("&Name:"));
-    question->setOkButtonText(tr("Save"));
-    question->setTextValue(tr("Template %1").arg(m_keys.templates().texts().size() + 1));
-    const auto nameButton = [this, question] {
-        question->setOkButtonText(m_keys.templates().texts().contains(question->textValue().simplified())
-                                      ? tr("Replace")
-                                      : tr("Save"));
-    };
-    connect(question, &QInputDialog::textValueChanged, this, nameButton);
-    nameButton();
-    connect(question, &QInputDialog::textValueSelected, this, [this](const QString &typed) {
-        const QString name = typed.simplified();
+    auto *const field = new QLineEdit(tr("Template %1").arg(m_keys.templates().texts().size() + 1));
+    field->selectAll();
+    const auto save = [this, field] {
+        const QString name = field->text().simplified();
         if (name.isEmpty())
             return emit noted(tr("Not saved: a template needs a name."));
         // A template is written to disk, and a pasted command may have a password.
@@ -99,8 +90,19 @@ void TemplateMenu::askForName()
         emit noted((m_keys.keepsTemplate(texts[name]) ? tr("“%1” is saved with this connection.")
                                                       : tr("“%1” is kept until you close this tab."))
                        .arg(name));
-    });
-    question->open();
+    };
+    QPushButton &button =
+        ask(*parentWidget(), {.name = "templateQuestion",
+                              .title = tr("Save as Template"),
+                              .answers = {{tr("Save"), "templateSave", save, ButtonRole::Main}},
+                              .field = field,
+                              .fieldLabel = tr("&Name")})
+            .firstButton();
+    const auto nameButton = [this, &button](const QString &name) {
+        button.setText(m_keys.templates().texts().contains(name.simplified()) ? tr("Replace") : tr("Save"));
+    };
+    connect(field, &QLineEdit::textChanged, &button, nameButton);
+    nameButton(field->text());
 }
 
 } // namespace etcdscope

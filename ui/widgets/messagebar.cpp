@@ -116,12 +116,11 @@ public:
 
     void arrange()
     {
-        std::ranges::sort(m_bars, {}, [](const MessageBar *bar) {
-            return std::tuple(!bar->m_isQuestion, bar->m_severity, ~bar->m_serial);
-        });
+        std::ranges::sort(m_bars, {},
+                          [](const MessageBar *bar) { return std::tuple(bar->m_severity, ~bar->m_serial); });
         const QList<MessageBar *> bars = m_bars;
         const auto waits = [front = m_picked ? m_picked : bars.value(0)](const MessageBar *bar) {
-            return bar != front && !bar->m_isQuestion && !bar->isAncestorOf(QApplication::focusWidget());
+            return bar != front && !bar->isAncestorOf(QApplication::focusWidget());
         };
         const auto waiting = int(std::ranges::count_if(bars, waits));
         for (MessageBar *const bar : bars) {
@@ -210,7 +209,6 @@ void MessageBar::showMessage(Severity severity, const QString &text, const QStri
     static quint64 lastSerial = 0;
     if (isHidden() || text != m_text->text())
         m_serial = ++lastSerial;
-    m_isQuestion = false;
     m_severity = severity;
     updateText(text);
     setToolTip(plainToolTip(details));
@@ -243,13 +241,6 @@ QPushButton *MessageBar::addButton(const QString &text, const QString &objectNam
     setTabOrder(button, m_more);
     setTabOrder(m_more, m_close);
     return button;
-}
-
-void MessageBar::markAsQuestion()
-{
-    m_isQuestion = true;
-    if (m_queue)
-        m_queue->arrange();
 }
 
 void MessageBar::dismiss()

@@ -46,9 +46,6 @@ public:
     /// clicked().
     QPushButton *addButton(const QString &text, const QString &objectName);
 
-    /// Says that the current message waits for an answer. It comes first, and no other pushes it away.
-    void markAsQuestion();
-
     /// Hides the bar. closed() is not emitted.
     void dismiss();
 
@@ -84,7 +81,6 @@ private:
     QPointer<Queue> m_queue; // while the bar is visible
     Severity m_severity = Severity::Note;
     quint64 m_serial = 0; // higher is newer
-    bool m_isQuestion = false;
 };
 
 } // namespace etcdscope

@@ -2,7 +2,6 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QLabel>
-#include <QMessageBox>
 #include <QTextDocument>
 
 namespace etcdscope {
@@ -37,20 +36,6 @@ QString withoutMnemonic(QString text)
             text.remove(i++, 1); // what follows is kept, also when it is another '&'
     }
     return text;
-}
-
-void setPlainText(QMessageBox &question, const QString &text, const QString &more)
-{
-    question.setTextFormat(Qt::PlainText);
-    question.setText(text);
-    if (more.isEmpty())
-        return;
-    // The label of the smaller text comes with its first text, and setTextFormat() does not reach it.
-    question.setInformativeText(QStringLiteral(" "));
-    const auto labels = question.findChildren<QLabel *>();
-    for (QLabel *const label : labels)
-        label->setTextFormat(Qt::PlainText);
-    question.setInformativeText(more);
 }
 
 QLabel *makeSentences(const QString &name, QWidget *parent)

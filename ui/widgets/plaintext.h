@@ -4,7 +4,6 @@
 #include <QString>
 
 class QLabel;
-class QMessageBox;
 class QWidget;
 
 namespace etcdscope {
@@ -29,8 +28,5 @@ namespace etcdscope {
 [[nodiscard]] QLabel *makeSentences(const QString &name, QWidget *parent);
 /// Shows the label in bold, as a heading.
 void makeBold(QLabel *label);
-
-/// Sets the main text of a message box, and the smaller text below it.
-void setPlainText(QMessageBox &question, const QString &text, const QString &more = {});
 
 } // namespace etcdscope

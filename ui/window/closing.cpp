@@ -2,17 +2,15 @@
 #include "ui/window/closing.h"
 
 #include "core/session/session.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/window/closingclaims.h"
 #include "ui/window/joblabel.h"
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessionview.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/workspace.h"
 
 #include <QCoreApplication>
-#include <QMessageBox>
 #include <QPointer>
-#include <QPushButton>
 
 #include <algorithm>
 
@@ -103,23 +101,6 @@ public:
     }
 };
 
-void askToLose(QWidget *window, const ClosingLoss &loss, const std::function<void()> &proceed)
-{
-    auto *box =
-        new QMessageBox(QMessageBox::Warning, UnsavedWords::title(loss), {}, QMessageBox::NoButton, window);
-    box->setObjectName(QStringLiteral("unsaved"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    setPlainText(*box, UnsavedWords::facts(loss), UnsavedWords::consequences(loss));
-    QAbstractButton *discard = box->addButton(UnsavedWords::goOn(loss), QMessageBox::DestructiveRole);
-    discard->setObjectName(QStringLiteral("unsaved.discard"));
-    QPushButton *keep = box->addButton(UnsavedWords::stay(loss), QMessageBox::RejectRole);
-    keep->setObjectName(QStringLiteral("unsaved.keep"));
-    box->setDefaultButton(keep);
-    box->setEscapeButton(keep);
-    QObject::connect(discard, &QAbstractButton::clicked, window, proceed);
-    box->open();
-}
-
 } // namespace
 
 ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
@@ -163,7 +144,13 @@ void confirmLoss(QWidget *window, const QList<SessionView *> &views, const std::
         for (Workspace *workspace : view->workspaces())
             workspaces.append(workspace);
     }
-    askToLose(window, loss, [window, workspaces, proceed] { releaseClaims(workspaces, window, proceed); });
+    ask(*window,
+        {.name = "unsaved",
+         .title = UnsavedWords::title(loss),
+         .text = UnsavedWords::facts(loss) + QLatin1String("\n\n") + UnsavedWords::consequences(loss),
+         .answers = {{UnsavedWords::goOn(loss), "unsaved.discard",
+                      [window, workspaces, proceed] { releaseClaims(workspaces, window, proceed); }}},
+         .cancel = {UnsavedWords::stay(loss), "unsaved.keep"}});
 }
 
 } // namespace etcdscope

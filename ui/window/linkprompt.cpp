@@ -2,9 +2,7 @@
 #include "ui/window/linkprompt.h"
 
 #include "core/base/printable.h"
-#include "ui/widgets/plaintext.h"
-
-#include <QPushButton>
+#include "ui/workspace/question.h"
 
 namespace etcdscope {
 
@@ -20,13 +18,9 @@ QString shortened(const QByteArray &bytes)
 
 } // namespace
 
-LinkPrompt::LinkPrompt(const EtcdLink &link, const QString &production, QWidget *parent)
-    : QMessageBox(parent)
+void LinkPrompt::show(QWidget &window, const EtcdLink &link, const QString &production,
+                      const std::function<void()> &open)
 {
-    setObjectName(QStringLiteral("linkPrompt"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    setIcon(QMessageBox::Question);
-    setWindowTitle(tr("Open Link"));
     QStringList hosts;
     const auto urls = link.endpoints.urls();
     for (const QUrl &url : urls)
@@ -42,14 +36,11 @@ LinkPrompt::LinkPrompt(const EtcdLink &link, const QString &production, QWidget 
         lines += tr("Production: yes, same cluster as the connection “%1”").arg(production);
     lines += QString();
     lines += tr("The session opens read-only.");
-    setPlainText(*this, tr("Open this cluster from a link?"), lines.join(QLatin1Char('\n')));
-    QPushButton *const open = addButton(tr("Open Read-Only"), QMessageBox::AcceptRole);
-    open->setObjectName(QStringLiteral("linkOpen"));
-    QPushButton *const cancel = addButton(QMessageBox::Cancel);
-    cancel->setObjectName(QStringLiteral("linkCancel"));
-    setDefaultButton(cancel);
-    setEscapeButton(cancel);
-    connect(open, &QPushButton::clicked, this, &LinkPrompt::confirmed);
+    ask(window, {.name = "linkPrompt",
+                 .title = tr("Open this cluster from a link?"),
+                 .text = lines.join(QLatin1Char('\n')),
+                 .answers = {{tr("Open Read-Only"), "linkOpen", open, ButtonRole::Main}},
+                 .cancel = {.name = "linkCancel"}});
 }
 
 QString LinkPrompt::refusal(EtcdLink::Fault fault)

@@ -3,28 +3,27 @@
 
 #include "core/net/etcdlink.h"
 
-#include <QMessageBox>
+#include <QCoreApplication>
+
+#include <functional>
+
+class QWidget;
 
 namespace etcdscope {
 
-/// Asks the user before a link is opened. It shows the hosts, TLS and the key; nothing was sent yet. The
-/// default answer is no. Deletes itself when closed.
-class LinkPrompt final : public QMessageBox
+/// What the user is told about a link before it is opened.
+class LinkPrompt final
 {
-    Q_OBJECT
-    Q_DISABLE_COPY_MOVE(LinkPrompt)
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::LinkPrompt)
 
 public:
-    /// `production` is the name of the production connection that the link leads to; empty when there is
-    /// none.
-    LinkPrompt(const EtcdLink &link, const QString &production, QWidget *parent = nullptr);
+    /// Shows the hosts, TLS and the key, and calls `open` if the user agrees. `production` is the name of the
+    /// production connection that the link leads to; empty when there is none.
+    static void show(QWidget &window, const EtcdLink &link, const QString &production,
+                     const std::function<void()> &open);
 
     /// Returns why a link cannot be opened, and what a valid link looks like.
     [[nodiscard]] static QString refusal(EtcdLink::Fault fault);
-
-signals:
-    /// The user wants to open the link.
-    void confirmed();
 };
 
 } // namespace etcdscope

@@ -5,17 +5,15 @@
 #include "ui/text/format.h"
 #include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/window/messagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentbadge.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QActionGroup>
 #include <QApplication>
-#include <QGridLayout>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
 #include <QTime>
@@ -130,35 +128,22 @@ void ReadOnlySwitch::requestUnlock()
 
 void ReadOnlySwitch::ask()
 {
-    if (m_question) {
-        m_question->raise();
-        return;
-    }
-    m_question = new QMessageBox(QMessageBox::Warning, tr("Allow Writing to Production"), {},
-                                 QMessageBox::NoButton, &m_view);
-    auto *const target = new WriteTarget(m_session, m_question);
-    target->showText(m_question, [question = m_question.get()](const QString &text) {
-        question->setText(tr("Allow writing to %1?").arg(text));
-    });
-    m_question->setObjectName(QStringLiteral("unlockQuestion"));
-    m_question->setAttribute(Qt::WA_DeleteOnClose);
     const QString again = m_relock.idleTime().count() > 0
                               ? tr("The session becomes read-only again after %1 without activity.")
                                     .arg(formatDuration(m_relock.idleTime()))
                               : tr("Writing stays allowed until you make the session read-only again.");
-    setPlainText(*m_question, m_question->text(),
-                 tr("Your changes then affect the production cluster. %1").arg(again));
-    QPushButton *const unlock = m_question->addButton(tr("Allow Writing"), QMessageBox::DestructiveRole);
-    unlock->setObjectName(QStringLiteral("unlockConfirm"));
-    QPushButton *const cancel = m_question->addButton(tr("Keep Read-Only"), QMessageBox::RejectRole);
-    cancel->setObjectName(QStringLiteral("unlockCancel"));
-    m_question->setDefaultButton(cancel);
-    m_question->setEscapeButton(cancel);
-    if (auto *const grid = qobject_cast<QGridLayout *>(m_question->layout()))
-        grid->addWidget(new EnvironmentBadge(target->environment(), m_question), 1, 0,
-                        Qt::AlignBottom | Qt::AlignHCenter); // below the icon
-    connect(unlock, &QPushButton::clicked, this, [this] { m_session.setReadOnly(false); });
-    m_question->open();
+    auto *const target = new WriteTarget(m_session);
+    const auto title = [](const QString &text) { return tr("Allow writing to %1?").arg(text); };
+    QuestionSheet &sheet = etcdscope::ask(
+        m_view,
+        {.name = "unlockQuestion",
+         .title = title(target->text()),
+         .text = tr("Your changes then affect the production cluster. %1").arg(again),
+         .answers = {{tr("Allow Writing"), "unlockConfirm", [this] { m_session.setReadOnly(false); }}},
+         .cancel = {tr("Keep Read-Only"), "unlockCancel"},
+         .badge = new EnvironmentBadge(target->environment(), nullptr)});
+    target->setParent(&sheet);
+    target->showText(&sheet, [&sheet, title](const QString &text) { sheet.setTitle(title(text)); });
 }
 
 void ReadOnlySwitch::update()

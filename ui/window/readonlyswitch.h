@@ -4,11 +4,9 @@
 #include "core/session/relock.h"
 
 #include <QObject>
-#include <QPointer>
 
 class QAction;
 class QMenu;
-class QMessageBox;
 class QSettings;
 class QWidget;
 
@@ -63,7 +61,6 @@ private:
     QAction *m_toggle;
     QAction *m_unlock; // offered where something cannot be written
     QMenu *m_idleMenu = nullptr;
-    QPointer<QMessageBox> m_question;
 };
 
 } // namespace etcdscope

@@ -4,13 +4,11 @@
 #include "core/session/memberversions.h"
 #include "core/session/session.h"
 #include "ui/text/errortext.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/question.h"
 
 #include <QAction>
 #include <QLocale>
-#include <QMessageBox>
-#include <QPushButton>
 
 namespace etcdscope {
 
@@ -44,7 +42,7 @@ void V2Actions::chooseQuorumReads(bool isChosen)
     if (!isChosen)
         return choose();
     m_quorumReads->setChecked(false); // until the user has confirmed
-    ask(tr("v2 Quorum Reads"), tr("Read v2 keys through the quorum in this tab?"),
+    ask(tr("Read v2 keys through the quorum in this tab?"),
         tr("Such reads are never stale, but each one adds an entry to the raft log of every member. etcd 3.6 "
            "panics on these entries, so they can stop a later upgrade."),
         tr("Use Quorum Reads"), choose);
@@ -59,29 +57,21 @@ void V2Actions::askToAllowWrites()
         names.isEmpty()
             ? tr("The members cannot be listed.")
             : tr("The version of these members is unknown: %1.").arg(QLocale().createSeparatedList(names));
-    ask(tr("Allow v2 Writes"), tr("Do all members run etcd 3.5?"),
+    ask(tr("Do all members run etcd 3.5?"),
         cause + u' ' +
             tr("A v2 write or quorum read crashes every member that runs etcd 3.6, or is upgraded to it "
                "next, and can cost the quorum."),
         tr("Allow v2 Writes"), [this] { m_session.memberVersions()->acceptUnknown(); });
 }
 
-void V2Actions::ask(const QString &title, const QString &question, const QString &cost, const QString &button,
+void V2Actions::ask(const QString &question, const QString &cost, const QString &button,
                     const std::function<void()> &confirm)
 {
-    if (m_question)
-        return m_question->raise();
-    m_question = new QMessageBox(QMessageBox::Warning, title, {}, QMessageBox::NoButton, &m_view);
-    m_question->setObjectName(QStringLiteral("v2Question"));
-    m_question->setAttribute(Qt::WA_DeleteOnClose);
-    setPlainText(*m_question, question, cost);
-    QPushButton *const proceed = m_question->addButton(button, QMessageBox::DestructiveRole);
-    proceed->setObjectName(QStringLiteral("v2Confirm"));
-    QPushButton *const cancel = m_question->addButton(QMessageBox::Cancel);
-    cancel->setObjectName(QStringLiteral("v2Cancel"));
-    m_question->setDefaultButton(cancel);
-    connect(proceed, &QPushButton::clicked, this, confirm);
-    m_question->open();
+    etcdscope::ask(m_view, {.name = "v2Question",
+                            .title = question,
+                            .text = cost,
+                            .answers = {{button, "v2Confirm", confirm}},
+                            .cancel = {.name = "v2Cancel"}});
 }
 
 void V2Actions::update()

@@ -2,13 +2,11 @@
 #pragma once
 
 #include <QObject>
-#include <QPointer>
 #include <QString>
 
 #include <functional>
 
 class QAction;
-class QMessageBox;
 class QWidget;
 
 namespace etcdscope {
@@ -32,7 +30,7 @@ public:
 
 private:
     void chooseQuorumReads(bool isChosen);
-    void ask(const QString &title, const QString &question, const QString &cost, const QString &button,
+    void ask(const QString &question, const QString &cost, const QString &button,
              const std::function<void()> &confirm);
     void update();
 
@@ -40,7 +38,6 @@ private:
     QWidget &m_view;
     QAction *m_quorumReads;
     QAction *m_allowWrites;
-    QPointer<QMessageBox> m_question;
 };
 
 } // namespace etcdscope

@@ -3,21 +3,18 @@
 
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/session/session.h"
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/problemtext.h"
 #include "ui/values/objecttext.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCoreApplication>
-#include <QGridLayout>
-#include <QKeyEvent>
 #include <QPointer>
-#include <QPushButton>
 
 namespace etcdscope {
 
@@ -159,68 +156,41 @@ void WriteQuestion::install(Session &session, KeySpace &keys, QWidget &view)
 {
     if (keys.guard().hasQuestion())
         return;
-    const auto ask = [&session, view = QPointer(&view)](const WriteFindings &findings) {
+    const auto review = [&session, view = QPointer(&view)](const WriteFindings &findings) {
         if (!view)
             return answered<bool>(false);
         const Promise<bool> promise;
-        auto *const question = new WriteQuestion(session, findings, *view);
-        promise.onCancel([question = QPointer(question)] {
-            if (question)
-                question->reject();
+        const bool concernsApiServer = !findings.effects.findings().empty();
+        QStringList paragraphs = problemParagraphs(findings.problems);
+        if (concernsApiServer)
+            paragraphs += EffectText::all(findings.effects);
+        if (findings.isProduction)
+            paragraphs += tr("This is a production cluster.");
+        const QString label = concernsApiServer && findings.effects.onlyDeletes()   ? tr("Delete Anyway")
+                              : concernsApiServer || findings.problems.interrupts() ? tr("Write Anyway")
+                                                                                    : tr("Write");
+        const QPointer sheet = &ask(
+            *view,
+            {.name = "writeQuestion",
+             .title = (concernsApiServer ? tr("Bypass the Kubernetes API server in %1?") : tr("Write to %1?"))
+                          .arg(WriteTarget(session).text()),
+             .text = paragraphs.join(QLatin1String("\n\n")),
+             .answers = {{.label = label,
+                          .name = "writeConfirm",
+                          .chosen = [promise] { promise.finish(true); },
+                          .takesEnter = false}},
+             .cancel = {.name = "writeCancel", .chosen = [promise] { promise.finish(false); }}});
+        promise.onCancel([sheet] {
+            if (sheet)
+                sheet->cancel();
         });
-        connect(question, &QDialog::finished, question,
-                [question, promise] { promise.finish(question->clickedButton() == question->m_confirm); });
-        question->open();
         return promise.call();
     };
-    keys.guard().setQuestion(ask, session.settings().environment.isProduction(),
+    keys.guard().setQuestion(review, session.settings().environment.isProduction(),
                              [&keys](const QByteArray &key, const QByteArray &value) {
                                  return readingOfObject(key, value,
                                                         keys.preferences().rules().encryptionKeys().get());
                              });
-}
-
-WriteQuestion::WriteQuestion(Session &session, const WriteFindings &findings, QWidget &view)
-    : QMessageBox(Warning, tr("Review"), {}, NoButton, &view)
-    , m_confirm(addButton(tr("Write Anyway"), DestructiveRole))
-{
-    setObjectName(QStringLiteral("writeQuestion"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    const bool concernsApiServer = !findings.effects.findings().empty();
-    QStringList paragraphs = problemParagraphs(findings.problems);
-    if (concernsApiServer)
-        paragraphs += EffectText::all(findings.effects);
-    if (concernsApiServer && findings.effects.onlyDeletes())
-        m_confirm->setText(tr("Delete Anyway"));
-    else if (!concernsApiServer && !findings.problems.interrupts())
-        m_confirm->setText(tr("Write"));
-    if (findings.isProduction)
-        paragraphs += tr("This is a production cluster.");
-    setPlainText(*this,
-                 (concernsApiServer ? tr("Bypass the Kubernetes API server in %1?") : tr("Write to %1?"))
-                     .arg(WriteTarget(session).text()),
-                 paragraphs.join(QLatin1String("\n\n")));
-    m_confirm->setObjectName(QStringLiteral("writeConfirm"));
-    m_confirm->setAutoDefault(false);
-    m_confirm->setToolTip(tr("Click, or press Space. Enter does not confirm."));
-    m_confirm->installEventFilter(this);
-    setButtonRole(*m_confirm, etcdscope::ButtonRole::Danger);
-    QPushButton *const cancel = addButton(tr("Cancel"), RejectRole);
-    cancel->setObjectName(QStringLiteral("writeCancel"));
-    setDefaultButton(cancel);
-    setEscapeButton(cancel);
-    constexpr int textWidth = 600; // at its own width, a box of several paragraphs outgrows a small screen
-    if (auto *const grid = qobject_cast<QGridLayout *>(layout()))
-        grid->setColumnMinimumWidth(grid->columnCount() - 1, textWidth);
-}
-
-/// The button may appear just where the user has double-clicked.
-bool WriteQuestion::eventFilter(QObject *watched, QEvent *event)
-{
-    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
-    const bool isTooEasy =
-        key == Qt::Key_Return || key == Qt::Key_Enter || event->type() == QEvent::MouseButtonDblClick;
-    return (watched == m_confirm && isTooEasy) || QMessageBox::eventFilter(watched, event);
 }
 
 } // namespace etcdscope

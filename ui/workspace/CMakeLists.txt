@@ -44,6 +44,8 @@ etcdscope_room(
   pageframe.h
   problemlist.cpp
   problemlist.h
+  question.cpp
+  question.h
   recoveredkeys.cpp
   recoveredkeys.h
   savepath.cpp

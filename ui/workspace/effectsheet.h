@@ -16,6 +16,8 @@ class QLineEdit;
 
 namespace etcdscope {
 
+class MessageBar;
+
 /// A sheet that says what a change will do, and follows the fields and the cluster while it is open. It can
 /// stay open while the change is sent, so that nothing has to be typed again after a refusal.
 class EffectSheet : public Sheet

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/formkeys.h"
 
-#include "ui/widgets/messagebar.h"
+#include "ui/workspace/question.h"
 
 #include <QKeyEvent>
-#include <QPushButton>
 #include <QWidget>
 
 #include <utility>
@@ -42,18 +41,12 @@ bool FormKeys::eventFilter(QObject *, QEvent *event)
     return true;
 }
 
-void askToDiscard(MessageBar &bar, const std::function<void()> &discard)
+void askToDiscard(QWidget &form, const std::function<void()> &discard)
 {
-    bar.showMessage(Severity::Warning, FormKeys::tr("Discard what you typed?"));
-    bar.markAsQuestion();
-    QPushButton *const keep = bar.addButton(FormKeys::tr("Keep Editing"), QStringLiteral("keepEditing"));
-    QPushButton *const lose = bar.addButton(FormKeys::tr("Discard"), QStringLiteral("discardTyped"));
-    QObject::connect(keep, &QPushButton::clicked, &bar, &MessageBar::dismiss);
-    QObject::connect(lose, &QPushButton::clicked, &bar, [&bar, discard] {
-        bar.dismiss();
-        discard();
-    });
-    keep->setFocus(Qt::OtherFocusReason);
+    ask(form, {.name = "discardQuestion",
+               .title = FormKeys::tr("Discard what you typed?"),
+               .answers = {{FormKeys::tr("Discard"), "discardTyped", discard}},
+               .cancel = {FormKeys::tr("Keep Editing"), "keepEditing"}});
 }
 
 } // namespace etcdscope

@@ -9,8 +9,6 @@ class QWidget;
 
 namespace etcdscope {
 
-class MessageBar;
-
 /// Every form and sheet has the same keys:
 /// - Ctrl+S and Ctrl+Enter do what the main button does, from every field. This class adds them.
 /// - Escape leaves the form and keeps what was typed. Its owner shows that it is still there.
@@ -32,7 +30,7 @@ private:
     const std::function<void()> m_submit;
 };
 
-/// Asks in the bar whether what was typed may be lost. Calls `discard` if the user agrees.
-void askToDiscard(MessageBar &bar, const std::function<void()> &discard);
+/// Asks whether what was typed may be lost. Calls `discard` if the user agrees.
+void askToDiscard(QWidget &form, const std::function<void()> &discard);
 
 } // namespace etcdscope

@@ -4,15 +4,13 @@
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/text/datadir/savetext.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/opentabs.h"
+#include "ui/workspace/question.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QMessageBox>
-#include <QPushButton>
 
 #include <utility>
 
@@ -34,19 +32,11 @@ QFileDialog &newFileDialog(QWidget *parent, const QString &title)
     return *dialog;
 }
 
-/// Returns the button that says yes.
-QPushButton *askToReplace(const QFileDialog &dialog, const QString &path)
+void askToReplace(QWidget &window, const QString &path, const std::function<void()> &replace)
 {
-    auto *const question = new QMessageBox(dialog.parentWidget());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setIcon(QMessageBox::Warning);
-    question->setWindowTitle(dialog.windowTitle());
-    setPlainText(*question, SavePathText::tr("%1 already exists.").arg(QDir::toNativeSeparators(path)));
-    QPushButton *const replace = question->addButton(SavePathText::tr("Replace"), QMessageBox::AcceptRole);
-    replace->setObjectName(QStringLiteral("savePath.replace"));
-    question->setDefaultButton(question->addButton(QMessageBox::Cancel));
-    question->open();
-    return replace;
+    ask(window, {.name = "savePath.question",
+                 .title = SavePathText::tr("%1 already exists.").arg(QDir::toNativeSeparators(path)),
+                 .answers = {{SavePathText::tr("Replace"), "savePath.replace", replace}}});
 }
 
 } // namespace
@@ -79,17 +69,19 @@ void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(
     // Qt would add it after the system's dialog has asked about replacing another file, or none.
     const QString ending = dialog.defaultSuffix();
     dialog.setDefaultSuffix({});
-    QObject::connect(&dialog, &QFileDialog::fileSelected, context,
-                     [&dialog, context, ending, chosen = std::move(chosen)](const QString &typed) {
-                         if (ending.isEmpty() || QFileInfo(typed).fileName().contains(u'.') ||
-                             QFileInfo::exists(typed))
-                             return chosen(typed);
-                         const QString path = typed + u'.' + ending;
-                         if (!QFileInfo::exists(path))
-                             return chosen(path);
-                         QObject::connect(askToReplace(dialog, path), &QPushButton::clicked, context,
-                                          [chosen, path] { chosen(path); });
-                     });
+    QObject::connect(
+        &dialog, &QFileDialog::fileSelected, context,
+        [&dialog, context, ending, chosen = std::move(chosen)](const QString &typed) {
+            if (ending.isEmpty() || QFileInfo(typed).fileName().contains(u'.') || QFileInfo::exists(typed))
+                return chosen(typed);
+            const QString path = typed + u'.' + ending;
+            if (!QFileInfo::exists(path))
+                return chosen(path);
+            askToReplace(*dialog.parentWidget()->window(), path, [chosen, path, alive = QPointer(context)] {
+                if (alive)
+                    chosen(path);
+            });
+        });
 }
 
 void onSavePathChosen(OpenTabs &openTabs, QFileDialog &dialog, QObject *context,

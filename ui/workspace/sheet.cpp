@@ -7,11 +7,14 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
@@ -22,6 +25,9 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QToolButton>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -31,7 +37,6 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     , m_kind(kind)
     , m_card(new Card(this))
     , m_title(makeSentences(name + QStringLiteral("Title"), this))
-    , m_loss(new MessageBar(this))
     , m_back(new QPushButton(tr("Cancel"), this))
     , m_confirm(new QPushButton(this))
 {
@@ -40,7 +45,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     m_card->center();
     MessageBar::showAll(*this); // each warning counts for the answer
     m_back->setObjectName(name + QStringLiteral("Cancel"));
-    m_back->setAutoDefault(false);
+    static_cast<QPushButton *>(m_back)->setAutoDefault(false);
     m_confirm->setObjectName(name + QStringLiteral("Confirm"));
     m_confirm->setAutoDefault(false);
     setButtonRole(*m_confirm, ButtonRole::Main);
@@ -49,21 +54,12 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     placeCancel(*m_back);
     add(new TargetHeader(target, this));
     add(m_title);
-    add(m_loss);
-    auto *const layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_card);
+    framePage(*this, {.content = m_card});
     m_confirm->setFocusPolicy(Qt::TabFocus);
     m_confirm->installEventFilter(this);
     m_back->installEventFilter(this);
     connect(&target, &WriteTarget::changed, this, &Sheet::check);
-    m_loss->setObjectName(name + QStringLiteral("Loss"));
-    connect(m_back, &QPushButton::clicked, this, [this] {
-        if (typed().isEmpty())
-            cancel();
-        else
-            askToDiscard(*m_loss, [this] { cancel(); });
-    });
+    connect(m_back, &QAbstractButton::clicked, this, &Sheet::askToCancel);
     if (kind == Kind::Form)
         new FormKeys(*this, [this] {
             if (m_kind == Kind::Form)
@@ -102,6 +98,20 @@ void Sheet::addField(const QString &label, QWidget *field, QWidget *beside)
 void Sheet::addWide(QWidget *part)
 {
     m_card->addWide(part);
+}
+
+void Sheet::addHeader()
+{
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    QToolButton *const back = newBackButton(qPrintable(m_back->objectName()), {}, head);
+    delete std::exchange(m_back, back);
+    back->installEventFilter(this);
+    connect(back, &QToolButton::clicked, this, &Sheet::askToCancel);
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().addWidget(back);
+    head->parts().addWidget(m_title, 1);
+    delete layout();
+    framePage(*this, {.header = head, .content = m_card});
 }
 
 QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
@@ -181,6 +191,14 @@ void Sheet::check()
     m_confirm->setToolTip(plainToolTip(why));
 }
 
+void Sheet::askToCancel()
+{
+    if (typed().isEmpty())
+        cancel();
+    else
+        askToDiscard(*this, [this] { cancel(); });
+}
+
 void Sheet::cancel()
 {
     leave();
@@ -189,7 +207,6 @@ void Sheet::cancel()
 
 void Sheet::putAside()
 {
-    m_loss->dismiss();
     const QString kept = typed();
     leave();
     if (kept.isEmpty())
@@ -200,7 +217,6 @@ void Sheet::putAside()
 
 void Sheet::tryToConfirm()
 {
-    m_loss->dismiss();
     check();
     if (m_confirm->isEnabled())
         confirm();

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 
+class QAbstractButton;
 class QLabel;
 class QPushButton;
 
@@ -18,7 +19,6 @@ class Card;
 class ConfirmationField;
 class FormLayout;
 class KeySpace;
-class MessageBar;
 class ProblemList;
 struct AppCheck;
 class WriteTarget;
@@ -69,6 +69,8 @@ protected:
     /// See Card::addWide().
     void addWide(QWidget *part);
     void add(QLayout *part);
+    /// For a sheet that fills its page: puts the title in a header, with Back in place of Cancel.
+    void addHeader();
     /// Adds a row to the form, which stands where its first row was added. See FormLayout::addRow().
     void addField(const QString &label, QWidget *field, QWidget *beside = nullptr);
     /// Adds the confirmation field.
@@ -91,7 +93,7 @@ protected:
 
     [[nodiscard]] WriteTarget &target() const { return m_target; }
     [[nodiscard]] QLabel &title() const { return *m_title; }
-    [[nodiscard]] QPushButton &backButton() const { return *m_back; }
+    [[nodiscard]] QAbstractButton &backButton() const { return *m_back; }
     [[nodiscard]] QPushButton &confirmButton() const { return *m_confirm; }
 
     /// Returns why the user cannot confirm now; empty when the user can. Need not check whether the session
@@ -113,6 +115,7 @@ protected:
 private:
     void tryToConfirm();
     void confirmByKey();
+    void askToCancel();
     void cancel();
 
     WriteTarget &m_target;
@@ -121,8 +124,7 @@ private:
     Card *m_card;
     FormLayout *m_form = nullptr;
     QLabel *m_title;
-    MessageBar *m_loss; // asks before something typed is lost
-    QPushButton *m_back;
+    QAbstractButton *m_back;
     QPushButton *m_confirm;
     ConfirmationField *m_confirmation = nullptr;
     ProblemList *m_problems = nullptr;

@@ -28,9 +28,10 @@ QWidget *pageAround(QWidget &part)
 
 } // namespace
 
-SheetLayer::SheetLayer(QWidget &owner)
-    : QWidget(&owner)
+SheetLayer::SheetLayer(QWidget &owner, QWidget *covered)
+    : QWidget(covered ? covered : &owner)
     , m_owner(owner)
+    , m_covered(covered)
 {
     setObjectName(QStringLiteral("sheetLayer"));
     setAttribute(Qt::WA_NoMousePropagation);
@@ -40,13 +41,13 @@ SheetLayer::SheetLayer(QWidget &owner)
     connect(&owner, &QObject::destroyed, this, [this] { delete this; });
 }
 
-void SheetLayer::setSheet(Sheet *sheet)
+void SheetLayer::setSheet(QWidget *sheet)
 {
     if (sheet == m_sheet)
         return;
-    const QPointer<Sheet> former = std::exchange(m_sheet, sheet);
+    const QPointer<QWidget> former = std::exchange(m_sheet, sheet);
     if (sheet) {
-        if (QWidget *const page = pageAround(m_owner); page != parentWidget())
+        if (QWidget *const page = m_covered ? m_covered : pageAround(m_owner); page != parentWidget())
             setParent(page);
         if (layout()->indexOf(sheet) < 0)
             layout()->addWidget(sheet);
@@ -63,7 +64,7 @@ void SheetLayer::setSheet(Sheet *sheet)
 
 Sheet *SheetLayer::sheet() const
 {
-    return m_sheet;
+    return qobject_cast<Sheet *>(m_sheet);
 }
 
 void SheetLayer::follow()
@@ -89,8 +90,8 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
         focusPast(*covered, reason);
         return true;
     }
-    if (reason == Qt::ShortcutFocusReason) {
-        m_sheet->putAside();
+    if (reason == Qt::ShortcutFocusReason && sheet()) {
+        sheet()->putAside();
         covered->setFocus(Qt::OtherFocusReason); // its owner has given the focus to the page's first part
     }
     return false;

@@ -8,20 +8,21 @@ namespace etcdscope {
 
 class Sheet;
 
-/// Shows a Sheet over the dimmed page. The page stays alive, but neither the mouse nor Tab reaches it. A
-/// shortcut that leads into the page puts the sheet aside. Other pages and tabs stay usable.
+/// Shows a Sheet or a QuestionSheet over the dimmed page. The page stays alive, but neither the mouse nor Tab
+/// reaches it. A shortcut that leads into the page puts the sheet aside. Other pages and tabs stay usable.
 class SheetLayer final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SheetLayer)
 
 public:
-    /// The layer covers the page that `owner` is a part of. It is hidden and destroyed with `owner`.
-    explicit SheetLayer(QWidget &owner);
+    /// The layer covers `covered`, or else the page that `owner` is a part of. It is hidden and destroyed
+    /// with `owner`.
+    explicit SheetLayer(QWidget &owner, QWidget *covered = nullptr);
 
     /// Takes the sheet if it is new, and shows it in place of any other. Null uncovers the page.
-    void setSheet(Sheet *sheet);
-    /// The sheet on screen, or null.
+    void setSheet(QWidget *sheet);
+    /// The Sheet on screen, or null.
     [[nodiscard]] Sheet *sheet() const;
 
 protected:
@@ -34,7 +35,8 @@ private:
     void focusPast(QWidget &covered, Qt::FocusReason reason);
 
     QWidget &m_owner;
-    QPointer<Sheet> m_sheet;
+    QWidget *m_covered;
+    QPointer<QWidget> m_sheet;
 };
 
 } // namespace etcdscope

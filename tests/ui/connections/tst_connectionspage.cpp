@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/diagnosis/knownhealth.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -19,7 +20,6 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QMimeData>
 
 using namespace etcdscope;
@@ -245,9 +245,9 @@ void TestConnectionsPage::deleteAsksAndIsTakenBack()
     tree()->select(id);
     tree()->setFocus();
     QTest::keyClick(tree(), Qt::Key_Delete);
-    auto *question = part<QMessageBox>("connections.question");
+    auto *question = askedQuestion(*m_window, "connections.question");
     QVERIFY(question);
-    QVERIFY(question->text().contains(QStringLiteral("gone")));
+    QVERIFY(question->title().contains(QStringLiteral("gone")));
     QCOMPARE(m_data->store.profiles().size(), 2); // not before the answer
     QTest::mouseClick(part<QAbstractButton>("connections.delete"), Qt::LeftButton);
     QCOMPARE(m_data->store.profiles().size(), 1);

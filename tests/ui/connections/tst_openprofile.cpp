@@ -2,6 +2,7 @@
 #include "core/keys/livefeed.h"
 #include "core/net/tlsidentity.h"
 #include "core/session/profilesettings.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -15,7 +16,6 @@
 #include <QApplication>
 #include <QFile>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QRegularExpression>
 #include <QSettings>
 #include <QSslCertificate>
@@ -294,9 +294,9 @@ void TestOpenProfile::aCertificateCannotForgeItsFingerprint()
                                  accept->isVisible(),
                              20'000);
     accept->click();
-    const auto *question = window.findChild<QMessageBox *>(QStringLiteral("test.question"));
+    const auto *question = askedQuestion(window, "test.question");
     QVERIFY(question);
-    const QStringList lines = question->informativeText().split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    const QStringList lines = question->text().split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     const auto own = fingerprintOf(QSslCertificate::fromPath(certificates.serverFile()).first());
     QCOMPARE(lines.first(), QStringLiteral("SHA-256: ") + fingerprintText(own));
     QCOMPARE(lines.filter(QRegularExpression(QStringLiteral("^SHA-256"))).size(), 1);
@@ -325,9 +325,7 @@ void TestOpenProfile::eachMemberHasItsOwnAcceptedCertificate()
         auto *accept = sheet->findChild<QAbstractButton *>(QStringLiteral("test.accept"));
         QVERIFY2(accept->isVisible(), qPrintable(sheet->verdict()));
         accept->click();
-        const auto questions = sheet->findChildren<QAbstractButton *>(QStringLiteral("test.accepts"));
-        QVERIFY(!questions.isEmpty());
-        questions.last()->click();
+        QVERIFY(answerQuestion(*sheet, "test.accepts"));
         QCOMPARE(m_data.store.profile(id)->tls.acceptedFingerprints.size(), i + 1);
     }
     QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("Test passed")),

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/profilesettings.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -15,7 +16,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QProcess>
@@ -295,10 +295,10 @@ void TestProfileForm::escapeAsksOnlyWhenSomethingChanged()
     part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("a"));
     QTest::keyClick(form, Qt::Key_Escape);
     QVERIFY(form->isVisible());
-    QVERIFY(part<QMessageBox>("form.unsaved"));
+    QVERIFY(askedQuestion(*form, "form.unsaved"));
     click("form.keepEditing");
     QVERIFY(form->isVisible());
-    QTRY_VERIFY(!part<QMessageBox>("form.unsaved"));
+    QTRY_VERIFY(!askedQuestion(*form, "form.unsaved"));
     form->reject();
     click("form.discard");
     QTRY_VERIFY(!form);

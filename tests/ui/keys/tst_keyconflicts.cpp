@@ -247,7 +247,7 @@ void TestKeyConflicts::overwritingIsReviewed()
     meetConflict();
     const qint64 theirs = f->store->entry("/k")->modRevision;
     startOverwrite();
-    QVERIFY(causeNames(theirs) && f->find<QPushButton>("saveCancel")->hasFocus());
+    QVERIFY(causeNames(theirs) && f->find<QWidget>("saveCancel")->hasFocus());
     f->press(Qt::Key_S, Qt::ControlModifier);
     QVERIFY(f->isShown("saveSheet") && f->keys->drafts().find("/k")->base.modRevision < theirs);
     f->click("saveConfirm");

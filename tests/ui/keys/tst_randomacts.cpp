@@ -4,6 +4,7 @@
 // and goes. Nothing may crash, and in the end the window shows what the store has. ETCDSCOPE_SEEDS=100 tries
 // more orders.
 #include "core/edit/openkey.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 
@@ -98,6 +99,8 @@ void TestRandomActs::theWindowSurvivesAndStaysTrue()
     menuCloser.start(5);
     for (int step = 0; step < 400; ++step) {
         m_random.bounded(6) == 0 ? disturb() : act();
+        if (QuestionSheet *const question = askedQuestion(f->window()))
+            m_random.bounded(2) == 0 ? question->cancel() : question->firstButton().click();
         for (QDialog *const dialog : f->window().findChildren<QDialog *>()) {
             dialog->reject(); // no file is read or written
             f->window().activateWindow();

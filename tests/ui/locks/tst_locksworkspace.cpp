@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/locks/fakelocks.h"
@@ -331,7 +332,7 @@ void TestLocksWorkspace::escapeKeepsTheTypedName()
     QCOMPARE(part<QLineEdit>("acquireName")->text(), QStringLiteral("nightly"));
     part<QPushButton>("acquireCancel")->click();
     QVERIFY(isShown("acquireSheet")); // asks first
-    part<QPushButton>("discardTyped")->click();
+    QVERIFY(answerQuestion(*m_window, "discardTyped"));
     QVERIFY(!isShown("acquireSheet"));
     QVERIFY(!m_locks->claim);
 }

@@ -1,2 +1,2 @@
-etcdscope_tests(queryfield USES base values preferences keys query widgets ui_query LIBRARIES Qt6::Widgets)
+etcdscope_tests(queryfield USES base values preferences keys query widgets ui_query ui_workspace LIBRARIES Qt6::Widgets)
 etcdscope_test_classes(queryfield CLASSES queryfield LABELS ui)

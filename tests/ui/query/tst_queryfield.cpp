@@ -4,6 +4,7 @@
 #include "core/query/querymatcher.h"
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
@@ -15,7 +16,6 @@
 #include <QAction>
 #include <QApplication>
 #include <QByteArrayList>
-#include <QDialog>
 #include <QEvent>
 #include <QFile>
 #include <QImage>
@@ -157,10 +157,10 @@ class TestQueryField : public QObject
         return false;
     }
 
-    /// Answers the open dialog, and returns what its button said.
+    /// Answers the open question, and returns what its button said.
     QString giveName(const QString &name)
     {
-        QWidget *const dialog = QApplication::activeModalWidget();
+        QWidget *const dialog = askedQuestion(*m_page, "queryNaming");
         if (!dialog)
             return {};
         auto *const edit = dialog->findChild<QLineEdit *>(u"queryName"_s);

@@ -3,6 +3,7 @@
 #include "core/timeline/logset.h"
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/timing.h"
@@ -189,7 +190,7 @@ private slots:
         for (const QString &typed : {u"bare"_s, u"a.txt"_s, u"a"_s, u"a"_s})
             emit dialog.fileSelected(folder.filePath(typed));
         QCOMPARE(chosen.join(u' '), u"bare a.txt a.md"_s);
-        owner.findChild<QPushButton *>(u"savePath.replace"_s)->click();
+        QVERIFY(answerQuestion(owner, "savePath.replace"));
         QCOMPARE(chosen.join(u' '), u"bare a.txt a.md a.md"_s);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
 #include "core/tunnel/remotefilereader.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
 #include "tests/ui/window/programrun.h"
@@ -10,7 +11,6 @@
 #include <QAbstractButton>
 #include <QDirIterator>
 #include <QLineEdit>
-#include <QMessageBox>
 
 #include <memory>
 
@@ -264,14 +264,14 @@ void TestRemoteFiles::aPastedCommandOpensAndLeavesNoKey()
         auto *const open = run.window->findChild<QAbstractButton *>(u"start.open"_s);
         QTRY_VERIFY_WITH_TIMEOUT(open->isEnabled(), 30'000);
         open->click();
-        auto *question = run.window->findChild<QMessageBox *>(u"sudo"_s);
-        QVERIFY(question && question->text().contains(host) && question->text().contains(u"~/root.key"));
-        QTest::keyClick(question, Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(!run.window->findChild<QMessageBox *>(u"sudo"_s), 30'000);
+        auto *question = askedQuestion(*run.window, "sudo");
+        QVERIFY(question && question->title().contains(host) && question->text().contains(u"~/root.key"));
+        QTest::keyClick(question->focusWidget(), Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(!askedQuestion(*run.window, "sudo"), 30'000);
         QVERIFY(run.window->sessions().isEmpty() && !QFile::exists(path(u"ssh.log"_s)));
 
         open->click();
-        run.window->findChild<QAbstractButton *>(u"sudo.use"_s)->click();
+        QVERIFY(answerQuestion(*run.window, "sudo.use"));
         QTRY_VERIFY_WITH_TIMEOUT(
             run.window->currentSession() && isLive(run.window->currentSession()->session()), 30'000);
         const QString copied =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/askedquestion.h"
 #include "tests/ui/walk/walkwindow.h"
 
 #include <QAbstractSlider>
@@ -112,8 +113,12 @@ private:
             return true;
         if (QWidget *const dialog = QApplication::activeModalWidget())
             return dialog->close();
-        if (shows("replaceStagedButton"))
-            return chance(60) && press("replaceStagedButton");
+        if (shows("replaceStagedButton") && chance(60))
+            return press("replaceStagedButton");
+        if (QuestionSheet *const question = askedQuestion(w->window)) {
+            question->cancel();
+            return true;
+        }
         for (const auto &[part, answer] : {std::pair{"saveConfirm", &WalkSheets::answerSave},
                                            {"resolvePage", &WalkSheets::answerResolve},
                                            {"deleteConfirm", &WalkSheets::answerDelete},
@@ -281,6 +286,8 @@ private:
             forgivePending(key);
             press("historyReplace");
         }
+        if (QuestionSheet *const question = askedQuestion(w->window, "historyQuestion"))
+            question->cancel();
         if (!shows("historyStage"))
             owedLeases -= key; // the version has the lease that it had then
         press("historyBack");

@@ -13,7 +13,6 @@
 
 #include <QClipboard>
 #include <QDirIterator>
-#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
 #include <QThread>

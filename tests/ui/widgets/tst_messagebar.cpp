@@ -105,10 +105,6 @@ private slots:
         other->showMessage(Severity::Warning, QStringLiteral("as bad, and newer"));
         QTRY_VERIFY(!shows(m_bar) && shows(other));
 
-        m_bar->showMessage(Severity::Note, QStringLiteral("go on?"));
-        m_bar->markAsQuestion();
-        other->showMessage(Severity::Critical, QStringLiteral("worst"));
-        QTRY_VERIFY(shows(m_bar) && !shows(other));
         other->dismiss();
         MessageBar::showAll(*other);
         other->showMessage(Severity::Note, QStringLiteral("in a sheet"));

@@ -12,7 +12,6 @@
 #include <QClipboard>
 #include <QImage>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -112,15 +111,6 @@ private slots:
         QCOMPARE(shown.toPlainText(), text);
         const std::unique_ptr<QLabel> label(plainLabel(text, nullptr));
         QCOMPARE(label->textFormat(), Qt::PlainText);
-        QMessageBox question;
-        setPlainText(question, text, text);
-        const auto labels = question.findChildren<QLabel *>();
-        int texts = 0;
-        for (const QLabel *one : labels) {
-            QVERIFY(one->text().isEmpty() || one->textFormat() == Qt::PlainText);
-            texts += one->text() == text;
-        }
-        QCOMPARE(texts, 2);
     }
 
     void aLongKeyDoesNotWidenTheWindow()

@@ -65,6 +65,7 @@ etcdscope_test_classes(
   layoutmemory
   mainwindow
   messagestack
+  question
   sessionview
   startpage
   theme

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/askedquestion.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
@@ -10,7 +11,6 @@
 #include "ui/window/readonlyswitch.h"
 
 #include <QApplication>
-#include <QMessageBox>
 #include <QProgressBar>
 #include <QSignalSpy>
 
@@ -148,7 +148,7 @@ private:
     [[nodiscard]] QByteArray closingQuestion() const
     {
         w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
-        const QMessageBox *const box = w->part<QMessageBox>("unsaved");
+        const QuestionSheet *const box = askedQuestion(w->window, "unsaved");
         const QByteArray text = box ? box->text().toUtf8() : QByteArray();
         return box && w->click("unsaved.keep") ? text : QByteArray();
     }

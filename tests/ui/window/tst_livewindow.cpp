@@ -3,6 +3,7 @@
 #include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/operationlogmodel.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
@@ -16,7 +17,6 @@
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
 #include <QTabWidget>
@@ -80,10 +80,7 @@ private:
     {
         return m_window->currentSession()->findChild<QLabel *>(QString::fromLatin1(name))->text();
     }
-    [[nodiscard]] QMessageBox *question() const
-    {
-        return m_window->findChild<QMessageBox *>(QStringLiteral("unsaved"));
-    }
+    [[nodiscard]] QuestionSheet *question() const { return askedQuestion(*m_window, "unsaved"); }
 
     EtcdServer m_server;
     QTemporaryDir m_folder;
@@ -211,12 +208,12 @@ void TestLiveWindow::closingATabAsksForUnsavedWork()
     QVERIFY(question());
     QVERIFY(question()->text().contains(u'3'));
     QVERIFY(question()->text().contains(view->session().name()));
-    QCOMPARE(question()->defaultButton()->objectName(), QStringLiteral("unsaved.keep"));
+    QCOMPARE(question()->focusWidget()->objectName(), QStringLiteral("unsaved.keep"));
     QTest::keyClick(question(), Qt::Key_Return);
     QTRY_VERIFY(!question());
     QVERIFY(view);
     closeTab->trigger();
-    question()->findChild<QPushButton *>(QStringLiteral("unsaved.discard"))->click();
+    QVERIFY(answerQuestion(*m_window, "unsaved.discard"));
     QTRY_VERIFY(!view);
 }
 
@@ -230,7 +227,7 @@ void TestLiveWindow::closingTheWindowAsksForUnsavedWork()
     QTRY_VERIFY(!question());
     QVERIFY(m_window->isVisible());
     m_window->close();
-    question()->findChild<QPushButton *>(QStringLiteral("unsaved.discard"))->click();
+    QVERIFY(answerQuestion(*m_window, "unsaved.discard"));
     QTRY_VERIFY(!m_window->isVisible());
 }
 

@@ -2,6 +2,7 @@
 //
 // Locks in the window of a real cluster.
 #include "core/v2/v2locks.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
@@ -13,7 +14,6 @@
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPointer>
 #include <QProcess>
 #include <QPushButton>
@@ -44,10 +44,7 @@ private:
     [[nodiscard]] SessionView *openAndHold(const EtcdServer &server, const QString &lock);
     /// As somebody else sees it; -1 when nothing can be seen.
     [[nodiscard]] int contendersOf(const QByteArray &lock) const;
-    [[nodiscard]] QMessageBox *question() const
-    {
-        return m_window->findChild<QMessageBox *>(QStringLiteral("unsaved"));
-    }
+    [[nodiscard]] QuestionSheet *question() const { return askedQuestion(*m_window, "unsaved"); }
     [[nodiscard]] QToolButton *entry() const
     {
         return m_view->findChild<QToolButton *>(QStringLiteral("session.rail.locks"));
@@ -151,14 +148,14 @@ void TestLocksWindow::closingAsksForLocksAndGivesThemBack()
     QVERIFY(question());
     QVERIFY2(question()->text().startsWith(QStringLiteral("1 lock")), qPrintable(question()->text()));
     QVERIFY(question()->text().contains(view->session().name()));
-    QCOMPARE(question()->defaultButton()->objectName(), QStringLiteral("unsaved.keep"));
+    QCOMPARE(question()->focusWidget()->objectName(), QStringLiteral("unsaved.keep"));
     QTest::keyClick(question(), Qt::Key_Return);
     QTRY_VERIFY(!question());
     QCOMPARE(part<QLabel>("lockClaims")->text(), QStringLiteral("This window holds the lock."));
 
     QCOMPARE(contendersOf("closing"), 1);
     m_window->findChild<QAction *>(QStringLiteral("file.closeTab"))->trigger();
-    question()->findChild<QPushButton *>(QStringLiteral("unsaved.discard"))->click();
+    QVERIFY(answerQuestion(*m_window, "unsaved.discard"));
     QTRY_VERIFY(!view);
     QCOMPARE(contendersOf("closing"), 0); // before it closed
 }
@@ -172,7 +169,7 @@ void TestLocksWindow::closingDoesNotWaitForWhatCannotBeGivenBack()
     server.kill();
     m_window->close();
     QVERIFY(question());
-    question()->findChild<QPushButton *>(QStringLiteral("unsaved.discard"))->click();
+    QVERIFY(answerQuestion(*m_window, "unsaved.discard"));
     QTRY_VERIFY(!m_window->isVisible());
 }
 

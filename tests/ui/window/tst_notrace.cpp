@@ -3,6 +3,7 @@
 #include "core/diagnosis/healthcheck.h"
 #include "core/edit/openkey.h"
 #include "core/session/session.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
@@ -129,6 +130,7 @@ class TestNoTrace : public QObject
                 QTest::qWait(ActionRegistry::effectOf(action) == ActionRegistry::Effect::Reads ? 30 : 1);
                 for (QDialog *const dialog : w.window.findChildren<QDialog *>())
                     dialog->reject();
+                cancelQuestions(w.window);
                 if (QWidget *const popup = QApplication::activePopupWidget())
                     popup->close();
             }

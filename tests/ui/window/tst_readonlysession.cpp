@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
@@ -14,7 +15,6 @@
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
 #include <QTabWidget>
@@ -51,7 +51,7 @@ private:
         return m_window->currentSession()->findChild<T *>(QString::fromLatin1(name));
     }
     [[nodiscard]] QAction *action(const char *id) const { return part<QAction>(id); }
-    [[nodiscard]] QMessageBox *question() const { return part<QMessageBox>("unlockQuestion"); }
+    [[nodiscard]] QuestionSheet *question() const { return askedQuestion(*m_window, "unlockQuestion"); }
     [[nodiscard]] bool select(const QByteArray &key);
 
     EtcdServer m_server;
@@ -190,9 +190,9 @@ void TestReadOnlySession::unlockingProductionAsks()
     QTRY_VERIFY(question());
     QVERIFY(view->session().isReadOnly());
     QVERIFY(lock->isChecked());
-    QVERIFY(question()->text().contains(QStringLiteral("payments")));
-    QVERIFY(question()->informativeText().contains(QStringLiteral("production")));
-    QCOMPARE(question()->defaultButton()->objectName(), QStringLiteral("unlockCancel"));
+    QVERIFY(question()->title().contains(QStringLiteral("payments")));
+    QVERIFY(question()->text().contains(QStringLiteral("production")));
+    QCOMPARE(question()->focusWidget()->objectName(), QStringLiteral("unlockCancel"));
     QTest::keyClick(question(), Qt::Key_Return);
     QTRY_VERIFY(!question());
     QVERIFY(view->session().isReadOnly());
@@ -200,7 +200,7 @@ void TestReadOnlySession::unlockingProductionAsks()
     action("session.readOnly")->trigger();
     QTRY_VERIFY(question());
     QVERIFY(action("session.readOnly")->isChecked());
-    question()->findChild<QPushButton *>(QStringLiteral("unlockConfirm"))->click();
+    QVERIFY(answerQuestion(*m_window, "unlockConfirm"));
     QVERIFY(!view->session().isReadOnly());
     QCOMPARE(lock->text(), QStringLiteral("Writing allowed for 10 min"));
     QVERIFY(action("keys.new")->isEnabled());

@@ -4,6 +4,7 @@
 #include "core/rpc/grpcchannel.h"
 #include "core/rpc/methods.h"
 #include "core/v2/client.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/connections/connectionsfixture.h"
@@ -449,6 +450,7 @@ void TestReadOnlySweep::noActionWrites()
         const auto dialogs = m_window->findChildren<QDialog *>();
         for (QDialog *dialog : dialogs)
             dialog->reject();
+        cancelQuestions(*m_window);
         m_window->bringToFront(m_view);
     }
     for (const QByteArray &id : writing + harmless + actionsThatEndIt)

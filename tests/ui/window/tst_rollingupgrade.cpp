@@ -11,7 +11,6 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
-#include <QMessageBox>
 
 #include <memory>
 #include <optional>
@@ -138,7 +137,7 @@ private slots:
         QVERIFY(!writeV2());
         m_cluster->at(0).stop();
         QVERIFY(w->trigger("session.allowV2Writes"));
-        QVERIFY(w->part<QMessageBox>("v2Question")->informativeText().contains(u"is unknown: m"));
+        QVERIFY(w->says("v2Question", "is unknown: m"));
         QVERIFY(w->click("v2Confirm") && m_cluster->leader() >= 0);
         QVERIFY(!writeV2());
     }

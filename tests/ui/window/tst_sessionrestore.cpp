@@ -19,6 +19,7 @@
 #include "ui/window/startpage.h"
 
 #include "core/net/etcdlink.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 
 #include <QApplication>
@@ -468,16 +469,17 @@ void TestSessionRestore::linksAskFirst()
     QVERIFY(link);
     QWidget window;
     window.show();
-    QPointer<LinkPrompt> prompt = new LinkPrompt(*link, QString(), &window);
-    QSignalSpy confirmed(prompt, &LinkPrompt::confirmed);
-    prompt->open();
-    const QString text = prompt->informativeText();
+    bool isOpened = false;
+    LinkPrompt::show(window, *link, QString(), [&isOpened] { isOpened = true; });
+    const QPointer<QuestionSheet> prompt = askedQuestion(window, "linkPrompt");
+    QVERIFY(prompt);
+    const QString text = prompt->text();
     for (const char *part : {"10.0.0.4:2379", "b:1", "/app/x", "Encrypted: no"})
         QVERIFY2(text.contains(QLatin1String(part)), qPrintable(text));
-    QCOMPARE(prompt->defaultButton()->objectName(), QStringLiteral("linkCancel"));
+    QCOMPARE(prompt->focusWidget()->objectName(), QStringLiteral("linkCancel"));
     QTest::keyClick(prompt, Qt::Key_Return);
     QTRY_VERIFY(!prompt);
-    QCOMPARE(confirmed.size(), 0);
+    QVERIFY(!isOpened);
 }
 
 ETCDSCOPE_TEST_MAIN(TestSessionRestore, QApplication)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/profilestore.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/tlscertificates.h"
@@ -7,7 +8,6 @@
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/window/linkprompt.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
 
@@ -377,7 +377,7 @@ void TestTabConnections::aLinkOpensReadOnlyAtItsKey()
     line.link =
         QStringLiteral("etcd://") + QString::fromLatin1(m_server.endpoint()) + QStringLiteral("//app/two");
     run(line);
-    QVERIFY(part<LinkPrompt>("linkPrompt"));
+    QVERIFY(askedQuestion(*m_run->window, "linkPrompt"));
     QVERIFY(!view()); // nothing is opened before the person has read where it leads
     QVERIFY(click("linkOpen"));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
@@ -420,10 +420,9 @@ void TestTabConnections::productionIsProductionByItsAddressToo()
         line.endpoints = *EndpointSet::parse({address});
     run(line);
     if (way == QLatin1String("link")) {
-        const auto *const prompt = part<LinkPrompt>("linkPrompt");
+        const auto *const prompt = askedQuestion(*m_run->window, "linkPrompt");
         QVERIFY(prompt);
-        QVERIFY2(prompt->informativeText().contains(QStringLiteral("payments")),
-                 qPrintable(prompt->informativeText()));
+        QVERIFY2(prompt->text().contains(QStringLiteral("payments")), qPrintable(prompt->text()));
         QVERIFY(click("linkOpen"));
     } else if (way == QLatin1String("typed")) {
         auto *const field = part<QLineEdit>("start.endpoint");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/txnsource.h"
 #include "core/transactions/txnparser.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 
@@ -8,7 +9,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
-#include <QDialog>
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QList>
@@ -163,7 +163,7 @@ private slots:
                     action->trigger();
             }
             if (isFirst)
-                w->view->findChild<QDialog *>()->accept();
+                QVERIFY(answerQuestion(w->window, "templateSave"));
         }
         QVERIFY(run("It ran"));
         QCOMPARE(all(), "/a kept");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/session.h"
+#include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
@@ -10,7 +11,6 @@
 
 #include <QApplication>
 #include <QFileDialog>
-#include <QMessageBox>
 #include <QTemporaryDir>
 
 #include <memory>
@@ -47,10 +47,10 @@ private slots:
     {
         const qint64 begin = committedEntries(m_server);
         QVERIFY(w->trigger("session.quorumReads"));
-        QVERIFY(w->part<QMessageBox>("v2Question")->informativeText().contains(u"etcd 3.6 panics"));
+        QVERIFY(w->says("v2Question", "etcd 3.6 panics"));
         QVERIFY(w->click("v2Cancel"));
         QVERIFY(!w->view->findChild<QAction *>(u"session.quorumReads"_s)->isChecked());
-        QTRY_VERIFY(!w->view->findChild<QMessageBox *>());
+        QTRY_VERIFY(!askedQuestion(w->window));
         QCOMPARE(committedEntries(m_server), begin);
 
         QVERIFY(w->trigger("session.quorumReads") && w->click("v2Confirm"));

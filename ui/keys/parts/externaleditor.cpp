@@ -17,11 +17,10 @@
 #include "ui/text/decodingtext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/plaintext.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDir>
-#include <QMessageBox>
 #include <QProcess>
 #include <QPushButton>
 
@@ -159,25 +158,17 @@ void ExternalEditor::confirm(Prepared prepared)
     const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
     if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
         return launch(prepared);
-    auto *const question = new QMessageBox(&m_page);
-    question->setObjectName(QStringLiteral("externalConsent"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setIcon(QMessageBox::Warning);
-    question->setWindowTitle(tr("Open in External Editor"));
-    setPlainText(
-        *question,
-        (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
-                           : tr("Write %1 from the production cluster %2 to a temporary file?"))
-            .arg(printable(prepared.record.draft.key.left(200)), m_target.text()),
-        tr("The file is not encrypted, and only you can read it. It is removed when you close the key's "
-           "tab and have no unsaved edit. Your editor may keep its own copies."));
-    QPushButton *const accept = question->addButton(tr("Open in External Editor"), QMessageBox::AcceptRole);
-    accept->setObjectName(QStringLiteral("externalConsent.open"));
-    QPushButton *const cancel = question->addButton(tr("Cancel"), QMessageBox::RejectRole);
-    cancel->setObjectName(QStringLiteral("externalConsent.cancel"));
-    question->setDefaultButton(cancel);
-    connect(accept, &QPushButton::clicked, this, [this, prepared] { launch(prepared); });
-    question->open();
+    ask(m_page,
+        {.name = "externalConsent",
+         .title = (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
+                                     : tr("Write %1 from the production cluster %2 to a temporary file?"))
+                      .arg(printable(prepared.record.draft.key.left(200)), m_target.text()),
+         .text =
+             tr("The file is not encrypted, and only you can read it. It is removed when you close the key's "
+                "tab and have no unsaved edit. Your editor may keep its own copies."),
+         .answers = {{tr("Open in External Editor"), "externalConsent.open",
+                      [this, prepared] { launch(prepared); }, ButtonRole::Main}},
+         .cancel = {.name = "externalConsent.cancel"}});
 }
 
 void ExternalEditor::launch(const Prepared &prepared)

@@ -24,12 +24,13 @@
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/workspace.h"
 
 #include <QButtonGroup>
 #include <QHBoxLayout>
-#include <QInputDialog>
 #include <QKeyEvent>
+#include <QSpinBox>
 #include <QToolButton>
 
 #include <utility>
@@ -229,15 +230,17 @@ void FolderPage::fillSlots(QMenu &menu)
                   [this, slot] { showSlot(slot); });
     menu.addSeparator();
     menu.addAction(tr("Other Slot…"), this, [this] {
-        auto *const question = new QInputDialog(this);
-        question->setAttribute(Qt::WA_DeleteOnClose);
-        question->setWindowTitle(tr("Typed Table"));
-        question->setLabelText(tr("Slot"));
-        question->setIntRange(0, 0xffff);
-        question->setIntValue(slotNumber(m_title->key()));
-        connect(question, &QInputDialog::intValueSelected, this,
-                [this](int number) { showSlot(bigEndian(number, 2)); });
-        question->open();
+        auto *const number = new QSpinBox;
+        number->setRange(0, 0xffff);
+        number->setValue(slotNumber(m_title->key()));
+        number->selectAll();
+        ask(*this,
+            {.name = "slotQuestion",
+             .title = tr("Typed Table"),
+             .answers = {{tr("Show"), "slotShow", [this, number] { showSlot(bigEndian(number->value(), 2)); },
+                          ButtonRole::Main}},
+             .field = number,
+             .fieldLabel = tr("Slot")});
     });
 }
 
