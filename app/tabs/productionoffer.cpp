@@ -71,7 +71,7 @@ void ProductionOffer::offer()
     };
     m_view.messages().show(productionTopic,
                            {.text = std::move(text),
-                            .buttons = {{.text = tr("Treat as Production"),
+                            .buttons = {{.text = tr("Mark as Production"),
                                          .objectName = QStringLiteral("session.production"),
                                          .clicked = accept},
                                         {.text = tr("Not Production"),

@@ -30,7 +30,7 @@ TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
     : m_view(view)
     , m_scenarios(scenarios)
     , m_steps{{QStringLiteral("edit"), tr("Change a value"), tr("In limits.json, change refundDays to 60.")},
-              {QStringLiteral("undo"), tr("Save it, then undo"),
+              {QStringLiteral("undo"), tr("Save and undo"),
                tr("Save an edit with %1, then click Undo in the status bar.")
                    .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText))},
               {QStringLiteral("search"), tr("Search inside values"),

@@ -232,7 +232,7 @@ void TroubleMenu::fillQuota()
     // Twice the quota, because etcd learns the size of its database with a delay.
     m_filling = forEachCall(size_t(2 * PlaygroundMember::quota / ballastBytes), 1, this, write);
     m_filling.then(this, [this](const Result<void> &outcome) { showFilled(outcome); });
-    m_view.messages().show(quotaTopic, {.text = tr("Filling the database…")});
+    m_view.messages().show(quotaTopic, {.text = tr("Filling database…")});
     updateActions();
 }
 
@@ -321,10 +321,9 @@ void TroubleMenu::updateActions()
     const auto running = std::ranges::count_if(members, &PlaygroundMember::isRunning);
     const std::pair isGone{members.isEmpty(), tr("The playground's etcd has stopped.")};
     const std::pair hasNoQuorum{2 * running <= members.size(), tr("Start the stopped members first.")};
-    const std::pair isFilling{m_filling.isActive(), tr("Filling the database…")};
+    const std::pair isFilling{m_filling.isActive(), tr("Filling database…")};
     ActionRegistry::setUnavailableIf(
-        m_stopLeader,
-        {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Looking for the leader…")}});
+        m_stopLeader, {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Finding leader…")}});
     ActionRegistry::setUnavailableIf(m_startMembers,
                                      {isGone, {running == members.size(), tr("All members are running.")}});
     ActionRegistry::setUnavailableIf(

@@ -9,7 +9,7 @@ def see_what_others_write(me):
     me.somebody_writes("new", "3")
     me.selects("new")
     me.somebody_deletes("new")
-    me.sees("This key was deleted")
+    me.sees("Key deleted")
 
 
 def edit_beside_a_busy_key(me):

@@ -110,7 +110,7 @@ def copy_a_key_from_its_menu(me):
     me.has("one", "1")
     me.opens("one")
     me.has("two", "2")
-    me.clicks("More actions for the key", "button")
+    me.clicks("Key actions", "button")
     me.presses("c")  # Copy Key
     me.opens("two")
     me.presses("ctrl+l", "ctrl+a", "ctrl+v", "Return")

@@ -69,7 +69,7 @@ def find_a_key_in_the_palette(me):
     me.has("quokka", "found")
     me.compares()
     me.presses("ctrl+k")
-    me.sees("Search for a command, key or connection")
+    me.sees("Search commands, keys and connections")
     me.types("quokka")
     me.sees_cell("Commands", "*/quokka*")
     me.presses("Return")

@@ -54,7 +54,7 @@ def hear_what_changes_by_itself(me):
         me.somebody_writes("mode", "slow")
         orca.says("*Updated to revision *")
         me.somebody_deletes("mode")
-        orca.says("*This key was deleted*")
+        orca.says("*Key deleted*")
         me.cluster.stop()
         orca.says("*Session: *")
         me.cluster.start()

@@ -193,11 +193,11 @@ class Person:
         wait_until(lambda: any(cell.startswith(action + " (not available: ") for cell in self.window.cells("Commands")),
                    lambda: f"the palette has {self.window.cells('Commands')}")
         self.presses("Return", "Escape")
-        self.sees_not("Search for a command, key or connection")
+        self.sees_not("Search commands, keys and connections")
 
     def looks_up(self, action):
         self.presses("ctrl+k")
-        self.sees("Search for a command, key or connection")
+        self.sees("Search commands, keys and connections")
         self.types("Keys " + action.rstrip("…"))
 
     def copies(self, action):
@@ -305,7 +305,7 @@ class Person:
         wait_until(self.window.value_has_focus, f"the value of {key} does not get the keyboard")
 
     def rows(self):
-        return [row for row in self.window.rows() if "was deleted" not in row.said]
+        return [row for row in self.window.rows() if "just deleted" not in row.said]
 
     def selects(self, key):
         """Clicks the row of a key, or of a directory when the name ends with a slash."""

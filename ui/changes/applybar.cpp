@@ -154,7 +154,7 @@ void ApplyBar::follow()
                                   : tr("&Apply %Ln Change(s)", nullptr, int(counts.changes)));
     m_text->setText(!m_target.refusal().isEmpty() ? m_target.refusal()
                     : counts.changes == 0         ? QString() // the page above says so
-                    : m_isWaiting                 ? tr("Checking the values…")
+                    : m_isWaiting                 ? tr("Checking values…")
                     : m_apply.isEnabled()         ? promise()
                                                   : ActionRegistry::reasonOf(&m_apply));
 }
@@ -162,7 +162,7 @@ void ApplyBar::follow()
 void ApplyBar::showProgress()
 {
     const StageApply &apply = m_keys.apply();
-    m_text->setText((!apply.isSending() ? tr("Checking the keys… %1 of %2") : tr("Writing… %1 of %2"))
+    m_text->setText((!apply.isSending() ? tr("Checking keys… %1 of %2") : tr("Writing… %1 of %2"))
                         .arg(formatNumber(apply.progress()), formatNumber(m_keys.stage().counts().changes)));
 }
 

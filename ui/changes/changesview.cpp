@@ -149,7 +149,7 @@ void ChangesView::buildLayout()
 {
     for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
         m_stage->addHeadButton(newHeadButton(action, this));
-    m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("More actions for the list"),
+    m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("List actions"),
                                            {m_actions.undo, m_actions.forget}, this));
     m_problems = new StagedProblems(m_keys, QStringLiteral("stage"), this);
     m_applyBar = new ApplyBar(m_keys, *m_target, *m_sheets, *m_problems, *m_actions.apply);

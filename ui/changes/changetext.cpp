@@ -104,7 +104,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
     const JournalRun::Summary &sum = run.summary();
     QStringList parts;
     if (sum.hasUnfinished)
-        parts += tr("interrupted; checking what was written");
+        parts += tr("interrupted; verifying writes");
     else if (sum.hasUnknown || (run.size() == 0 && run.missing == 0))
         parts += tr("no response");
     if (run.isIncomplete)

@@ -153,7 +153,7 @@ void JournalPanel::showMatches(const Matches &matches)
     QStringList notes;
     if (matches.isEmpty())
         notes += m_keys.journal().runs().empty() ? tr("Your writes appear here and can be undone.")
-                                                 : tr("No changed key matches.");
+                                                 : tr("No matching changes.");
     if (!m_keys.drafts().isKept())
         notes += tr("History and staged changes are kept until you close this tab.");
     else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())

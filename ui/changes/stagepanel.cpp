@@ -102,7 +102,7 @@ void StagePanel::fill(ReviewPage &review)
 {
     review.setTitle(tr("Changes to %1").arg(m_target.text()));
     review.nothing().setContent(
-        tr("Nothing is staged"),
+        tr("No staged changes"),
         tr("Review staged edits, new keys, deletions and renames here, then apply them together."));
     review.setItems(m_rows.size(), [this, rows = m_rows](qsizetype row) { return item(rows[row]); });
 }

@@ -41,7 +41,7 @@ QString Undoer::objection(quint64 id) const
     if (run->tag.kind == RunTag::Kind::BrokenLock)
         return tr("Lock keys are not recreated, because no client would release them.");
     if (run->summary().hasUnfinished)
-        return tr("Checking what was written…");
+        return tr("Verifying writes…");
     return run->size() == 0 ? tr("This cannot be undone: the previous values are unknown.") : QString();
 }
 

@@ -144,7 +144,7 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(m_summary, 1);
     for (QAction *action : {actions.snapshot, actions.compact, actions.defragment})
         head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
-    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
+    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"),
                                           {actions.alarms,        actions.moveLeader,
                                            actions.add,           actions.showMember,
                                            actions.promote,       actions.update,

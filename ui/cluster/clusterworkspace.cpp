@@ -372,7 +372,7 @@ void ClusterWorkspace::updateActions()
 void ClusterWorkspace::copy(const QString &command)
 {
     QGuiApplication::clipboard()->setText(command);
-    emit messageRequested(tr("Copied the commands"));
+    emit messageRequested(tr("Commands copied"));
 }
 
 void ClusterWorkspace::trigger(QAction *action)
@@ -428,7 +428,7 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return;
     case FindingText::Step::CopySource:
         QGuiApplication::clipboard()->setText(finding.source);
-        emit messageRequested(tr("Copied the link"));
+        emit messageRequested(tr("Link copied"));
         return;
     case FindingText::Step::SignIn:
         emit signInRequested();

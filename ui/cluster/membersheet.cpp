@@ -111,9 +111,9 @@ QString MemberSheet::consequence() const
         return tr("The other members use the new URLs immediately. The member must listen on them.");
     case Remove:
         return change().id == state.leaderId
-                   ? tr("The member stops and cannot come back with its data. It is the leader, so writes "
-                        "wait for an election. Better move the leader first.")
-                   : tr("The member stops and cannot come back with its data.");
+                   ? tr("The member stops and cannot rejoin with its data. It is the leader, so writes wait "
+                        "for an election. Consider moving the leader first.")
+                   : tr("The member stops and cannot rejoin with its data.");
     case MoveLeader:
         return tr("%1 transfers leadership. Writes pause briefly, and all leases are reset to their full "
                   "TTL.")

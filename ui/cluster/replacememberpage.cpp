@@ -37,7 +37,7 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
     m_steps->setAccessibleName(tr("Steps"));
     m_steps->setNumberedRows(size_t(Step::Verify) + 1);
     m_flags->setObjectName(QStringLiteral("replaceMemberFlags"));
-    m_flags->setAccessibleName(tr("Flags of the new member"));
+    m_flags->setAccessibleName(tr("New member flags"));
     m_flags->setReadOnly(true);
     m_flags->setFont(monospaceFont());
     body().addWidget(m_flags, 1);

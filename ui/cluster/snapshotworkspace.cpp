@@ -62,10 +62,10 @@ SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, Sessi
                                          .text = tr("&Save as Snapshot…"),
                                          .group = tr("Snapshot"),
                                          .effect = ActionRegistry::Effect::Reads}))
-    , m_showCommands(registry.add(
-          this, {.id = "snapshot.restoreCommands",
-                 .text = m_files ? tr("&Commands to Replace This Member") : tr("Restore &Commands"),
-                 .group = tr("Snapshot")}))
+    , m_showCommands(
+          registry.add(this, {.id = "snapshot.restoreCommands",
+                              .text = m_files ? tr("Member Replacement &Commands") : tr("Restore &Commands"),
+                              .group = tr("Snapshot")}))
     , m_back(
           new QAction(icon(), m_files ? tr("Back to the Data Directory") : tr("Back to the Snapshot"), this))
     , m_pages(new PageStack(this))
@@ -126,7 +126,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matchi
             [&](const QAction *one) { return ActionRegistry::idOf(one) != id || one->parent() != owner; });
         return actions;
     };
-    QAction *const whatToDo = add("datadir.whatToDo", tr("What to &Do"));
+    QAction *const whatToDo = add("datadir.whatToDo", tr("How to Fi&x"));
     QAction *const details = add("datadir.details", tr("&Metadata and Members"));
     QAction *const guide = add("datadir.recoverQuorum", tr("Recover from Lost &Quorum…"));
     whatToDo->setIcon(glyphIcon(Glyph::Information, Tone::Muted));
@@ -303,8 +303,7 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
             tr("%1, %2 uncompressed. Extract it before restoring it with etcdutl.", "gzip, a size")
                 .arg(facts.packing, formatSize(facts.fileSize)));
     if (!facts.nameInArchive.isEmpty())
-        add(tr("File in the archive"), "snapshotNameInArchive",
-            printable(facts.nameInArchive.right(200).toUtf8()));
+        add(tr("Archive entry"), "snapshotNameInArchive", printable(facts.nameInArchive.right(200).toUtf8()));
     QLabel *const checksum = add(tr("Checksum"), "snapshotChecksum", checksumText());
     connect(m_link.snapshot(), &SnapshotInfo::checked, this,
             [this, checksum] { checksum->setText(checksumText()); });
@@ -340,7 +339,7 @@ QString SnapshotWorkspace::checksumText() const
             return LossText::lostChecksum();
         return tr("The file has none. That is usual for the database of a member.");
     case SnapshotInfo::Checksum::Checking:
-        return tr("The SHA-256 is being checked…");
+        return tr("Verifying SHA-256…");
     case SnapshotInfo::Checksum::Fits:
         return tr("The SHA-256 matches.");
     case SnapshotInfo::Checksum::Differs:

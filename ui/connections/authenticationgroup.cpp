@@ -32,8 +32,8 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
     m_password->setEchoMode(QLineEdit::Password);
     m_keeping->addItem(hasCredentialManager ? tr("In the Credential Manager") : tr("In the keychain"),
                        int(Keeping::Keychain));
-    m_keeping->addItem(tr("In memory until you quit"), int(Keeping::ThisRun));
-    m_keeping->addItem(tr("Do not save, always ask"), int(Keeping::AskEachTime));
+    m_keeping->addItem(tr("In memory only"), int(Keeping::ThisRun));
+    m_keeping->addItem(tr("Never (always ask)"), int(Keeping::AskEachTime));
 
     auto *layout = new FormLayout(this);
     addFirstRows(*layout);

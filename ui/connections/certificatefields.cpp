@@ -53,7 +53,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
         connect(field, &FileField::changed, &m_rest, qOverload<>(&QTimer::start));
         connect(field, &FileField::changed, this, &CertificateFields::changed);
     };
-    addFile(AuthorityRow, ".authority", tr("&CA certificate"), tr("Drop the files, or their folder, here"));
+    addFile(AuthorityRow, ".authority", tr("&CA certificate"), tr("Drop files or a folder here"));
     addFile(ClientRow, ".certificate", tr("Client c&ertificate"), tr("None"));
     addFile(KeyRow, ".key", tr("Client &key"), tr("None"));
     layout.addRow(tr("Passp&hrase:"), m_passphrase);
@@ -65,7 +65,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
     m_passphrase->setEchoMode(QLineEdit::Password);
     m_passphrase->setPlaceholderText(tr("Saved, or prompt when needed"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_choice->setPlaceholderText(tr("Choose the one to use"));
+    m_choice->setPlaceholderText(tr("Select a certificate"));
     m_choice->hide();
     m_folder->setAutoDefault(false);
     m_folder->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
@@ -170,7 +170,7 @@ bool CertificateFields::eventFilter(QObject *watched, QEvent *event)
 
 void CertificateFields::chooseFolder()
 {
-    auto *const dialog = new QFileDialog(m_folder, tr("Folder with Certificates"));
+    auto *const dialog = new QFileDialog(m_folder, tr("Certificate Folder"));
     dialog->setObjectName(QStringLiteral("form.files"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
@@ -180,7 +180,7 @@ void CertificateFields::chooseFolder()
 
 void CertificateFields::search(const QStringList &paths)
 {
-    m_searchNote->explain(tr("Reading the files…"));
+    m_searchNote->explain(tr("Reading files…"));
     inBackground(
         this, [paths, chain = m_serverChain] { return CertificateSearch::in(paths, chain); },
         [this, search = ++m_searches](const CertificateSearch &found) {
@@ -203,8 +203,7 @@ void CertificateFields::showFound(const CertificateSearch &found)
     m_choice->setVisible(found.clients.size() > 1);
     if (found.hasTooManyFiles)
         m_searchNote->complain(
-            tr("These are more than %1 files. Choose the folder that has the certificates.")
-                .arg(CertificateSearch::maxFiles));
+            tr("Too many files (over %1). Choose the certificate folder.").arg(CertificateSearch::maxFiles));
     else if (found.clients.isEmpty() && found.authorityFile.isEmpty())
         m_searchNote->complain(tr("No CA certificate or client certificate was found in these files."));
     else

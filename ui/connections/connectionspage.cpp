@@ -39,8 +39,8 @@ ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, A
 {
     setObjectName(QStringLiteral("connections"));
     m_message->setObjectName(QStringLiteral("connections.message"));
-    m_empty->setContent(tr("Not in the list"), tr("To connect to a new address, type it and press Enter."),
-                        tr("&Show All"));
+    m_empty->setContent(tr("No matching connections"),
+                        tr("To connect to a new address, type it and press Enter."), tr("&Show All"));
     buildActions(actions);
     buildLayout(actions);
 

@@ -122,9 +122,9 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_api->addItem(tr("Detect automatically"), int(Profile::ApiChoice::Auto));
     m_api->addItem(tr("v3"), int(Profile::ApiChoice::V3));
     m_api->addItem(tr("v2"), int(Profile::ApiChoice::V2));
-    m_redirects->addItem(tr("Only to this connection's addresses"), int(Redirects::SameEndpoints));
+    m_redirects->addItem(tr("Configured endpoints only"), int(Redirects::SameEndpoints));
     m_redirects->addItem(tr("Never"), int(Redirects::Refuse));
-    m_redirects->addItem(tr("To any host, without the password"), int(Redirects::Follow));
+    m_redirects->addItem(tr("Any host, without password"), int(Redirects::Follow));
 
     m_layout->addRow(tr("SRV &domain:"), m_domain);
     m_layout->addRow(tr("&Service name:"), m_service);

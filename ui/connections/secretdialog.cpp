@@ -174,8 +174,8 @@ void SecretDialog::addKeeping(const Profile &profile)
 {
     m_keeping->addItem(hasCredentialManager ? tr("In the Credential Manager") : tr("In the keychain"),
                        int(Keeping::Keychain));
-    m_keeping->addItem(tr("In memory until you quit"), int(Keeping::ThisRun));
-    m_keeping->addItem(tr("Do not save, always ask"), int(Keeping::AskEachTime));
+    m_keeping->addItem(tr("In memory only"), int(Keeping::ThisRun));
+    m_keeping->addItem(tr("Never (always ask)"), int(Keeping::AskEachTime));
     const bool none = !m_question.keychainProblem.isEmpty() && profile.secretKeeping == Keeping::Keychain;
     m_keeping->setCurrentIndex(m_keeping->findData(int(none ? Keeping::ThisRun : profile.secretKeeping)));
     auto *label = new QLabel(tr("Sa&ve"), this);

@@ -119,7 +119,7 @@ void SshDialog::addField(const QString &label, const Options &options)
     auto *const note = new FieldNote(m_field);
     m_layout->addWidget(note);
     if (options.refusal.isEmpty())
-        note->explain(tr("Only ssh gets your answer."));
+        note->explain(tr("Your answer is only passed to ssh."));
     else
         note->complain(options.refusal);
     if (!options.canSave)

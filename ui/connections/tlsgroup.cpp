@@ -37,8 +37,8 @@ TlsGroup::TlsGroup(QWidget *parent)
     , m_unpin(named(new QPushButton(tr("&Remove"), this), "form.unpin", tr("Remove")))
     , m_pinNote(new FieldNote(m_pin))
 {
-    m_unpin->setAccessibleDescription(tr("No longer accept these certificates"));
-    m_serverName->setPlaceholderText(tr("Same as the endpoint's host"));
+    m_unpin->setAccessibleDescription(tr("Remove accepted certificates"));
+    m_serverName->setPlaceholderText(tr("Same as endpoint host"));
     m_serverNameNote->explain(tr("TLS settings only apply to https:// endpoints."));
     m_pin->setReadOnly(true);
     m_pin->setFont(monospaceFont());

@@ -257,7 +257,7 @@ QString subjectText(const QSslCertificate &certificate)
     if (!name.isEmpty())
         return name;
     const auto alternatives = certificate.subjectAlternativeNames();
-    return alternatives.isEmpty() ? TlsText::tr("A certificate without a name")
+    return alternatives.isEmpty() ? TlsText::tr("Unnamed certificate")
                                   : certificateName(alternatives.first());
 }
 

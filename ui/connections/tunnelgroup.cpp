@@ -30,7 +30,7 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_kind->addItem(tr("SSH"), int(TunnelSettings::Kind::Ssh));
     m_kind->addItem(tr("kubectl port-forward"), int(TunnelSettings::Kind::Kubectl));
     m_host->setPlaceholderText(tr("user@host:port, or a name in ~/.ssh/config"));
-    m_jumpHosts->setPlaceholderText(tr("Optional, separated by commas"));
+    m_jumpHosts->setPlaceholderText(tr("Optional, comma-separated"));
     m_identity->line()->setPlaceholderText(tr("From ssh-agent or ~/.ssh/config"));
     m_problemNote->setObjectName(QStringLiteral("form.tunnel.problem"));
 

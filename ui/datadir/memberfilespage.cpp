@@ -131,7 +131,7 @@ FrameRow *MemberFilesPage::buildHead(const Actions &actions)
     head->parts().addWidget(newHeadButton(actions.whatToDo, head));
     head->parts().addWidget(newHeadButton(actions.saveReport, head));
     head->parts().addWidget(
-        newMoreButton(QStringLiteral("memberMore"), tr("More data directory actions"), actions.more, head));
+        newMoreButton(QStringLiteral("memberMore"), tr("Data directory actions"), actions.more, head));
     return head;
 }
 

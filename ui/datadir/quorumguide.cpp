@@ -188,7 +188,7 @@ void QuorumGuide::findFiles()
 {
     if (!m_path.isEmpty())
         return readFiles(m_path);
-    auto *const dialog = new QFileDialog(this, tr("Choose the Survivor's Data Directory"));
+    auto *const dialog = new QFileDialog(this, tr("Open Survivor's Data Directory"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this, &QuorumGuide::readFiles);
@@ -198,7 +198,7 @@ void QuorumGuide::findFiles()
 /// The whole WAL is applied, because its end may have acknowledged writes whose commit was not stored yet.
 void QuorumGuide::readFiles(const QString &path)
 {
-    m_warning->showMessage(Severity::Note, tr("Reading the files…"));
+    m_warning->showMessage(Severity::Note, tr("Reading files…"));
     m_opening = std::make_unique<SnapshotOpening>(
         path, RecoveryChoice{.salvages = true, .apply = RecoveryChoice::Apply::All});
     connect(m_opening.get(), &SnapshotOpening::finished, this, &QuorumGuide::checkFiles);

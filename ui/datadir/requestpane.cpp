@@ -130,7 +130,7 @@ void RequestPane::buildLayout()
     head->parts().addWidget(m_heading, 1);
     head->parts().addStretch(0);
     head->parts().addWidget(history);
-    head->parts().addWidget(newMoreButton(QStringLiteral("requestMore"), tr("More actions for the selection"),
+    head->parts().addWidget(newMoreButton(QStringLiteral("requestMore"), tr("Selection actions"),
                                           {m_history, m_tickAll, m_tickNone}, this));
     m_facts->setObjectName(QStringLiteral("requestFacts"));
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
@@ -139,7 +139,7 @@ void RequestPane::buildLayout()
     for (QWidget *note : std::initializer_list<QWidget *>{m_doubt, m_conditions, m_lack})
         note->setContentsMargins(16, 4, 12, 4);
     m_table->setObjectName(QStringLiteral("requestKeys"));
-    m_table->setAccessibleName(tr("Keys of the request"));
+    m_table->setAccessibleName(tr("Affected keys"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setTextElideMode(Qt::ElideMiddle);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -280,8 +280,7 @@ void RequestPane::readRequest()
         [this](const std::optional<LoggedRequest> &request) {
             showRequest(request.value_or(LoggedRequest()));
             if (!request)
-                showMessage(tr("This entry cannot be read any more"),
-                            tr("Its file has changed since it was opened."));
+                showMessage(tr("Entry no longer readable"), tr("Its file has changed since it was opened."));
         });
 }
 
@@ -314,7 +313,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
         return showMessage({}, subject.isEmpty() ? tr("No details") : subject);
     }
 
-    m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading the WAL and the database…")});
+    m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading WAL and database…")});
     if (request.kind == Kind::Put && !request.step.keepsValue && m_side->checkedId() == 0)
         showValue(request.step.key, request.step.value); // the former value may take seconds
     else
@@ -385,7 +384,7 @@ void RequestPane::showCurrentKey()
     m_banner->setContent(banner);
     if (found.value)
         return showValue(key.touch.key, *found.value);
-    showMessage(found.isUnread ? tr("Reading the WAL and the database…") : tr("No value"));
+    showMessage(found.isUnread ? tr("Reading WAL and database…") : tr("No value"));
     if (found.isUnread)
         readFormer(current);
 }

@@ -157,7 +157,7 @@ void RestoreCommandsView::showSteps()
         connect(copy, &QPushButton::clicked, this, [copy, commands = step.commands] {
             QGuiApplication::clipboard()->setText(commands);
             copy->setIcon(glyphIcon(Glyph::Check));
-            announce(*copy, tr("Copied the commands"));
+            announce(*copy, tr("Commands copied"));
         });
         head->addWidget(copy);
         QPlainTextEdit *const box = newCommandBox(step.commands, page);

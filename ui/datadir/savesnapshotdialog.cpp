@@ -309,7 +309,7 @@ void SaveSnapshotDialog::showStep()
     if (!m_saving || !m_saving->isActive())
         return;
     const SnapshotSaving::Step step = m_saving->step();
-    m_status->setText(step == SnapshotSaving::Step::Reading   ? tr("Reading the files…")
+    m_status->setText(step == SnapshotSaving::Step::Reading   ? tr("Reading files…")
                       : step == SnapshotSaving::Step::Writing ? tr("Writing the snapshot…")
                                                               : tr("Checking the snapshot…"));
 }

@@ -134,7 +134,7 @@ void SurvivorsPage::layOut()
     m_table->setObjectName(u"survivors"_s);
     m_table->setAccessibleName(tr("Survivors"));
     m_keys->setObjectName(u"survivorsKeys"_s);
-    m_keys->setAccessibleName(tr("Keys that would lose a change"));
+    m_keys->setAccessibleName(tr("Keys with lost changes"));
     m_keys->setMinimumHeight(120);
     m_progress->setObjectName(u"survivorsProgress"_s);
     m_progress->setAccessibleName(tr("Progress"));
@@ -178,8 +178,8 @@ std::optional<size_t> SurvivorsPage::rowOf(const QByteArray &id) const
 
 void SurvivorsPage::askForFiles(bool isFolder)
 {
-    auto *const dialog = new QFileDialog(this, isFolder ? tr("Add a Data Directory")
-                                                        : tr("Add an Archive of a Data Directory"));
+    auto *const dialog =
+        new QFileDialog(this, isFolder ? tr("Add Data Directory") : tr("Add Data Directory Archive"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(isFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
     dialog->setOption(QFileDialog::ReadOnly);
@@ -209,7 +209,7 @@ void SurvivorsPage::showSurvivors()
 {
     const SurvivorComparison &now = comparison();
     m_headline->setText(!m_list->reading().isEmpty() ? tr("Reading %1…").arg(m_list->reading())
-                        : m_list->isBusy()           ? tr("Comparing the members…")
+                        : m_list->isBusy()           ? tr("Comparing members…")
                                                      : SurvivorText::headline(now));
     QStringList doubts = SurvivorText::doubts(now);
     if (m_live)

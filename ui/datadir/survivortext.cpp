@@ -164,7 +164,7 @@ QString SurvivorText::change(const LostKey &key)
     if (key.isOnlyRequested) {
         return !key.isDelete            ? tr("Write requested")
                : key.rangeEnd.isEmpty() ? tr("Deletion requested")
-                                        : tr("Deletion of a range requested");
+                                        : tr("Range deletion requested");
     }
     if (key.revision == 0)
         return tr("Deleted");

@@ -50,7 +50,7 @@ ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     m_chapters->setObjectName(QStringLiteral("manual.chapters"));
     m_chapters->setAccessibleName(tr("Chapters"));
     m_page->setObjectName(QStringLiteral("manual.page"));
-    m_nothing->setText(tr("No chapter has all of these words."));
+    m_nothing->setText(tr("No matching chapters."));
     m_nothing->hide();
     readChapters(folder);
     m_chapters->setFixedWidth(std::clamp(m_chapters->sizeHintForColumn(0) + 16, 220, 340));

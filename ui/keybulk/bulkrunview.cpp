@@ -44,7 +44,7 @@ BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *paren
     makeBold(m_title);
     m_message->setObjectName(QStringLiteral("bulkRunMessage"));
     m_message->setClosable(false);
-    m_progress->setAccessibleName(tr("Keys done"));
+    m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(true);
     m_exceptions->setFrameShape(QFrame::StyledPanel);
     m_exceptions->setObjectName(QStringLiteral("bulkRunExceptions"));

@@ -87,7 +87,7 @@ void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
     m_query = Query(query);
     QString boundary = boundaryText(selection);
     if (const QString meaning = queryMeaning(m_query); !meaning.isEmpty())
-        boundary.prepend(tr("Understood as: %1.").arg(meaning) + u' ');
+        boundary.prepend(tr("Interpreted as: %1.").arg(meaning) + u' ');
     if (!query.isEmpty())
         boundary = (tr("Only keys that match “%1”.").arg(query.pattern.text) + u' ' + boundary).trimmed();
     if (selection.copied)

@@ -60,11 +60,11 @@ RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     m_name->setFont(monospaceFont());
     m_nameLabel->setBuddy(m_name);
     m_progress->setObjectName(QStringLiteral("renameReading"));
-    m_progress->setAccessibleName(tr("Keys checked"));
+    m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(8);
     m_sample->setObjectName(QStringLiteral("renameSample"));
-    m_sample->setAccessibleName(tr("Keys and their new names"));
+    m_sample->setAccessibleName(tr("New key names"));
     m_skip->setObjectName(QStringLiteral("renameSkip"));
     m_consent->setObjectName(QStringLiteral("renameConsent"));
 
@@ -377,13 +377,13 @@ void RenameSheet::showFacts()
         if (!m_preview->fitsJournal())
             facts += tr("This cannot be undone or staged: the values are too large to keep.");
         if (plan->hasUnknownLeases())
-            facts += tr("Keys with a lease keep it.");
+            facts += tr("Keys keep their leases.");
         else if (plan->leasedKeys() > 0)
             facts += tr("%Ln key(s) with a lease will keep it.", nullptr, int(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
             facts += tr("Applied in one transaction.");
         else if (!m_lookedUp && m_mapping && !m_targets)
-            facts += tr("Checking the new names…");
+            facts += tr("Checking new names…");
     }
     m_facts->setText(facts.join(QLatin1Char('\n')));
     m_undoNote->expect(isReady() ? m_preview->bytesInJournal() : 0);

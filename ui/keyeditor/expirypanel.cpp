@@ -62,11 +62,11 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     m_fieldProblem->hide();
     m_set->setObjectName(QStringLiteral("timeToLiveSet"));
     m_remove->setObjectName(QStringLiteral("timeToLiveRemove"));
-    m_remove->setToolTip(tr("Removes the TTL, so it no longer expires"));
+    m_remove->setToolTip(tr("Removes the expiry"));
     m_refresh->setObjectName(QStringLiteral("timeToLiveRefresh"));
     m_refresh->setToolTip(tr("Restarts the TTL without notifying watchers"));
     m_stage->setObjectName(QStringLiteral("timeToLiveStage"));
-    m_stage->setToolTip(tr("Stages the TTL change instead of writing it"));
+    m_stage->setToolTip(tr("Stages the TTL change"));
     m_keep->setObjectName(QStringLiteral("timeToLiveKeep"));
     m_keep->setToolTip(tr("Refreshes after each third of the TTL until you open another key"));
     m_message->setObjectName(QStringLiteral("timeToLiveMessage"));
@@ -201,10 +201,9 @@ void ExpiryPanel::showLeft(const QString &text, std::optional<qint64> left, bool
 {
     m_left->setText(text);
     m_left->setVisible(!text.isEmpty());
-    m_left->setToolTip(
-        plainToolTip(left ? tr("At %1 by this computer's clock")
-                                .arg(formatExactTime(QDateTime::currentDateTime().addMSecs(*left)))
-                          : QString()));
+    m_left->setToolTip(plainToolTip(
+        left ? tr("At %1 (local clock)").arg(formatExactTime(QDateTime::currentDateTime().addMSecs(*left)))
+             : QString()));
     QPalette look = palette();
     if (warns)
         look.setColor(QPalette::WindowText, toneText(look, Tone::Warning, QPalette::Window));

@@ -296,19 +296,19 @@ void KeyPage::showNotice()
         const QString search = m_hasLog ? tr("Search WAL") : QString();
         if (m_key.wasDeleted() && m_key.author() == Author::Expiry)
             m_notice->setContent(
-                tr("This key expired"),
+                tr("Key expired"),
                 tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Recreate…") : QString());
         else if (m_key.wasDeleted())
             m_notice->setContent(
-                tr("This key was deleted"),
+                tr("Key deleted"),
                 tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Recreate…") : QString());
         else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
-            m_notice->setContent(tr("This key was not found"), absence, search);
+            m_notice->setContent(tr("Key not found"), absence, search);
         else
             m_notice->setContent(
-                tr("This key does not exist"),
+                tr("Key does not exist"),
                 tr("Not found in %1 at %2.")
                     .arg(m_target.text(), positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Create Key…") : search);
@@ -316,12 +316,12 @@ void KeyPage::showNotice()
     }
     case OpenKey::State::Failed:
         if (mayWriteUnread())
-            m_notice->setContent(tr("No read permission for this key"),
+            m_notice->setContent(tr("No read permission"),
                                  tr("With write permission, you can still set a new value."),
                                  tr("Write Value…"));
         else
             m_notice->setContent(m_key.error() && m_key.error()->kind == ErrorKind::PermissionDenied
-                                     ? tr("No read permission for this key")
+                                     ? tr("No read permission")
                                      : tr("The value could not be loaded"),
                                  errorText(m_key.error().value_or(Error())), tr("Retry"));
         break;

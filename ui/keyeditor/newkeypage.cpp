@@ -82,14 +82,14 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_key->setAccessibleName(tr("Key"));
     m_key->setFont(monospaceFont());
     m_key->setPlaceholderText(features.binaryKeysAndValues ? tr("Any text. Other bytes: \\x00 to \\xff")
-                                                           : tr("A path starting with “/”"));
+                                                           : tr("Path starting with “/”"));
     m_keyLabel->setBuddy(m_key);
     m_timeToLive->setObjectName(QStringLiteral("newKeyTimeToLive"));
     m_make->setObjectName(QStringLiteral("newKeyMake"));
     m_make->setAccessibleName(tr("Type"));
     m_make->addItem(tr("Key"), int(Make::Key));
     if (features.inOrderKeys)
-        m_make->addItem(tr("In-order key (the server chooses the name)"), int(Make::KeyInOrder));
+        m_make->addItem(tr("In-order key (server-assigned name)"), int(Make::KeyInOrder));
     if (features.explicitDirectories)
         m_make->addItem(tr("Directory"), int(Make::Directory));
     m_keyProblem->setObjectName(QStringLiteral("newKeyProblem"));
@@ -278,8 +278,8 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
             return;
         ask(*this, {.name = "useNameQuestion",
                     .title = tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted),
-                    .answers = {{tr("Use This Name"), "useNameButton",
-                                 [this, wanted] { m_key->setText(wanted); }, ButtonRole::Main}},
+                    .answers = {{tr("Rename"), "useNameButton", [this, wanted] { m_key->setText(wanted); },
+                                 ButtonRole::Main}},
                     .cancel = {tr("Keep Name"), "keepNameButton"}});
         return;
     }

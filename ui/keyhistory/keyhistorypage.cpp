@@ -180,7 +180,7 @@ void KeyHistoryPage::present()
     m_versions.clear();
     m_other->clear();
     m_title->setKey(m_key.key());
-    m_facts->setSentence(tr("Reading the history…"));
+    m_facts->setSentence(tr("Loading history…"));
     m_note->setText({});
     m_slider->setOldest(1);
     m_view->showNothing({});
@@ -424,7 +424,7 @@ void KeyHistoryPage::showChosen()
     if (!one && m_log && !m_log->isFinished())
         return m_view->showNothing({});
     if (!one)
-        return m_view->showNothing(tr("No version of this key was found"));
+        return m_view->showNothing(tr("No versions found"));
     m_slider->setAccessibleDescription(titleOf(*one));
     if (one->source == KeyVersion::Source::Gone)
         return m_view->showNothing(tr("Compacted"),
@@ -433,7 +433,7 @@ void KeyHistoryPage::showChosen()
                                        : tr("The snapshot only has the number of these versions."));
 
     if (one->source == KeyVersion::Source::Log && m_log->stepOf(*one)->touch.keepsValue)
-        return m_view->showNothing(tr("This request keeps the value"), tr("It only sets the key's lease."));
+        return m_view->showNothing(tr("Value unchanged"), tr("It only sets the key's lease."));
 
     const auto place = size_t(m_slider->value());
     const qint64 choice = one->isDeletion ? withPrevious : m_other->currentData().toLongLong();

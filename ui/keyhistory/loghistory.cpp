@@ -192,7 +192,7 @@ QString LogHistory::sentencesOf(const KeyVersion &version) const
 QStringList LogHistory::notes() const
 {
     if (!m_isFinished)
-        return {tr("Reading the WAL…")};
+        return {tr("Reading WAL…")};
     QStringList notes;
     if (m_files->log->size() == 0)
         return {tr("There is no readable WAL.")};

@@ -52,7 +52,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     m_all->setObjectName(QStringLiteral("restoreAll"));
     m_title->setObjectName(QStringLiteral("restoreTitle"));
     m_selected->setObjectName(QStringLiteral("restoreSelected"));
-    m_selected->setToolTip(tr("The keys and folders that are selected in the tree"));
+    m_selected->setToolTip(tr("Keys and folders selected in the tree"));
     m_table->setObjectName(QStringLiteral("restoreTable"));
     m_table->setAccessibleName(tr("Restore preview"));
     ColumnPolicy &columns = *ColumnPolicy::of(*m_table);
@@ -139,7 +139,7 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
     }
     m_model->setChanges(*changes);
     if (changes->isEmpty())
-        m_title->setText(tr("No key has changed since"));
+        m_title->setText(tr("No changes since this revision"));
     if (!m_view->isHidden())
         showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
 }
@@ -188,7 +188,7 @@ void RestorePanel::showKey(const QByteArray &key)
     m_reading = m_tree->keys().store().get(key);
     m_reading.then(this, [this](const Result<ReadResult> &read) {
         if (read && read->entry)
-            m_view->present(tr("%1 · as it was then").arg(shortName(m_key)), read->entry->value,
+            m_view->present(tr("%1 · past value").arg(shortName(m_key)), read->entry->value,
                             read->entry->value, m_model->encodingOf(m_key));
         else
             m_view->showNothing(shortName(m_key),

@@ -62,7 +62,7 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     const QString time = isSliderDown() ? revisionTimeText(m_clock, revision()) : QString();
     if (m_seesChanges)
         painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
-                         time.isEmpty() ? tr("Bars show the changes since you connected") : time);
+                         time.isEmpty() ? tr("Bars: changes since connecting") : time);
     const int handle = xOf(revision());
     std::map<int, int> bars;
     int most = 1;

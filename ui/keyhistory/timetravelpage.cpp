@@ -96,7 +96,7 @@ TimeTravelPage::~TimeTravelPage()
 void TimeTravelPage::buildLayout()
 {
     m_title->setObjectName(QStringLiteral("travelTitle"));
-    m_title->setText(tr("Reading the history…"));
+    m_title->setText(tr("Loading history…"));
     makeBold(m_title);
     m_message->setObjectName(QStringLiteral("travelMessage"));
     m_number->setObjectName(QStringLiteral("travelRevision"));
@@ -276,10 +276,9 @@ std::vector<qint64> TimeTravelPage::seenChanges() const
 
 void TimeTravelPage::showRevision()
 {
-    const QString what =
-        m_folder.isEmpty()
-            ? tr("All keys as they were at revision %1").arg(formatNumber(m_revision))
-            : tr("%1 as it was at revision %2").arg(shortName(m_folder), formatNumber(m_revision));
+    const QString what = m_folder.isEmpty()
+                             ? tr("All keys at revision %1").arg(formatNumber(m_revision))
+                             : tr("%1 at revision %2").arg(shortName(m_folder), formatNumber(m_revision));
     m_title->setText(
         tr("%1 · %Ln revision(s) ago · read-only", nullptr,
            int(std::clamp<qint64>(m_span.newest - m_revision, 0, std::numeric_limits<int>::max())))

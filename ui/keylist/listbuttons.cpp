@@ -34,7 +34,7 @@ ListButtons::ListButtons(QAction &create, const QList<QAction *> &more, QWidget 
     connect(newKey, &QToolButton::clicked, &create, &QAction::trigger);
     follow();
     QToolButton *const others = add("browserMore", Glyph::More);
-    others->setToolTip(tr("More actions for the list"));
+    others->setToolTip(tr("List actions"));
     others->setAccessibleName(others->toolTip());
     connect(others, &QToolButton::clicked, this, [this, others, more] {
         auto *const menu = new QMenu(this);

@@ -39,7 +39,7 @@ HiddenKeys::HiddenKeys(KeySpace &keys, QWidget *parent)
     title->setWordWrap(true);
     title->setTextFormat(Qt::PlainText);
     m_path->setObjectName(QStringLiteral("hiddenPath"));
-    m_path->setAccessibleName(tr("Path of a hidden directory"));
+    m_path->setAccessibleName(tr("Hidden directory path"));
     m_path->setFont(monospaceFont());
     m_read->setObjectName(QStringLiteral("hiddenRead"));
     m_read->setAutoDefault(false);

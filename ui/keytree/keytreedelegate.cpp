@@ -335,12 +335,12 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
         parts += isDirectory ? tr("contains an unsaved edit") : tr("has an unsaved edit");
     if (const int staged = index.data(KeyTreeModel::StagedRole).toInt())
         parts += isDirectory                              ? tr("contains a staged change")
-                 : staged == KeyTreeModel::StagedDeletion ? tr("is staged to be deleted or renamed")
+                 : staged == KeyTreeModel::StagedDeletion ? tr("staged for deletion or rename")
                                                           : tr("has a staged change");
     if (index.data(KeyTreeModel::GoingRole).toBool())
-        parts += tr("was deleted a moment ago");
+        parts += tr("just deleted");
     else if (index.data(KeyTreeModel::RecentRole).toBool())
-        parts += tr("changed a moment ago");
+        parts += tr("just changed");
     if (const auto left = timeLeft(index); left && *left > 0)
         parts += tr("expires in %1, at %2")
                      .arg(timeLeftText(*left), formatExactTime(QDateTime::currentDateTime().addMSecs(*left)));

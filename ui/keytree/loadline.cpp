@@ -170,7 +170,7 @@ void LoadLine::updateNow()
         if (!isLoading(feed)) {
             text = position.isValid()
                        ? tr("%1 of %2 keys at %3, connection lost, retrying").arg(loaded, total, revision)
-                       : tr("Loading the keys failed, retrying");
+                       : tr("Loading failed, retrying");
             button = tr("Retry");
         } else {
             text = !position.isValid() ? tr("Loading keys…")

@@ -20,7 +20,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     : Sheet(target, QStringLiteral("grant"), Kind::Form)
     , m_timeToLive(new TimeToLiveField(false, this))
     , m_id(new QLineEdit(this))
-    , m_keep(new QCheckBox(tr("Keep it &alive while this tab is open"), this))
+    , m_keep(new QCheckBox(tr("Keep &alive while this tab is open"), this))
 {
     title().setText(tr("Grant a lease in %1").arg(target.text()));
     confirmButton().setText(tr("Grant"));

@@ -91,7 +91,7 @@ void LeasesWorkspace::buildActions()
         .copy = addCommand("copy", tr("Copy &ID"), Local,
                            [this] {
                                QGuiApplication::clipboard()->setText(leaseText(currentId()));
-                               emit messageRequested(tr("Copied the lease ID"));
+                               emit messageRequested(tr("Lease ID copied"));
                            }),
         .revoke = addCommand("revoke", tr("&Revoke…"), Writes,
                              [this] { askToRevoke(*this, sheets(), target(), m_link, currentId()); },
@@ -153,7 +153,7 @@ void LeasesWorkspace::updateRows()
                                   {.title = tr("Alive")},
                                   {.title = tr("Recently ended"), .link = tr("Clear")}};
     if (!m_board.leases().countsDown()) {
-        groups[Ended] = {.title = tr("Missing from the snapshot")};
+        groups[Ended] = {.title = tr("Not in snapshot")};
         groups[Alive].title = tr("In the snapshot");
     }
     for (const KnownLease *lease : leases)

@@ -78,7 +78,7 @@ void LocksWorkspace::buildActions()
     const auto copyCompare = [this] {
         const Contender &holder = current()->queue.front().contender;
         QGuiApplication::clipboard()->setText(etcdctlCompare(holder.key, holder.createRevision));
-        emit messageRequested(tr("Copied a condition for etcdctl txn"));
+        emit messageRequested(tr("Txn condition copied"));
     };
     m_actions = {
         .join = addCommand("join", tr("&Wait in Queue…"), Writes,

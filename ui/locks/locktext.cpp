@@ -191,7 +191,7 @@ QString LockText::details(const Contender &contender) const
              m_lock.recipe() == LockRecipe::TtlLeaderKey)
         lines += tr("Created at index %1").arg(created);
     if (contender.renewTime != 0)
-        lines += tr("Renewed at %1 by its holder's clock")
+        lines += tr("Renewed at %1 (holder's clock)")
                      .arg(formatExactTime(QDateTime::fromMSecsSinceEpoch(contender.renewTime)));
     return lines.join(u'\n');
 }
@@ -232,14 +232,13 @@ QString LockText::claim(const LockClaim &claim) const
     if (claim.state() == LockClaim::State::Held)
         text = isLock ? tr("This window holds the lock.") : tr("This window's candidate is the leader.");
     else if (claim.state() == LockClaim::State::Waiting && claim.ahead() == 0)
-        text = isLock ? tr("This window is requesting the lock…") : tr("This window's candidate is joining…");
+        text = isLock ? tr("Acquiring lock…") : tr("Joining election…");
     else if (claim.state() == LockClaim::State::Waiting)
         text = tr("This window is waiting behind %n other(s).", nullptr, claim.ahead());
     else
         return {};
     if (claim.isReleasing())
-        text =
-            isLock ? tr("This window is releasing the lock…") : tr("This window's candidate is resigning…");
+        text = isLock ? tr("Releasing lock…") : tr("Resigning…");
     for (const LockTurn &turn : m_lock.queue) {
         if (const KnownLease *lease = leaseOf(turn.contender);
             turn.contender.key == claim.key() && lease && lease->keyCount > 1)

@@ -22,7 +22,7 @@ PrefixRow::PrefixRow(QWidget *parent)
     setButtonRole(*m_link, ButtonRole::Link);
     m_field->setObjectName(QStringLiteral("locksPrefixes"));
     m_field->setAccessibleName(tr("Extra prefixes"));
-    m_field->setPlaceholderText(tr("Prefixes, separated by spaces"));
+    m_field->setPlaceholderText(tr("Space-separated prefixes"));
     parts().addWidget(m_label);
     parts().addWidget(m_link);
     parts().addWidget(m_field, 1);

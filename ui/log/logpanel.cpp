@@ -108,7 +108,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
 
     m_heartbeats->setObjectName(QStringLiteral("log.heartbeats"));
     m_heartbeats->setAccessibleName(tr("Show heartbeats"));
-    m_heartbeats->setToolTip(tr("Background requests that check the cluster every few seconds"));
+    m_heartbeats->setToolTip(tr("Periodic background status checks"));
     connect(m_heartbeats, &QCheckBox::toggled, m_filtered, &LogFilterModel::setShowBackground);
 
     m_details->setObjectName(QStringLiteral("log.details"));
@@ -170,7 +170,7 @@ void LogPanel::buildActions(ActionRegistry &actions)
                                          .text = tr("&Filter Requests"),
                                          .group = group,
                                          .shortcuts = {QKeySequence::Find}});
-    m_clear->setToolTip(tr("Removes finished requests from the log"));
+    m_clear->setToolTip(tr("Clears finished requests"));
     connect(m_copy, &QAction::triggered, this, &LogPanel::copyRows);
     connect(m_copyCommand, &QAction::triggered, this, &LogPanel::copyCommand);
     connect(m_clear, &QAction::triggered, &m_log, &OperationLogModel::clear);

@@ -35,7 +35,7 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     };
     const auto copy = [this] {
         QGuiApplication::clipboard()->setText(m_page->advice().command);
-        emit messageRequested(tr("Copied the command"));
+        emit messageRequested(tr("Command copied"));
     };
     const AdvicePage::Actions actions{
         .open = add("adviceOpen", tr("Open Key"), [this] { open(m_page->advice().key); }),

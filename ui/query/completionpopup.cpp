@@ -114,9 +114,9 @@ QString factHint(const QString &fact)
     case Field:
         break;
     case Key:
-        return CompletionPopup::tr("the key's name");
+        return CompletionPopup::tr("key name");
     case Size:
-        return CompletionPopup::tr("size of the value, such as 1 MiB");
+        return CompletionPopup::tr("value size, such as 1 MiB");
     case Version:
         return CompletionPopup::tr("writes since the key was created");
     case Created:
@@ -134,11 +134,11 @@ QString factHint(const QString &fact)
     case Problem:
         return CompletionPopup::tr("a syntax error or a likely mistake");
     case ObjectKind:
-        return CompletionPopup::tr("kind of a Kubernetes object, such as Pod");
+        return CompletionPopup::tr("Kubernetes kind, such as Pod");
     case Name:
-        return CompletionPopup::tr("name of a Kubernetes object");
+        return CompletionPopup::tr("Kubernetes object name");
     case Namespace:
-        return CompletionPopup::tr("namespace of a Kubernetes object");
+        return CompletionPopup::tr("Kubernetes namespace");
     case Manager:
         return CompletionPopup::tr("last writer of a Kubernetes object");
     }

@@ -105,7 +105,7 @@ void QueryLine::rewrite()
     if (QueryText words = query.text(); !query.wordByWord().isEmpty()) {
         words.pattern.text = query.wordByWord();
         words.isLiteral = false;
-        parts += linkMarkup(QStringLiteral("words"), tr("Search word by word"), words);
+        parts += linkMarkup(QStringLiteral("words"), tr("Search as separate words"), words);
     }
     // On a busy cluster the scope has a new revision every moment. That alone is not spoken, and does not
     // take the keyboard away from a link.
@@ -147,7 +147,7 @@ QString QueryLine::openingMarkup() const
         opening = meaning.isEmpty() ? tr("%1.", "a count as a sentence").arg(count)
                                     : tr("%1: %2.", "a count, and what was searched for").arg(count, meaning);
     else if (query.kind() == Query::Kind::Condition)
-        opening = tr("Understood as: %1.").arg(meaning);
+        opening = tr("Interpreted as: %1.").arg(meaning);
     if (query.mistake())
         opening += u' ' + markupInTone(*this, Tone::Muted, tr("The unfinished last part is ignored."));
     return opening;

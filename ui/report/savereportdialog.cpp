@@ -122,7 +122,7 @@ void SaveReportDialog::followUsage()
     m_progress->setJob(survey);
     m_hasStartedSurvey = m_hasStartedSurvey && isSurveying;
     if (isSurveying) {
-        m_usageBar->showMessage(Note, tr("Reading keys for the usage section…"));
+        m_usageBar->showMessage(Note, tr("Analyzing usage…"));
     } else if (m_facts.usage && !m_facts.isUsageOld) {
         m_usageBar->dismiss();
     } else {

@@ -68,8 +68,8 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     , m_keepWork(checkBox(tr("&Keep edits, change history and key cache"), "settings.keepWork", this))
     , m_delete(new QPushButton(tr("Clear Local &Data…"), this))
     , m_kept(new FieldNote(m_delete))
-    , m_apps(named(new QPushButton(tr("Open Folder"), this), "settings.apps",
-                   tr("Open the folder of app definitions")))
+    , m_apps(
+          named(new QPushButton(tr("Open Folder"), this), "settings.apps", tr("Open app definitions folder")))
     , m_appsNote(new FieldNote(m_apps))
 {
     setObjectName(QStringLiteral("settings"));

@@ -65,7 +65,7 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
                    [this] { stage({RowStager::Edit::Kind::Remove}); });
     m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
         m_parts.keys.pending().undoStaging();
-        emit noted(tr("Undid the last staging step"));
+        emit noted(tr("Staging undone"));
     });
     m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
                  [this] { m_parts.keys.pending().redoStaging(); });
@@ -154,10 +154,9 @@ void TableActions::refresh()
              {edits && m_parts.table.filtering() > FolderTable::Filtering::Begun, whyRowsAreUnknown()},
              {(edits || action == open || action == m_copyCell) && !none.isEmpty(), none},
              {action == m_copyCell && (!isField || (row && row->isFolder())),
-              tr("Select a cell of a value first.")},
+              tr("Select a value cell first.")},
              {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
-             {action == m_edit && !isField,
-              tr("Select a cell of a value first. To rename a key, use the tree.")},
+             {action == m_edit && !isField, tr("Select a value cell first. To rename a key, use the tree.")},
              {action == m_edit && !(current.flags() & Qt::ItemIsEditable),
               tr("This cell cannot be edited here. Open the key instead.")},
              {action == m_undo && !staged.canUndoLast(),

@@ -117,7 +117,7 @@ QWidget *TablePanel::makePreview()
     connect(m_secret, &SecretButton::switched, this, &TablePanel::showValue);
     head->parts().addWidget(button);
     m_value->setObjectName(QStringLiteral("tableValue"));
-    m_value->setAccessibleName(tr("Value of the row"));
+    m_value->setAccessibleName(tr("Row value"));
     m_value->setFrameShape(QFrame::NoFrame);
     QSizePolicy keepsRoom = m_value->sizePolicy();
     keepsRoom.setRetainSizeWhenHidden(true);
@@ -235,7 +235,7 @@ bool TablePanel::exportMatches()
         request->query = query.text();
     }
     if (request->selection.isEmpty() && request->query.isEmpty())
-        return refuse(tr("No row matches."));
+        return refuse(tr("No matching rows."));
     Workspace::lead(this, ToTransfer{request, m_keys.store().api()});
     return true;
 }

@@ -84,12 +84,12 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     , m_noMatch(new EmptyView(this))
 {
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    QLabel *const title = plainLabel(tr("What happened"), head);
+    QLabel *const title = plainLabel(tr("Events"), head);
     makeBold(title);
     m_count->setObjectName(QStringLiteral("timelineCount"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_field->setObjectName(QStringLiteral("timelineFind"));
-    m_field->setAccessibleName(tr("Find a key or a member"));
+    m_field->setAccessibleName(tr("Filter by key or member"));
     m_field->setPlaceholderText(m_field->accessibleName());
     m_field->showFindShortcut();
     m_field->setMaximumWidth(34 * fontMetrics().horizontalAdvance(u'0'));
@@ -105,7 +105,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     m_empty->setObjectName(QStringLiteral("timelineEmpty"));
     m_noMatch->setObjectName(QStringLiteral("timelineNoMatch"));
     m_noMatch->setContent(tr("No matching events in this time range"),
-                          tr("Events name folders and members, and seldom single keys."));
+                          tr("Events list folders and members, rarely single keys."));
     buildTable(menu);
 
     framePage(*this, {.header = head, .content = stacked({m_table, m_empty, m_noMatch}, nullptr, this)});
@@ -130,7 +130,7 @@ void EventList::buildTable(const QList<QAction *> &menu)
 {
     m_model->alignRight(Revision);
     m_table->setObjectName(QStringLiteral("timelineEvents"));
-    m_table->setAccessibleName(tr("What happened"));
+    m_table->setAccessibleName(tr("Events"));
     m_table->setItemDelegate(new EventCellDelegate(*m_model));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
@@ -294,7 +294,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
             return {};
         const QString whyNot = m_past.whyNot(event->firstRevision, event->latest);
         return {.text = formatNumber(event->firstRevision),
-                .toolTip = whyNot.isEmpty() ? tr("Shows the keys as they were at this revision") : whyNot,
+                .toolTip = whyNot.isEmpty() ? tr("Shows the keys at this revision") : whyNot,
                 .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted};
     }
     const EventText text = EventText::of(*event);

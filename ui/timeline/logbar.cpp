@@ -80,11 +80,11 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     setObjectName(u"logBar"_s);
     m_message->setObjectName(u"logMessage"_s);
     m_progress->setObjectName(u"logProgress"_s);
-    m_progress->setAccessibleName(tr("Reading the logs"));
+    m_progress->setAccessibleName(tr("Reading logs"));
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(14 * fontMetrics().averageCharWidth());
     m_stop->setText(tr("Stop"));
-    m_stop->setAccessibleName(tr("Stop reading the logs"));
+    m_stop->setAccessibleName(tr("Stop reading logs"));
     m_addFile->setIcon(glyphIcon(Glyph::Add));
     m_add->setDefaultAction(m_addFile);
     m_add->setAccessibleName(ActionRegistry::plainTextOf(m_addFile));

@@ -58,9 +58,9 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Log Lines"));
     resize(1000, 560);
-    m_note->setText(tr("Reading the logs…"));
+    m_note->setText(tr("Reading logs…"));
     m_progress->setObjectName(u"logLinesProgress"_s);
-    m_progress->setAccessibleName(tr("Reading the logs"));
+    m_progress->setAccessibleName(tr("Reading logs"));
     m_progress->setRange(0, 0);
     m_text->setObjectName(u"logLinesText"_s);
     m_text->setAccessibleName(tr("Log Lines"));

@@ -158,7 +158,7 @@ void MomentPage::presentSpan(TimeSpan requests, bool hasCharts)
     if (requests.end == 0) {
         m_facts->setFacts({});
         return setTexts(
-            tr("No event is selected"),
+            tr("No event selected"),
             (hasCharts ? tr("Select an event, or click a time in the charts. Drag to zoom in, and press Esc "
                             "to zoom out.")
                        : tr("Select an event to see its details.")) +

@@ -178,7 +178,7 @@ void SlowRequestView::rankAll()
 {
     cancel();
     m_isCancelled = std::make_shared<std::atomic<bool>>();
-    m_incomplete->setText(tr("Reading the logs…"), tr("Stop"));
+    m_incomplete->setText(tr("Reading logs…"), tr("Stop"));
     const LogOptions options{.isCancelled = m_isCancelled, .requestTimes = m_filter};
     m_call = onWorker(
         this,

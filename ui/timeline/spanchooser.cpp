@@ -135,7 +135,7 @@ void SpanChooser::fill(QMenu &menu)
     }
     if (!m_isLive || m_logs.end == 0)
         return;
-    addChoice(menu, tr("Time range of the logs"), m_showsLogs && !isDragged(), [this] {
+    addChoice(menu, tr("Log time range"), m_showsLogs && !isDragged(), [this] {
         m_dragged.clear();
         m_showsLogs = true;
         showChoice();
@@ -146,7 +146,7 @@ void SpanChooser::fill(QMenu &menu)
 void SpanChooser::showChoice()
 {
     m_button->setWords(isDragged()   ? shortTimesText({m_dragged.back().begin, m_dragged.back().end})
-                       : m_showsLogs ? tr("Time range of the logs")
+                       : m_showsLogs ? tr("Log time range")
                                      : wordsFor(m_minutes));
 }
 

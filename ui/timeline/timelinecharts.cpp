@@ -81,8 +81,8 @@ TimelineCharts::TimelineCharts(QWidget *parent)
         m_names.push_back(new MenuButton(
             QStringLiteral("timelineChart%1").arg(row + 1),
             [this, row](QMenu &menu) { fillChartMenu(menu, row); }, this));
-        m_names.back()->setAccessibleName(tr("Choose another chart"));
-        m_names.back()->setToolTip(tr("Choose another chart"));
+        m_names.back()->setAccessibleName(tr("Select chart"));
+        m_names.back()->setToolTip(tr("Select chart"));
     }
     setOrder({});
 }

@@ -134,8 +134,7 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_head->parts().addWidget(m_since, 1);
     m_head->parts().addWidget(m_logBar);
     m_head->parts().addWidget(m_reportButton);
-    m_head->parts().addWidget(newMoreButton(QStringLiteral("timelineMore"),
-                                            tr("More actions for the timeline"),
+    m_head->parts().addWidget(newMoreButton(QStringLiteral("timelineMore"), tr("Timeline actions"),
                                             {m_logBar->pasteAction(), m_requests, m_back, m_find}, m_head));
 
     const QList<QAction *> ofMoment = m_keys ? QList{m_keys} : QList<QAction *>();
@@ -281,17 +280,16 @@ void TimelinePage::showRecording()
     const QString aboutLogs = tr("An etcd log adds past elections, starts, panics and slow requests.");
     const qint64 lookedSince = seen.empty() ? 0 : std::max(seen.back().begin, span().begin);
     if (m_logs.isReading())
-        m_list->setEmptyText(tr("Reading the logs…"), {});
+        m_list->setEmptyText(tr("Reading logs…"), {});
     else if (m_span->isDragged())
         m_list->setEmptyText(tr("No events in this time range"), {}, ActionRegistry::plainTextOf(m_back));
     else if (m_span->endsNow() && !seen.empty() && seen.back().end >= span().end - 30'000 &&
              m_excerpt->droppedEvents == 0)
-        m_list->setEmptyText(tr("Nothing has happened since %1.").arg(momentText(lookedSince)), aboutLogs,
-                             addLog);
+        m_list->setEmptyText(tr("No events since %1.").arg(momentText(lookedSince)), aboutLogs, addLog);
     else if (m_session || m_digest)
         m_list->setEmptyText(tr("No events in this time range"), aboutLogs, addLog);
     else
-        m_list->setEmptyText(tr("No log has been added"), aboutLogs, addLog);
+        m_list->setEmptyText(tr("No logs added"), aboutLogs, addLog);
 }
 
 /// The part of the span that logs cover. Each other span has the logs read again, so one that moves with the
@@ -327,7 +325,7 @@ void TimelinePage::showSelection()
     const bool offersRestore = event && event->kind == TimelineEvent::Kind::NamespaceDeleted;
     if (m_keys)
         m_keys->setText(offersRestore ? tr("Restore &Namespace…")
-                        : isBefore    ? tr("&Keys Before This")
+                        : isBefore    ? tr("&Keys Before Event")
                                       : tr("&Keys at This Time"));
     const QString whyNot = event && event->isForeign ? tr("This event's log may be from another cluster.")
                            : event || time != 0      ? m_past->whyNot(m_revision, time)

@@ -77,7 +77,7 @@ EffectSheet::Effect RunSheet::effect() const
 {
     Effect now{.text = keepsFormer() ? tr("Up to 64 MiB of previous values are kept for Undo.")
                                      : tr("This cannot be undone: previous values are not kept."),
-               .problem = m_ranges.empty() ? QString() : tr("Counting the keys…")};
+               .problem = m_ranges.empty() ? QString() : tr("Counting keys…")};
     (m_isUncounted || m_keys > WriteTarget::mostWithoutTyping ? now.danger : now.warning) =
         m_counted.join(u'\n');
     return now;

@@ -96,7 +96,7 @@ QString TxnEditor::fillForm()
     m_form->setTransaction(typed);
     return txnText(m_form->transaction(problem)) == canonical
                ? QString()
-               : tr("The form has no field for a part of this text.");
+               : tr("Part of this text cannot be shown in the form.");
 }
 
 void TxnEditor::turnTo(int page)

@@ -45,13 +45,13 @@ TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kin
     m_lease->setEditable(true);
     m_lease->setMinimumWidth(m_lease->sizeHint().width() + 16);
     m_lease->setInsertPolicy(QComboBox::NoInsert);
-    m_lease->setToolTip(tr("Choose one, or type the ID of a lease"));
+    m_lease->setToolTip(tr("Select a lease or enter its ID"));
     auto *const remove = new QToolButton(this);
     remove->setObjectName(QStringLiteral("txnRemove"));
     remove->setIcon(glyphIcon(Glyph::Close));
     remove->setAutoRaise(true);
-    remove->setAccessibleName(tr("Remove this row"));
-    remove->setToolTip(tr("Remove this row"));
+    remove->setAccessibleName(tr("Remove row"));
+    remove->setToolTip(tr("Remove row"));
     m_fields->addStretch(0);
     m_fields->addWidget(remove);
     m_fields->setSpacing(4);

@@ -118,7 +118,7 @@ QStringList TxnWords::lines(const Transaction &transaction) const
     const bool compares = !transaction.conditions.empty();
     addBranch(compares ? tr("then") : tr("Always"), transaction.success);
     if (compares || !transaction.failure.empty())
-        addBranch(compares ? tr("otherwise") : tr("Never, because nothing is compared"), transaction.failure);
+        addBranch(compares ? tr("otherwise") : tr("Never (no comparisons)"), transaction.failure);
     return all;
 }
 

@@ -76,7 +76,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     connect(m_preview, &QPushButton::clicked, this, &CopyPage::preview);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
         if (!survey() && !m_run && !isWorking() && problem().isEmpty())
-            status().setText(m_source->isReading() ? tr("Reading the file…") : QString());
+            status().setText(m_source->isReading() ? tr("Reading file…") : QString());
     });
     connect(m_source, &PlaceForm::changed, this, [this] {
         m_isPaste = m_isMove = false;

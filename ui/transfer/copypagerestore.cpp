@@ -50,13 +50,13 @@ void CopyPage::presentRestore(const TransferRequest &request)
     if (snapshot)
         return;
     message().showMessage(Severity::Note, tr("Open the snapshot to restore these keys from."));
-    connect(message().addButton(tr("Open a Snapshot…"), QStringLiteral("copyOpenSnapshot")),
+    connect(message().addButton(tr("Open Snapshot…"), QStringLiteral("copyOpenSnapshot")),
             &QPushButton::clicked, this, &CopyPage::askForSnapshot);
 }
 
 void CopyPage::askForSnapshot()
 {
-    auto *const dialog = new QFileDialog(this, tr("Open a Snapshot"));
+    auto *const dialog = new QFileDialog(this, tr("Open Snapshot"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &CopyPage::snapshotRequested);
@@ -96,7 +96,7 @@ void CopyPage::showQuerySide()
     if (isQueryOfDestination())
         m_querySide->setText(
             tr("The query is applied to this cluster, and matching keys get their values from the snapshot."),
-            tr("Query the Snapshot"));
+            tr("Query Snapshot"));
     else if (hasQueryForSnapshot())
         m_querySide->setText(tr("The query is applied to the snapshot, so it also finds keys deleted since."),
                              tr("Query This Cluster"));

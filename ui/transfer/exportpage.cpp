@@ -92,13 +92,13 @@ QList<OfferedFormat> offeredFormats()
         {ExportPage::tr("JSON Lines"), "jsonl",
          ExportPage::tr("One line per key, with its exact bytes and its TTL. An import restores both."),
          [](const FormatRules &) { return jsonLinesFormat(); }},
-        {ExportPage::tr("Folder of files"), nullptr,
+        {ExportPage::tr("Folder (one file per key)"), nullptr,
          ExportPage::tr("One file per key, with its exact bytes, for example for git. The names are without "
                         "the prefix. Leases and TTLs are not kept."),
          nullptr},
-        {ExportPage::tr("YAML of decoded values"), "yaml",
+        {ExportPage::tr("YAML (decoded values)"), "yaml",
          ExportPage::tr("Human-readable. Only text values can be imported again."), yamlFormat},
-        {ExportPage::tr("CSV of decoded values"), "csv",
+        {ExportPage::tr("CSV (decoded values)"), "csv",
          ExportPage::tr("For spreadsheets. Cells that look like formulas are escaped with an apostrophe. "
                         "Only text values can be imported again."),
          csvFormat},
@@ -144,7 +144,7 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
     addForm(m_source);
     m_about->setForegroundRole(QPalette::PlaceholderText);
     m_names->setObjectName(QStringLiteral("exportKeys"));
-    m_names->setAccessibleName(tr("First keys"));
+    m_names->setAccessibleName(tr("Key preview"));
     m_names->setHeaderHidden(true);
     m_names->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_names->hide();
@@ -249,12 +249,12 @@ void ExportPage::showPreview()
     else if (outcome)
         m_count->setText(TransferText::count(*outcome), outcome->error ? tr("Count Again") : QString());
     else if (m_preview.isCounting())
-        m_count->setText(tr("Counting the keys…"), tr("Stop Counting"));
+        m_count->setText(tr("Counting keys…"), tr("Stop Counting"));
     else
         m_count->setText(TransferText::count({}), tr("Count Again"));
     const QByteArrayList first = isChosen && outcome ? outcome->names : QByteArrayList();
     m_firstNames = isToFolder() ? exportedFiles(first, m_source->prefix()) : exportedNames(first);
-    m_names->setAccessibleName(isToFolder() ? tr("First files") : tr("First keys"));
+    m_names->setAccessibleName(isToFolder() ? tr("File preview") : tr("Key preview"));
     refresh();
     const qsizetype names = first.size();
     const bool hasMore =

@@ -37,10 +37,10 @@ FolderPlanView::FolderPlanView(QWidget *parent)
     , m_note(new NoteLine(Glyph::Warning, QStringLiteral("exportPlan"), this))
     , m_files(new GroupedList({{tr("File")}, {tr("Action"), 26}}, GroupedList::Lines::One,
                               std::bind_front(&FolderPlanView::cell, this), this))
-    , m_deletes(new QCheckBox(tr("&Delete files that have no key"), this))
+    , m_deletes(new QCheckBox(tr("&Delete orphaned files"), this))
 {
     m_files->setObjectName(QStringLiteral("exportFiles"));
-    m_files->setAccessibleName(tr("Files in the folder"));
+    m_files->setAccessibleName(tr("Files"));
     m_files->setHeaderHidden(true);
     m_deletes->setObjectName(QStringLiteral("exportDelete"));
     QVBoxLayout *const column = newColumn(this, 4);

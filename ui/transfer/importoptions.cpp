@@ -90,7 +90,7 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
     whenChosen(m_nesting, &QComboBox::currentIndexChanged,
                [this] { m_choice.splitsNested = m_nesting->currentIndex() == 0; });
 
-    m_joiner = addField<QComboBox>(line, name + QLatin1String("Joiner"), tr("Join names with"));
+    m_joiner = addField<QComboBox>(line, name + QLatin1String("Joiner"), tr("Name separator"));
     for (const char joiner : {'/', '.', ':', '_'})
         m_joiner->addItem(QString(QLatin1Char(joiner)), int(joiner));
     whenChosen(m_joiner, &QComboBox::currentIndexChanged,
@@ -140,7 +140,7 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
     m_headerRow = addField<QSpinBox>(line, name + QLatin1String("HeaderRow"), tr("Header row"));
     m_headerRow->setRange(0, 999);
     m_headerRow->setSpecialValueText(tr("no header"));
-    m_headerRow->setToolTip(tr("The row with the names of the columns. Keys begin below it."));
+    m_headerRow->setToolTip(tr("The row with the column names. Keys begin below it."));
     connect(m_headerRow, &QSpinBox::valueChanged, this, [this, reshape](int row) {
         if (m_isArranging)
             return;

@@ -216,7 +216,7 @@ PairList::PairList(const QString &name, QWidget *parent)
 {
     m_empty->setObjectName(name + QLatin1String("Empty"));
     m_table->setObjectName(name + QLatin1String("Rows"));
-    m_table->setAccessibleName(tr("Keys that differ"));
+    m_table->setAccessibleName(tr("Differing keys"));
     m_table->setTextElideMode(Qt::ElideMiddle);
     auto *const values = new ValueCellDelegate(m_table);
     m_table->setItemDelegateForColumn(PairModel::SourceColumn, values);

@@ -347,7 +347,7 @@ void PlaceForm::arrange()
     // The page that offers a file is that of a copy, whose preview warns of hidden keys.
     const bool hidesKeys = m_hidden && !m_offer.hasFile && features && features->hiddenKeys;
     if (!m_selection.isEmpty())
-        m_note->setText(tr("Limited to selected or filtered keys."), tr("Use Whole Prefix"));
+        m_note->setText(tr("Limited to selected or filtered keys."), tr("Use Entire Prefix"));
     else
         m_note->setText(hidesKeys ? TransferText::hiddenKeys() : QString());
     emit changed();

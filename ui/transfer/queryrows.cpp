@@ -114,9 +114,9 @@ void QueryRows::showOptions()
         sentences += tr("The text is a fuzzy pattern.");
     if (text.pattern.matchCase)
         sentences += tr("The search is case-sensitive.");
-    m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Only Names")
+    m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Names Only")
                                              : hasPatternOptions(text) ? tr("Reset Options")
-                                                                       : tr("Search Values Too"));
+                                                                       : tr("Include Values"));
 }
 
 void QueryRows::changeOptions()
@@ -136,11 +136,10 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
         return m_line->setFacts({});
     const QString searched = tally ? tr("Searched %1.").arg(keysText(tally->searched)) : QString();
     const bool findsNothing = query().kind() == Query::Kind::Mistaken || (tally && tally->matches == 0);
-    m_line->setFacts(
-        {.query = query(),
-         .tally = tally,
-         .scope = QString(m_remark + u' ' + searched).trimmed(),
-         .asText = findsNothing && query().couldBeText() ? tr("Search for this text") : QString()});
+    m_line->setFacts({.query = query(),
+                      .tally = tally,
+                      .scope = QString(m_remark + u' ' + searched).trimmed(),
+                      .asText = findsNothing && query().couldBeText() ? tr("Search as text") : QString()});
     if (tally && tally->seen.sampled() > 0)
         m_field->setCatalog(tally->seen);
 }

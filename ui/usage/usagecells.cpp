@@ -90,7 +90,7 @@ QString UsageCells::explanation(UsageColumn column)
     case UsageColumn::Name:
         return tr("Group, sort and choose columns");
     case UsageColumn::Current:
-        return tr("Current values of the keys");
+        return tr("Current key values");
     case UsageColumn::Old:
         return tr("Previous values of existing keys");
     case UsageColumn::Revisions:
@@ -217,7 +217,7 @@ QString UsageCells::rateDetails(const WriteRate &rate)
     QStringList lines{
         rate.isUnknown ? tr("Now: unknown, because the keys are not live")
                        : line(tr("Now: %1 writes, %2 deletes and %3 per second"), rate.now),
-        line(tr("Last hour, as far as watched: %1 writes, %2 deletes and %3 per second"), rate.hour)};
+        line(tr("Last hour (as observed): %1 writes, %2 deletes and %3 per second"), rate.hour)};
     if (rate.uncertainWrites > 0)
         lines += tr("Up to %Ln more write(s) may not be counted.", nullptr, cellCount(rate.uncertainWrites));
     if (rate.lease != 0)

@@ -35,8 +35,8 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     m_compact->setObjectName(QStringLiteral("usageCompact"));
     m_defragment->setObjectName(QStringLiteral("usageDefragment"));
     m_revision->setObjectName(QStringLiteral("usageRevision"));
-    m_revision->setAccessibleName(tr("Revision to compact to"));
-    m_revision->setToolTip(tr("Revision to compact to"));
+    m_revision->setAccessibleName(tr("Compaction revision"));
+    m_revision->setToolTip(tr("Compaction revision"));
     m_revision->setPlaceholderText(tr("to revision"));
     m_revision->setFixedWidth(fontMetrics().horizontalAdvance(QStringLiteral("0,000,000,000")) + 16);
     if (!usage.isFile())
@@ -106,7 +106,7 @@ void UsageGains::refresh()
         m_compactGain->setText(typed.isRefusedTime() ? typed.note
                                                      : QString(typed.note + u' ' + m_compactGain->text()));
     if (m_usage.isCompactedSince())
-        m_compactGain->setText(tr("What another compaction frees is unknown."));
+        m_compactGain->setText(tr("The gain from another compaction is unknown."));
     const std::optional<MemberStatus> now = m_usage.changedSizes();
     if (now)
         m_defragmentGain->setText(defragmentationSentence(now->databaseSize - now->databaseInUse));

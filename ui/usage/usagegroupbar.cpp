@@ -65,7 +65,7 @@ void UsageGroupBar::makeField()
 {
     m_field = new QLineEdit(this);
     m_field->setObjectName(QStringLiteral("usageGroupField"));
-    m_field->setAccessibleName(tr("Field or metadata to group by"));
+    m_field->setAccessibleName(tr("Group by field or metadata"));
     m_field->setPlaceholderText(m_field->accessibleName());
     m_fields = new QStringListModel(this);
     auto *const completer = new QCompleter(m_fields, m_field);

@@ -61,7 +61,7 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
         parts().addWidget(m_buttons.last());
     }
     auto *const more = new MenuButton(QStringLiteral("usageMore"), fillMenu, this);
-    more->setAccessibleName(tr("More actions for Usage"));
+    more->setAccessibleName(tr("Usage actions"));
     more->setToolTip(plainToolTip(more->accessibleName()));
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);

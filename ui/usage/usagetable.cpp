@@ -145,7 +145,7 @@ UsageTable::UsageTable(UsageModel &model, QWidget *parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("usageTable"));
-    setAccessibleName(tr("Space and writes"));
+    setAccessibleName(tr("Size and write rate"));
     setModel(&model);
     setItemDelegate(new UsageCellDelegate(model, this));
     setFrameShape(QFrame::NoFrame);

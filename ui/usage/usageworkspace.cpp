@@ -92,11 +92,11 @@ void UsageWorkspace::updateActions()
     const std::pair closed{m_session.state() != Session::State::Open, tr("The tab is not connected.")};
     const std::pair measuring{isSurveying() && survey->step() != UsageSurvey::Step::Estimating,
                               tr("The database is being measured.")};
-    offer(m_actions.measure,
-          {{m_usage->isFile(), tr("The sizes of a snapshot are already exact.")},
-           closed,
-           measuring,
-           {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
+    offer(m_actions.measure, {{m_usage->isFile(), tr("The sizes of a snapshot are already exact.")},
+                              closed,
+                              measuring,
+                              {rights && !rights->everything,
+                               tr("This requires the root role. Sign in as a user who has it.")}});
     offer(m_actions.refresh, {closed, measuring});
     offer(m_actions.stop, {{!isSurveying(), tr("Nothing is being read.")}});
     offer(m_actions.culprit, {{m_usage->culprit().name.isEmpty(),

@@ -90,7 +90,7 @@ void EncryptionChooser::refresh()
 void askForEncryptionFile(Preferences &preferences, QWidget &parent)
 {
     const QString &former = preferences.encryptionFile().path;
-    auto *const dialog = new QFileDialog(&parent, EncryptionChooser::tr("Choose an EncryptionConfiguration"),
+    auto *const dialog = new QFileDialog(&parent, EncryptionChooser::tr("Open EncryptionConfiguration"),
                                          former.isEmpty() ? QString() : QFileInfo(former).path());
     dialog->setObjectName(QStringLiteral("encryptionFileDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);

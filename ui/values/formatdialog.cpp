@@ -124,7 +124,7 @@ void FormatDialog::readSchema()
     m_encoding.schemaFile =
         m_schema->path().isEmpty() ? QString() : QFileInfo(m_schema->path()).absoluteFilePath();
     m_message->clear();
-    m_schemaProblem = m_encoding.schemaFile.isEmpty() ? QString() : tr("Reading the schema…");
+    m_schemaProblem = m_encoding.schemaFile.isEmpty() ? QString() : tr("Loading schema…");
     check();
     if (m_encoding.schemaFile.isEmpty())
         return;

@@ -68,7 +68,7 @@ void ValueBar::setViewer(const ValueViewer &viewer)
 void ValueBar::setMenuActions(const QList<QAction *> &actions)
 {
     QToolButton *const more =
-        newMoreButton(m_name + QLatin1String("More"), tr("More actions for the value"), actions, this);
+        newMoreButton(m_name + QLatin1String("More"), tr("Value actions"), actions, this);
     parts().addWidget(more);
     setTabOrder(m_encoding, more);
 }

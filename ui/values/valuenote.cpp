@@ -184,8 +184,7 @@ void ValueNote::sayLoading()
 
 void ValueNote::sayPasteLevelled()
 {
-    m_bar.showMessage(Severity::Note,
-                      tr("The line endings of the pasted text were changed to match the value."));
+    m_bar.showMessage(Severity::Note, tr("Pasted line endings were converted to match the value."));
 }
 
 void ValueNote::sayPasteRefused(qint64 bytes, qint64 limit)

@@ -235,10 +235,10 @@ QString EventModel::subjectText(const WatchEvent &event)
     if (!event.isMarker())
         return shortName(event.key);
     if (event.kind == WatchEvent::Kind::Restarted)
-        return tr("The cluster's data was replaced");
+        return tr("Cluster data replaced");
     return event.missedFrom > 0 ? tr("Changes %1 to %2 are missing")
                                       .arg(formatNumber(event.missedFrom), formatNumber(event.revision))
-                                : tr("Events before this were not recorded");
+                                : tr("Earlier events not recorded");
 }
 
 QString EventModel::objectText(const WatchEvent &event)

@@ -73,7 +73,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     lineRow->addWidget(m_stop);
     m_count->setObjectName(QStringLiteral("eventCount"));
     m_follow->setObjectName(QStringLiteral("eventFollow"));
-    m_follow->setToolTip(tr("Keeps the newest event in view"));
+    m_follow->setToolTip(tr("Scrolls to new events"));
     m_follow->setChecked(true);
     m_table->setObjectName(QStringLiteral("eventTable"));
     m_table->setAccessibleName(tr("Events"));

@@ -190,7 +190,7 @@ void WatchWorkspace::buildLayout()
     head->parts().setContentsMargins(4, 0, 4, 1);
     head->parts().addWidget(newHeadButton(m_actions.create, this));
     head->parts().addStretch(1);
-    head->parts().addWidget(newMoreButton(QStringLiteral("watchMore"), tr("More actions for the list"),
+    head->parts().addWidget(newMoreButton(QStringLiteral("watchMore"), tr("List actions"),
                                           {m_actions.notify, m_actions.open}, this));
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addWidget(newActionButton(m_actions.pause, m_list));
@@ -199,8 +199,8 @@ void WatchWorkspace::buildLayout()
 
     for (QAction *const action : {m_actions.clear, m_actions.record})
         m_events->addHeadButton(newHeadButton(action, this));
-    m_events->addEventButton(newMoreButton(QStringLiteral("eventMore"), tr("More actions for the event"),
-                                           m_events->table().actions(), this));
+    m_events->addEventButton(
+        newMoreButton(QStringLiteral("eventMore"), tr("Event actions"), m_events->table().actions(), this));
     auto *const sides = new QSplitter(this);
     sides->setObjectName(QStringLiteral("watchSplitter"));
     sides->setChildrenCollapsible(false);

@@ -37,7 +37,7 @@ FileField::FileField(const char *objectName, const QString &accessibleName, QWid
     m_line->setObjectName(QLatin1String(objectName));
     m_line->setAccessibleName(accessibleName);
     m_line->setClearButtonEnabled(true);
-    m_line->findChild<QToolButton *>()->setAccessibleName(tr("Clear the path"));
+    m_line->findChild<QToolButton *>()->setAccessibleName(tr("Clear path"));
     m_line->installEventFilter(this);
     m_browse->setObjectName(m_line->objectName() + QStringLiteral(".browse"));
     m_browse->setAccessibleName(kind == Kind::Folder

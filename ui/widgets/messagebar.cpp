@@ -163,7 +163,7 @@ MessageBar::MessageBar(QWidget *parent)
     connect(m_close, &QToolButton::clicked, this, &MessageBar::close);
     m_more->setObjectName(QStringLiteral("messageMore"));
     m_more->setAutoRaise(true);
-    m_more->setToolTip(tr("Show the next message"));
+    m_more->setToolTip(tr("Next message"));
     m_more->hide();
     connect(m_more, &QToolButton::clicked, this, [this] {
         if (m_queue)

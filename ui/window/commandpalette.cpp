@@ -85,8 +85,8 @@ CommandPalette::CommandPalette(QWidget *window)
     hide();
 
     m_field->setObjectName(QStringLiteral("palette.field"));
-    m_field->setAccessibleName(tr("Search for a command, key or connection"));
-    m_field->setPlaceholderText(tr("Search for a command, key or connection"));
+    m_field->setAccessibleName(tr("Search commands, keys and connections"));
+    m_field->setPlaceholderText(tr("Search commands, keys and connections"));
     m_field->installEventFilter(this);
     connect(m_field, &QLineEdit::textChanged, this, &CommandPalette::textChanged);
 

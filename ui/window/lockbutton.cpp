@@ -87,11 +87,11 @@ void LockButton::update()
             ? tr("Writing allowed for %1").arg(formatDuration(std::chrono::ceil<std::chrono::minutes>(*left)))
             : tr("Writing allowed"));
     setAccessibleName(text());
-    setToolTip(plainToolTip(
-        tr("%1 (%2)", "what a click does, shortcut")
-            .arg(readOnly ? tr("This session is read-only. Click to allow writing.")
-                          : tr("You can change the cluster. Click to make the session read-only."),
-                 m_view->readOnly().action()->shortcut().toString(QKeySequence::NativeText))));
+    setToolTip(
+        plainToolTip(tr("%1 (%2)", "what a click does, shortcut")
+                         .arg(readOnly ? tr("This session is read-only. Click to allow writing.")
+                                       : tr("Writing is allowed. Click to make the session read-only."),
+                              m_view->readOnly().action()->shortcut().toString(QKeySequence::NativeText))));
     const QString never = unwritableText(m_view->session());
     setEnabled(never.isEmpty());
     if (!never.isEmpty())

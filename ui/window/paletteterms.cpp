@@ -26,10 +26,13 @@ QList<std::pair<QByteArray, QString>> formerCommandNames()
         {"connections.clone", CommandPalette::tr("Clone")},
         {"connections.find", CommandPalette::tr("Find a Connection")},
         {"datadir.details", CommandPalette::tr("Facts and Members")},
+        {"datadir.whatToDo", CommandPalette::tr("What to Do")},
         {"file.openFile", CommandPalette::tr("Open a File")},
         {"file.openFolder", CommandPalette::tr("Open a Data Directory")},
         {"file.pasteLog", CommandPalette::tr("Paste a Log of etcd")},
         {"file.restoreSessions", CommandPalette::tr("Restore Sessions at Start")},
+        {"keys.recognizeApps", CommandPalette::tr("Recognize Apps in This Connection")},
+        {"keys.recognizeFolder", CommandPalette::tr("Recognize the App in This Folder")},
         {"leases.putBack", CommandPalette::tr("Create Again")},
         {"locks.acquire", CommandPalette::tr("Take a Lock")},
         {"locks.clear", CommandPalette::tr("Clear Free Locks")},
@@ -49,7 +52,9 @@ QList<std::pair<QByteArray, QString>> formerCommandNames()
         {"requests.tickAll", CommandPalette::tr("Tick All Keys")},
         {"requests.tickNone", CommandPalette::tr("Tick No Key")},
         {"session.pinLog", CommandPalette::tr("Log Below")},
+        {"snapshot.restoreCommands", CommandPalette::tr("Commands to Replace This Member")},
         {"timeline.back", CommandPalette::tr("Back to the Span Before")},
+        {"timeline.keys", CommandPalette::tr("Keys Before This")},
         {"usage.culprit", CommandPalette::tr("Select the Largest")},
     };
 }

@@ -178,7 +178,7 @@ void ReadOnlySwitch::announce(qint64 left)
                     "a time of day, and what becomes of renewals")
                      .arg(QTime::currentTime().addMSecs(int(left)).toString(Qt::TextDate), afterwards())
                      .trimmed(),
-         .buttons = {{.text = tr("Keep Writing"),
+         .buttons = {{.text = tr("Keep Writable"),
                       .objectName = QStringLiteral("session.stayUnlocked"),
                       .clicked = [this] { m_relock.touch(); }}}});
 }

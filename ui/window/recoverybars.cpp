@@ -148,7 +148,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
 
 void RecoveryBars::addProgress()
 {
-    const QString text = tr("Reloading the files…");
+    const QString text = tr("Reloading files…");
     m_progress->setObjectName(QStringLiteral("session.readingProgress"));
     m_progress->setAccessibleName(text);
     m_progress->setTextVisible(false);

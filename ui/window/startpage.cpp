@@ -131,12 +131,12 @@ StartCard *StartPage::buildPlaygroundCard()
 {
     auto *const card =
         new StartCard(Glyph::Playground, tr("Playground"), QStringLiteral("start.playgroundNote"), m_content);
-    card->setNote(tr("An etcd on this computer, with sample data. It is deleted when you close its tab."));
+    card->setNote(tr("A local etcd with sample data. It is deleted when you close its tab."));
     m_playground = cardButton("start.playground", tr("Start Playground"), *card);
     m_progress = cardProgress("start.progress", tr("Starting the playground"), *card);
     m_progress->setRange(0, 0);
     m_cancel = cardButton("start.cancel", tr("Cancel"), *card);
-    m_cancel->setAccessibleDescription(tr("Stops the playground from starting"));
+    m_cancel->setAccessibleDescription(tr("Cancels the start"));
     card->controls().addStretch();
     connect(m_playground, &QPushButton::clicked, this, &StartPage::playgroundRequested);
     connect(m_cancel, &QPushButton::clicked, this, &StartPage::playgroundCancelled);

@@ -118,7 +118,7 @@ void EffectSheet::follow()
         return;
     Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
     if (m_expectsProblems && now.problem.isEmpty())
-        now.problem = tr("Checking the values…");
+        now.problem = tr("Checking values…");
     for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
         label->setText(text);
         label->setVisible(!text.isEmpty());

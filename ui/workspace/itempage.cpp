@@ -40,7 +40,7 @@ ItemPage::ItemPage(const QString &name, QAction *shown, const QList<QAction *> &
     if (shown)
         m_head->parts().addWidget(newHeadButton(shown, this));
     m_head->parts().addWidget(
-        newMoreButton(name + QLatin1String("PageMore"), tr("More actions for the selection"), more, this));
+        newMoreButton(name + QLatin1String("PageMore"), tr("Selection actions"), more, this));
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
     second->parts().addWidget(m_facts, 1);
     m_buttons->parts().addStretch(1);

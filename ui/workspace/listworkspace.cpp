@@ -117,8 +117,7 @@ void ListWorkspace::setHeadActions(QAction *main, const QList<QAction *> &more)
     if (m_look.isCompact)
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_head->parts().addWidget(button);
-    m_head->parts().addWidget(
-        newMoreButton(m_name + QLatin1String("More"), tr("More actions for the list"), more, this));
+    m_head->parts().addWidget(newMoreButton(m_name + QLatin1String("More"), tr("List actions"), more, this));
     connect(m_nothing, &EmptyView::activated, main, &QAction::trigger);
 }
 

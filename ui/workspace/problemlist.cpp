@@ -180,7 +180,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
         !key.isEmpty()) {
         auto *const more = new QToolButton(row);
         more->setObjectName(m_name + QLatin1String("ProblemMenu"));
-        more->setAccessibleName(tr("Ignore This Problem"));
+        more->setAccessibleName(tr("Ignore Problem"));
         more->setText(tr("Ignore"));
         more->setAutoRaise(true);
         more->setMinimumWidth(more->sizeHint().width() + 16); // for the arrow

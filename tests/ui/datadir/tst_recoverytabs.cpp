@@ -349,8 +349,7 @@ private slots:
     void uncertainKeysGetATabOfTheirOwn()
     {
         start({m_hurt, u"--key"_s, u"/old/42"_s});
-        ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s) && shows("This key was not found") &&
-                       shows("among the uncertain keys"));
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s) && shows("Key not found") && shows("among the uncertain keys"));
         QVERIFY(has("/new/42") && !has("/old/42"));
         for (const char *id : {"keys", "leases", "cluster", "usage", "access", "transfer"})
             QVERIFY2(view()->showWorkspace(id) && part("session.salvaged"), id);

@@ -229,7 +229,7 @@ void TestDirectories::aKeyIsSeenToExpire()
     f->select("/app/brief");
     f->store->expire("/app/brief");
     QTRY_VERIFY(f->isShown("keyNotice"));
-    QTRY_COMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key expired"));
+    QTRY_COMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key expired"));
     QVERIFY(!f->isShown("timeToLiveOpen"));
     QTRY_VERIFY(!f->keys->index().find("/app/brief"));
     // Made again and deleted: nothing is left of what was said.
@@ -237,7 +237,7 @@ void TestDirectories::aKeyIsSeenToExpire()
     QTRY_VERIFY(!f->isShown("keyNotice"));
     f->store->remove("/app/brief");
     QTRY_VERIFY(f->isShown("keyNotice"));
-    QTRY_COMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key was deleted"));
+    QTRY_COMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key deleted"));
 }
 
 void TestDirectories::anEditOfAKeyThatExpiresIsKept()
@@ -249,7 +249,7 @@ void TestDirectories::anEditOfAKeyThatExpiresIsKept()
     f->store->expire("/app/a");
     QTRY_VERIFY(f->find<MessageBar>("keyMessage")->isVisible());
     const QString said = f->find<MessageBar>("keyMessage")->text();
-    QVERIFY2(said.startsWith(QLatin1String("This key expired")), qPrintable(said));
+    QVERIFY2(said.startsWith(QLatin1String("Key expired")), qPrintable(said));
     QCOMPARE(f->workspace->current().value(), QByteArray("mine"));
 }
 

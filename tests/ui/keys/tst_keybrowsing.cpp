@@ -286,8 +286,7 @@ void TestKeyBrowsing::changedRowsLightUpAndDeletedOnesAreSeenToGo()
 {
     f->store->put("/app/alpha", "changed");
     QTRY_VERIFY(f->indexOf("/app/alpha").data(KeyTreeModel::RecentRole).toBool());
-    QVERIFY(
-        KeyTreeDelegate::stateText(f->indexOf("/app/alpha")).contains(QLatin1String("changed a moment ago")));
+    QVERIFY(KeyTreeDelegate::stateText(f->indexOf("/app/alpha")).contains(QLatin1String("just changed")));
     QTRY_VERIFY(!f->indexOf("/app/alpha").data(KeyTreeModel::RecentRole).toBool());
     f->store->remove("/app/beta");
     QTRY_VERIFY(f->indexOf("/app/beta").data(KeyTreeModel::GoingRole).toBool());

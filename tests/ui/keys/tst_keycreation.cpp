@@ -298,7 +298,7 @@ void TestKeyCreation::deletingAsksWithTheSafeButtonAndCompares()
     QTRY_VERIFY(
         f->messages.contains(QStringLiteral("Deleted at revision %1: /app/a").arg(f->store->revision())));
     QTRY_VERIFY(f->isShown("keyNotice"));
-    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key was deleted"));
+    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key deleted"));
 }
 
 void TestKeyCreation::deletingDoesNothingWhenTheKeyWasChangedMeanwhile()
@@ -343,7 +343,7 @@ void TestKeyCreation::goToAMissingKeyOffersToMakeIt()
     f->type(QStringLiteral("/not/there"));
     f->press(Qt::Key_Return);
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Absent);
-    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key does not exist"));
+    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key does not exist"));
     QTest::mouseClick(f->find<EmptyView>("keyNotice")->findChild<QPushButton *>(), Qt::LeftButton);
     QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/not/there"));
     f->click("newKeyCreate");

@@ -291,7 +291,7 @@ void TestKeysWorkspace::aDeletedKeySaysSoAndKeepsTheDraft()
     f->select("/app/a");
     f->store->remove("/app/a");
     QTRY_VERIFY(f->isShown("keyNotice"));
-    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key was deleted"));
+    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key deleted"));
     QTRY_VERIFY(!f->indexOf("/app/a").isValid());
     QCOMPARE(f->workspace->current().key(), QByteArray("/app/a")); // not another one
     QVERIFY(!f->tree()->selectionModel()->hasSelection());

@@ -293,7 +293,7 @@ void TestLocksWorkspace::acquiringAsksForWhatWasTyped()
     QVERIFY(!isShown("acquireSheet"));
     // It is on the list before it has a place in the queue.
     QTRY_VERIFY(choose("jobs/nightly"));
-    QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("is requesting")));
+    QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("Acquiring lock")));
 
     action("locks.join")->trigger();
     part<QComboBox>("acquireEnds")->setCurrentIndex(1);
@@ -375,7 +375,7 @@ void TestLocksWorkspace::renewAndReleaseActOnTheOwnClaim()
     action("locks.release")->trigger();
     QVERIFY(claim->isReleasing());
     QVERIFY(!action("locks.release")->isEnabled());
-    QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("is releasing")));
+    QVERIFY(part<QLabel>("lockClaims")->text().contains(QStringLiteral("Releasing lock")));
     QSignalSpy notes(m_window.get(), &Workspace::messageRequested);
     m_locks->set("job", {});
     claim->become(State::Released);

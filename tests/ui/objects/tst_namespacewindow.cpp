@@ -408,7 +408,7 @@ private slots:
         deleteStaging();
         Workspace::lead(w->view->workspace("keys"),
                         ToPast{.item = "/registry/namespaces/staging", .revision = whole});
-        QVERIFY(tells("travelTitle", "as they were") && w->trigger("keys.restoreNamespace"));
+        QVERIFY(tells("travelTitle", "All keys at revision") && w->trigger("keys.restoreNamespace"));
         QVERIFY(tells("namespaceCount", "7 of 13") && tells("namespaceRevision", QByteArray::number(whole)));
     }
 

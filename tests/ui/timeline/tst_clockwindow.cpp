@@ -188,7 +188,7 @@ private slots:
         QVERIFY(w->trigger("maintenance.compact"));
         ETCDSCOPE_SOON(w->says("planEffect", "History already starts at revision 3"));
         QVERIFY(!w->says("planDanger", "permanently lost"));
-        QVERIFY(w->choose("planMeaning", "A number") && w->type("planCount", "1") &&
+        QVERIFY(w->choose("planMeaning", "Last N") && w->type("planCount", "1") &&
                 w->says("planDanger", "permanently lost"));
     }
 

@@ -52,7 +52,7 @@ private slots:
     void theChoiceOfPageIsRemembered()
     {
         openTimeline();
-        ETCDSCOPE_SOON(w->says("timelineEmpty", "Nothing has happened since") &&
+        ETCDSCOPE_SOON(w->says("timelineEmpty", "No events since") &&
                        w->says("timelineSince", "recorded since"));
         QCOMPARE(namelessWidgets(w->window), QString());
         QVERIFY(w->click("timelineSpan") && w->pick("Last 6 hours"));
@@ -112,7 +112,7 @@ private slots:
         QCOMPARE(w->window.focusWidget(), w->part("timelineFind"));
         QVERIFY(w->type("timelineFind", "/jobs/77/a/key"));
         ETCDSCOPE_SOON(w->says("timelineCount", "1 of 1,700"));
-        QVERIFY(w->says("timelineTitle", "No event is selected"));
+        QVERIFY(w->says("timelineTitle", "No event selected"));
         QVERIFY(w->type("timelineFind", "nowhere") && w->part("timelineNoMatch"));
     }
 
@@ -245,7 +245,7 @@ private slots:
         ToPast asked;
         connect(w->view->workspace("cluster"), &Workspace::itemRequested, this,
                 [&asked](const Destination &to) { asked = std::get<ToPast>(to); });
-        QVERIFY(w->select("timelineEvents", "/gone/") && w->says("timeline.keysButton", "Keys Before This"));
+        QVERIFY(w->select("timelineEvents", "/gone/") && w->says("timeline.keysButton", "Keys Before Event"));
         QVERIFY(w->click("timeline.keysButton"));
         QCOMPARE(asked.revision, before);
         QVERIFY(asked.isFolder && asked.item == "/gone/");

@@ -35,7 +35,7 @@ protected:
         const StagedChanges staged = keys().stage().changes();
         if (!run("changes.apply"))
             return;
-        soon([this] { return !says("applyText", "Checking the values"); });
+        soon([this] { return !says("applyText", "Checking values"); });
         const bool asks = shows("applyConfirm");
         if (asks && shows("applyTyped"))
             (void)w->type("applyTyped", w->view->session().name().toUtf8());

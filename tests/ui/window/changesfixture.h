@@ -93,7 +93,7 @@ protected:
     [[nodiscard]] bool startApply() const
     {
         return w->trigger("view.changes") && w->trigger("changes.apply") &&
-               QTest::qWaitFor([this] { return !w->says("applyText", "Checking the values"); }, 30'000) &&
+               QTest::qWaitFor([this] { return !w->says("applyText", "Checking values"); }, 30'000) &&
                (!w->part("applyConfirm") || w->confirm("apply", w->part("applyTyped")));
     }
 

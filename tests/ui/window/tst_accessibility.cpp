@@ -82,7 +82,7 @@ private slots:
         QVERIFY(trigger("keys.save") && hears("231") && hears("Theirs"));
         QVERIFY(click("resolveDiscard") && hears("Your edit was discarded."));
         ctl("del /app/port");
-        QVERIFY(hears("This key was deleted"));
+        QVERIFY(hears("Key deleted"));
         goTo("/app/users/");
         QVERIFY(trigger("keys.delete") && click("bulkDeleteConfirm") && hears("deleted."));
         m_server->kill();

@@ -194,7 +194,7 @@ void TestConnectingPage::act(const QString &verb, const QString &rest)
         QApplication::sendEvent(&view()->connecting(), &enter);
         QApplication::sendEvent(&view()->connecting(), &drop);
         QCOMPARE(drop.dropAction(), Qt::CopyAction);
-        QTRY_VERIFY(!said().contains(u"Reading the files"));
+        QTRY_VERIFY(!said().contains(u"Reading files"));
     } else if (verb == u"click") {
         QTRY_VERIFY(shown<QAbstractButton>(rest));
         shown<QAbstractButton>(rest)->click();

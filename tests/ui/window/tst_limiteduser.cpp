@@ -210,7 +210,7 @@ void TestLimitedUser::keyOutsideIsRefusedInWords()
     QVERIFY(view);
     selectKey(*view, "/other");
     const auto *const notice = view->findChild<EmptyView *>(QStringLiteral("keyNotice"));
-    QTRY_COMPARE(notice->title(), QStringLiteral("No read permission for this key"));
+    QTRY_COMPARE(notice->title(), QStringLiteral("No read permission"));
     QVERIFY(notice->isVisible());
 }
 

@@ -61,7 +61,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QVERIFY(has("4") && !has("3"));
         for (const char *outcome : {"Done", "Already compacted"}) {
-            QVERIFY(w->trigger("maintenance.compact") && w->choose("planMeaning", "A number") &&
+            QVERIFY(w->trigger("maintenance.compact") && w->choose("planMeaning", "Last N") &&
                     !w->part("planNumber") && w->type("planCount", "3") && w->confirm("plan"));
             ETCDSCOPE_SOON(w->says("runTitle", "finished") &&
                            w->row("maintenanceSteps", "revision 8").contains(outcome));
@@ -95,7 +95,7 @@ private slots:
 
         w->view->setLogin({u"ada"_s, u"pw"_s});
         ETCDSCOPE_SOON(
-            w->view->findChild<QAction *>(u"maintenance.recover"_s)->toolTip().contains(u"role root"));
+            w->view->findChild<QAction *>(u"maintenance.recover"_s)->toolTip().contains(u"root role"));
         w->view->setLogin(settings.login);
         const qint64 deleted = state().members[0].status->position.value + 1;
         server.etcdctl({"--user=root:pw", "del", "--from-key", "/large/1"});
@@ -138,9 +138,9 @@ private slots:
         QVERIFY(!QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").isEmpty(); }, 40'000));
         QCOMPARE(order.size(), 0); // the member has not shown its ID yet
         QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
-        QVERIFY(w->click("runStop") && w->says("runTitle", "stops after"));
+        QVERIFY(w->click("runStop") && w->says("runTitle", "Stopping after"));
         frozen->thaw();
-        ETCDSCOPE_SOON(w->says("runTitle", "was stopped"));
+        ETCDSCOPE_SOON(w->says("runTitle", "Maintenance stopped"));
         QVERIFY(w->row("maintenanceSteps", "Done").contains("freed"));
         QCOMPARE(order.size(), 1);
 

@@ -129,7 +129,7 @@ private slots:
                         "7 key(s) that the query could not check: /s/1, /s/2, /s/3, /s/4, /s/5 and 2 more."));
 
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}});
-        QVERIFY(tells("leftQueryLine", "Understood"));
+        QVERIFY(tells("leftQueryLine", "Interpreted"));
         QTest::keyClick(w->part("leftQuery"), Qt::Key_Escape);
         QCOMPARE(w->part<QLineEdit>("leftQuery")->text(), u"state = up"_s);
     }
@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(field->text().trimmed(), u"has state"_s);
 
         QVERIFY(w->type("exportQuery", "env=prod") && w->click("exportCountLink") &&
-                tells("exportQueryLine", "Search for this text"));
+                tells("exportQueryLine", "Search as text"));
         emit w->part("exportQueryLine")->findChild<QLabel *>()->linkActivated(u"text"_s);
         QCOMPARE(exportedKeys(), "/env=prod");
     }

@@ -352,7 +352,7 @@ void TestReadOnlySession::nothingIsOfferedThatWouldBeRefused()
     };
     selectKey(*view, "/nothing/here");
     QTRY_COMPARE(part<QWidget>("keyNotice")->findChild<QLabel *>(QStringLiteral("emptyTitle"))->text(),
-                 QStringLiteral("This key does not exist"));
+                 QStringLiteral("Key does not exist"));
     for (const char *place : {"browserEmpty", "keyNotice"}) {
         QTRY_VERIFY2(part<QWidget>(place)->isVisible(), place);
         QVERIFY2(!offer(place)->isVisible(), place);

@@ -273,7 +273,7 @@ private slots:
     {
         show();
         QVERIFY(run("team = red") && w->click("resultDelete") && tells("bulkDeleteFacts", "Preview at"));
-        QVERIFY(w->says("bulkDeleteBoundary", "Understood as: team is “red”."));
+        QVERIFY(w->says("bulkDeleteBoundary", "Interpreted as: team is “red”."));
         put({{"/svc/100", service("green", 0)}});
         QVERIFY(w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 9 && !keys().bulk().isBusy());

@@ -28,7 +28,7 @@ private slots:
         open();
         QVERIFY(w->trigger("view.changes"));
         const auto saysEmpty = [](const QLabel *label) {
-            return label->isVisible() && label->text().contains(u"Nothing is staged");
+            return label->isVisible() && label->text().contains(u"No staged changes");
         };
         QCOMPARE(std::ranges::count_if(w->window.findChildren<QLabel *>(), saysEmpty), 1);
     }

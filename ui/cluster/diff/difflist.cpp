@@ -44,10 +44,10 @@ DiffList::DiffList(MemberDiff &job, const Preferences &preferences, QWidget *par
         columns += {.title = shortName(member.name.toUtf8()), .digits = 28};
     m_list = new GroupedList(columns, GroupedList::Lines::Two, std::bind_front(&DiffList::cell, this), this);
     m_list->setObjectName(QStringLiteral("memberDiffKeys"));
-    m_list->setAccessibleName(tr("Keys that differ"));
+    m_list->setAccessibleName(tr("Differing keys"));
     m_list->setNumberedRows(job.result().keys.size());
     m_pairs->setObjectName(QStringLiteral("memberDiffPair"));
-    m_pairs->setAccessibleName(tr("Members whose values are shown"));
+    m_pairs->setAccessibleName(tr("Compared members"));
     m_pairs->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_values->addTool(m_pairs);
 
@@ -118,7 +118,7 @@ void DiffList::showValues()
     const DifferingKey *const key = keyOf(m_list->current());
     if (!key)
         return m_values->showNothing({});
-    m_values->showNothing(tr("Reading the values…"));
+    m_values->showNothing(tr("Loading values…"));
     const QPoint pair = m_pairs->currentData().toPoint();
     const auto values = std::make_shared<std::array<std::optional<QByteArray>, 2>>();
     m_reading = forEachCall(2, 2, m_job, [job = m_job, key = *key, pair, values](size_t side) {

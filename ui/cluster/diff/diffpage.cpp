@@ -146,11 +146,11 @@ void DiffPage::start(bool usesOwnRevisions)
     connect(m_job, &Job::finished, this, &DiffPage::showOutcome);
     m_progress->setJob(m_job);
 
-    m_title->setText(tr("Comparing the members…"));
+    m_title->setText(tr("Comparing members…"));
     m_message->dismiss();
     m_gaps->dismiss();
     m_conclusions->setText({});
-    m_nothing->setContent({}, tr("Keys in which the members differ will be listed here."));
+    m_nothing->setContent({}, tr("Differing keys appear here."));
     showBody();
     showProgress();
 }
@@ -252,7 +252,7 @@ void DiffPage::copy()
         this, [result = m_job->result()] { return QString::fromUtf8(differingKeysAsCsv(result, '\t')); },
         [this](const QString &text) {
             copyShownText(text);
-            emit messageRequested(tr("Copied the list"));
+            emit messageRequested(tr("List copied"));
         });
 }
 

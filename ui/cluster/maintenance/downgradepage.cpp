@@ -104,7 +104,7 @@ void DowngradePage::refresh()
             tr("The reachable members do not report the target version. Replace the members that still run "
                "the newer version, one at a time. The downgrade completes after the last one."));
     else if (!m_validated)
-        say(tr("Downgrade"), tr("Asking the cluster…"));
+        say(tr("Downgrade"), tr("Loading status…"));
     else if (isPossible())
         say(tr("A downgrade to %1 is possible").arg(version),
             tr("The cluster has validated it. No downgrade is enabled. Save a snapshot first."));

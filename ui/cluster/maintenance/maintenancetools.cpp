@@ -101,13 +101,13 @@ void MaintenanceTools::updateActions(quint64 selected)
     offer(m_actions.alarms, {v2});
     // Older servers would let this user discard the history, and then refuse the rest.
     const auto &rights = m_session.firstLink()->rights().rights();
-    offer(m_actions.recover,
-          {v2,
-           unknown,
-           busy,
-           {std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
-            tr("There is no NOSPACE alarm.")},
-           {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
+    offer(m_actions.recover, {v2,
+                              unknown,
+                              busy,
+                              {std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
+                               tr("There is no NOSPACE alarm.")},
+                              {rights && !rights->everything,
+                               tr("This requires the root role. Sign in as a user who has it.")}});
     offer(m_actions.raiseAlarm, {v2, unknown});
     offer(m_actions.disarm,
           {v2, {!m_alarms || m_state.alarms.empty(), tr("Select an alarm on the Alarms page first.")}});
@@ -197,10 +197,9 @@ void MaintenanceTools::askForSnapshot()
 void MaintenanceTools::saveSnapshot(const QString &path)
 {
     Link &link = *m_session.firstLink();
-    QString source =
-        link.isLeaderless()
-            ? tr("It comes from %1. That member has no leader, so it may lack the latest writes.")
-            : tr("It comes from %1.");
+    QString source = link.isLeaderless()
+                         ? tr("Source: %1. That member has no leader, so it may lack the latest writes.")
+                         : tr("Source: %1.");
     if (std::ranges::count(m_state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
         source += u'\n' + tr("A CORRUPT alarm is active, so its data may be wrong even if the checksum "
                              "matches. Take the snapshot from a member without the alarm.");

@@ -57,7 +57,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     if (purpose == Purpose::Compact) {
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
-                              {tr("Everything since a revision or time"), tr("A number of revisions")});
+                              {tr("History since a revision or time"), tr("Last N revisions")});
         constexpr qint64 usualCount = 1'000;
         const qint64 newest = newestRevision(m_state);
         const qint64 count = std::clamp<qint64>(newest, 1, usualCount);
@@ -184,8 +184,7 @@ EffectSheet::Effect PlanSheet::makePlan()
                 unseen += MemberText::name(m_state, one.member.id);
         }
         if (!unseen.isEmpty())
-            effect.text +=
-                u'\n' + tr("Not waited for, because unreachable from here: %1.").arg(unseen.join(tr(", ")));
+            effect.text += u'\n' + tr("Not waiting for unreachable members: %1.").arg(unseen.join(tr(", ")));
     } else {
         m_plan = m_count ? MaintenancePlan::recovery(m_state, position)
                          : MaintenancePlan::defragmentation(m_state, m_member);
@@ -259,7 +258,7 @@ void PlanSheet::judgeMembers(Effect &effect) const
     }
     const QString onNode = u' ' + tr("Copy as Commands includes all members. Run those on a node.");
     if (!hidden.isEmpty() && areAllConnected && m_purpose == Purpose::Defragment)
-        effect.danger = tr("Skipped, because unreachable from here: %1.").arg(hidden.join(tr(", "))) + onNode;
+        effect.danger = tr("Skipped (unreachable from here): %1.").arg(hidden.join(tr(", "))) + onNode;
     else if (!hidden.isEmpty())
         effect.problem = tr("Unreachable from here: %1.").arg(hidden.join(tr(", "))) + onNode;
     if (!unhealthy.isEmpty())

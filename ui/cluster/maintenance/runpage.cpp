@@ -52,13 +52,13 @@ QString RunPage::headline() const
     case Ready:
     case Running:
     case Waiting:
-        return tr("Maintenance is running");
+        return tr("Maintenance running");
     case Stopping:
-        return tr("Maintenance stops after this step");
+        return tr("Stopping after this step");
     case Stopped:
-        return tr("Maintenance was stopped");
+        return tr("Maintenance stopped");
     case Failed:
-        return tr("Maintenance did not finish");
+        return tr("Maintenance incomplete");
     case Finished:
         break;
     }

@@ -87,7 +87,7 @@ QString SnapshotPage::headline() const
 {
     return m_save->isActive()                        ? tr("Saving snapshot")
            : m_save->state() == Job::State::Finished ? tr("Snapshot saved")
-                                                     : tr("No snapshot was saved");
+                                                     : tr("Snapshot not saved");
 }
 
 QString SnapshotPage::explanation() const

@@ -35,7 +35,7 @@ LayoutButtons::LayoutButtons(ConditionSearch &search, const StoreFeatures &featu
         QStringLiteral("resultLayout"), [this](QMenu &menu) { fillMore(menu); }, this);
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    more->setToolTip(tr("Order, groups and columns"));
+    more->setToolTip(tr("Sorting, grouping and columns"));
     more->setAccessibleName(more->toolTip());
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(4, 0, 0, 0);
@@ -125,7 +125,7 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
 
     auto *const other = new QLineEdit(&menu);
     other->setObjectName(QStringLiteral("resultOtherField"));
-    other->setPlaceholderText(tr("Another field"));
+    other->setPlaceholderText(tr("Other field"));
     other->setAccessibleName(other->placeholderText());
     QStringList paths;
     const QList<FieldCatalog::Field> known = catalog.below({});

@@ -43,7 +43,7 @@ ResultBar::ResultBar(Source source, QWidget *parent)
         QStringLiteral("resultMore"), [this](QMenu &menu) { fillMore(menu); }, this);
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    more->setToolTip(tr("More actions for the results"));
+    more->setToolTip(tr("Result actions"));
     more->setAccessibleName(more->toolTip());
     parts().addWidget(more);
     m_more = more;

@@ -40,7 +40,7 @@ ExactRow::ExactRow(QWidget *parent)
 void ExactRow::present(const QString &key, bool isFolder, bool isFirst)
 {
     m_key = key;
-    setText(isFolder ? tr("Open folder") : tr("Open exact key"));
+    setText(isFolder ? tr("Open folder") : tr("Go to key"));
     setAccessibleName(tr("%1 %2", "open the exact key, its name").arg(text(), key));
     m_enter->setVisible(isFirst);
     m_controlEnter->setVisible(!isFirst);

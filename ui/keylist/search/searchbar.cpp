@@ -132,13 +132,13 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
 
 void SearchBar::buildModes()
 {
-    m_case = addMode(tr("Aa", "sign on a button: match case"), tr("Match case"),
-                     tr("Treats upper and lower case as different"), "searchMatchCase");
+    m_case = addMode(tr("Aa", "sign on a button: match case"), tr("Match case"), tr("Case-sensitive search"),
+                     "searchMatchCase");
     m_expression = addMode(tr(".*", "sign on a button: regular expression"), tr("Regular expression"),
                            tr("Uses Perl syntax. Write bytes that are not UTF-8 as \\x80 to \\xff."),
                            "searchExpression");
     m_fuzzy = addMode(tr("≈", "sign on a button: fuzzy search"), tr("Fuzzy"),
-                      tr("Finds the letters in this order, even with others between them"), "searchFuzzy");
+                      tr("Matches characters in order, with gaps"), "searchFuzzy");
     m_values =
         addMode(tr("in values", "on a button: search in values too"), tr("In values"),
                 tr("Also searches the values. This loads them from the cluster."), "searchValues", true);

@@ -55,7 +55,7 @@ void startRename(const KeyContext &context, BulkKind kind)
 {
     const SelectedKeys selected = focusedKeys(context);
     if (!selected.isEmpty() && selected.parts.empty())
-        return context.say(KeyCommands::tr("Too many rows are selected"));
+        return context.say(KeyCommands::tr("Too many rows selected"));
     KeyPanel &panel = context.navigator.turnToPanel();
     if (!selected.isEmpty())
         panel.showRename(selected, kind);

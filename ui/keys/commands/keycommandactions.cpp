@@ -115,7 +115,7 @@ QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent, const QList<Comm
 {
     auto *const button = new QToolButton(parent);
     button->setObjectName(QStringLiteral("keyMore"));
-    button->setAccessibleName(KeyCommands::tr("More actions for the key"));
+    button->setAccessibleName(KeyCommands::tr("Key actions"));
     button->setToolTip(plainToolTip(button->accessibleName()));
     button->setIcon(glyphIcon(Glyph::More));
     button->setAutoRaise(true);

@@ -47,7 +47,7 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
           QStringLiteral("folderSlot"), [this](QMenu &menu) { fillSlots(menu); }, this))
     , m_views(new QButtonGroup(this))
     , m_recognize(registry.add(this, {.id = "keys.recognizeFolder",
-                                      .text = tr("Recognize the App in This Folder"),
+                                      .text = tr("Detect App in Folder"),
                                       .group = tr("Keys"),
                                       .effect = ActionRegistry::Effect::Reads}))
     , m_footer(new FrameRow(FrameRow::Kind::Actions, this))
@@ -84,7 +84,7 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     m_newRow = newHeadButton(rows.newRow, this);
     m_newRow->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_tableMenu = newMoreButton(
-        QStringLiteral("folderMore"), tr("More actions for the table"),
+        QStringLiteral("folderMore"), tr("Table actions"),
         rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this);
     m_directoryMenu = actions.makeMenuButton(this, {});
     m_app->lendControls();

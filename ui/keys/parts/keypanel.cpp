@@ -52,7 +52,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     , m_actions(actions)
     , m_tab(tab)
     , m_recognizeApps(tab.actions.add(this, {.id = "keys.recognizeApps",
-                                             .text = tr("Recognize Apps in This Connection"),
+                                             .text = tr("Detect Apps"),
                                              .group = tr("Keys"),
                                              .effect = ActionRegistry::Effect::Reads}))
     , m_header(new FrameRow(FrameRow::Kind::Head, this))

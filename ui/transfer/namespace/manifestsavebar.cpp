@@ -62,7 +62,7 @@ ManifestSaveBar::ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidge
 {
     m_howTo->setForegroundRole(QPalette::PlaceholderText);
     m_command->setObjectName(QStringLiteral("namespaceCommand"));
-    m_command->setAccessibleName(tr("Command that applies the file"));
+    m_command->setAccessibleName(tr("Apply command"));
     m_command->setFont(monospaceFont());
     m_command->setReadOnly(true);
     m_copy->setObjectName(QStringLiteral("namespaceCopy"));

@@ -112,7 +112,7 @@ ManifestView::ManifestView(QWidget *parent)
     , m_model(new ManifestLineModel(this))
 {
     setObjectName(QStringLiteral("namespacePreview"));
-    setAccessibleName(tr("Preview of the file"));
+    setAccessibleName(tr("File preview"));
     setLayoutDirection(Qt::LeftToRight);
     setFont(monospaceFont());
     setFrameShape(QFrame::NoFrame);

@@ -101,7 +101,7 @@ void NamespaceChoice::buildNameRow()
     QFont bold = m_name->font();
     bold.setBold(true);
     m_name->setFont(bold);
-    m_name->setPlaceholderText(tr("Choose one"));
+    m_name->setPlaceholderText(tr("Select…"));
     m_name->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_name->setMinimumContentsLength(16);
     m_name->setMaxVisibleItems(20);

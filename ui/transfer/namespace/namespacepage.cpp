@@ -253,12 +253,12 @@ void NamespacePage::explainEmptyList()
     using enum NamespaceReader::State;
     const QString name = shortName(m_reader->name());
     if (m_reader->prefixes().isEmpty()) {
-        explain(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects were found")
+        explain(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects found")
                                               : tr("Looking for Kubernetes objects…"),
                 m_apiServerPrefixes.error() ? errorText(*m_apiServerPrefixes.error()) : QString());
     } else if (m_reader->state() == Reading) {
         const qint64 objects = m_reader->objectsRead();
-        explain(name.isEmpty() ? tr("Reading the namespaces…") : tr("Reading %1…").arg(name),
+        explain(name.isEmpty() ? tr("Loading namespaces…") : tr("Reading %1…").arg(name),
                 objects > 0 ? tr("%Ln object(s) so far", nullptr, int(objects)) : QString(), NextStep::Stop);
     } else if (m_reader->state() == Stopped) {
         explain(tr("Loading stopped"), {}, NextStep::ReadAgain);
@@ -271,12 +271,12 @@ void NamespacePage::explainEmptyList()
         explain(tr("Namespace %1 not found").arg(name),
                 tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
     } else if (const QByteArrayList lost = m_reader->lostNames(); !lost.isEmpty()) {
-        explain(tr("Choose a namespace"),
+        explain(tr("No namespace selected"),
                 tr("The history still has %Ln deleted namespace(s), at the top of the list. Save the file "
                    "soon: an API server compacts the history every five minutes.",
                    nullptr, int(lost.size())));
     } else {
-        explain(tr("Choose a namespace"), tr("Its objects are saved as manifests for kubectl apply."));
+        explain(tr("No namespace selected"), tr("Its objects are saved as manifests for kubectl apply."));
     }
 }
 
@@ -312,7 +312,7 @@ void NamespacePage::takeNextStep()
 
 void NamespacePage::askForSnapshot()
 {
-    auto *const dialog = new QFileDialog(this, tr("Open a Snapshot"));
+    auto *const dialog = new QFileDialog(this, tr("Open Snapshot"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {

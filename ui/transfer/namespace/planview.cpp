@@ -78,7 +78,7 @@ PlanView::PlanView(PlanModel &model, QWidget *parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("namespaceObjects"));
-    setAccessibleName(tr("Objects of the namespace"));
+    setAccessibleName(tr("Namespace objects"));
     setModel(&model);
     setItemDelegate(new PlanDelegate(model, this));
     setFrameShape(QFrame::NoFrame);
