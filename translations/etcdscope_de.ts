@@ -611,7 +611,7 @@
     </message>
     <message>
         <source>Deleting %1</source>
-        <translation>Löscht %1</translation>
+        <translation>%1: Löschen läuft</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -619,7 +619,7 @@
     </message>
     <message>
         <source>Duplicating %1</source>
-        <translation>Dupliziert %1</translation>
+        <translation>%1: Duplizieren läuft</translation>
     </message>
     <message>
         <source>Duplicate %1</source>
@@ -627,7 +627,7 @@
     </message>
     <message>
         <source>Renaming %1</source>
-        <translation>Benennt %1 um</translation>
+        <translation>%1: Umbenennen läuft</translation>
     </message>
     <message>
         <source>Rename %1</source>
@@ -882,10 +882,6 @@
         <translation>Umbenennen rückgängig gemacht: %1</translation>
     </message>
     <message>
-        <source>interrupted; checking what was written</source>
-        <translation>unterbrochen; das Geschriebene wird geprüft</translation>
-    </message>
-    <message>
         <source>no response</source>
         <translation>keine Antwort</translation>
     </message>
@@ -960,6 +956,10 @@
             <numerusform>Keine Antwort: Das Ergebnis von %Ln Änderung ist unbekannt, bis der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
             <numerusform>Keine Antwort: Das Ergebnis von %Ln Änderungen ist unbekannt, bis der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>interrupted; verifying writes</source>
+        <translation>unterbrochen; wird geprüft</translation>
     </message>
 </context>
 <context>
@@ -2914,11 +2914,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Der Server leitet auf eine andere Adresse um.</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <comment>what happened, the technical words for it</comment>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
         <source>If the address belongs to the cluster, add it as an endpoint. For the v2 API you can also allow redirects.</source>
         <translation>Gehört die Adresse zum Cluster, tragen Sie sie als Endpunkt ein. Bei der v2-API können Sie auch Umleitungen erlauben.</translation>
     </message>
@@ -3045,14 +3040,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Watch-Ereignisse werden gepuffert, meist von einem Proxy. Setzen Sie bei nginx „proxy_buffering off;“.</translation>
     </message>
     <message>
-        <source>This needs the root role. (%1)</source>
-        <translation>Dazu ist die Rolle root nötig. (%1)</translation>
-    </message>
-    <message>
-        <source>The cluster rejected the request: %1</source>
-        <translation>Der Cluster hat die Anfrage abgelehnt: %1</translation>
-    </message>
-    <message>
         <source>v2 writes and quorum reads are blocked, because a member&apos;s version is unknown. They would crash etcd 3.6.</source>
         <translation>v2-Schreibzugriffe und Quorum-Reads sind gesperrt, weil die Version eines Members unbekannt ist. Sie würden etcd 3.6 zum Absturz bringen.</translation>
     </message>
@@ -3108,6 +3095,23 @@ Hilfe: &apos;%1 --help&apos;
         <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
         <translation>Das Zertifikat des Servers hat keinen Subject Alternative Name, und sein Common Name zählt nicht.</translation>
     </message>
+    <message>
+        <source>%1 Error: “%2”.</source>
+        <comment>a sentence, the technical words for it</comment>
+        <translation>%1 Fehler: „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 could not be written.</source>
+        <translation>%1 konnte nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>This needs the root role.</source>
+        <translation>Dafür ist die Rolle root nötig.</translation>
+    </message>
+    <message>
+        <source>The cluster rejected the request.</source>
+        <translation>Der Cluster hat die Anfrage abgelehnt.</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -3162,10 +3166,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1 was defragmented</source>
         <translation>%1 wurde defragmentiert</translation>
-    </message>
-    <message>
-        <source>it was at r %1</source>
-        <translation>er stand bei r %1</translation>
     </message>
     <message>
         <source>It was restored from a backup, or another cluster answers at this address. Revisions of earlier events no longer apply.</source>
@@ -3271,10 +3271,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Mehrmals kompaktiert</translation>
     </message>
     <message>
-        <source>the last time at r %1</source>
-        <translation>zuletzt bei r %1</translation>
-    </message>
-    <message>
         <source>Only the newest compactions are listed one by one.</source>
         <translation>Nur die neuesten Kompaktierungen werden einzeln aufgeführt.</translation>
     </message>
@@ -3285,10 +3281,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Compacted</source>
         <translation>Kompaktiert</translation>
-    </message>
-    <message>
-        <source>history now starts at r %1</source>
-        <translation>der Verlauf beginnt jetzt bei r %1</translation>
     </message>
     <message>
         <source>At least %1 leases ended together</source>
@@ -3344,10 +3336,6 @@ Hilfe: &apos;%1 --help&apos;
             <numerusform>%1 Schreibvorgang</numerusform>
             <numerusform>%1 Schreibvorgänge</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>next seen at r %1</source>
-        <translation>danach bei r %1 gesehen</translation>
     </message>
     <message>
         <source>%1 learned that %2 is the leader</source>
@@ -3561,6 +3549,22 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Correct the flag, the ETCD_ variable or the configuration file. etcd --help lists the flags of the installed version.</source>
         <translation>Korrigieren Sie das Flag, die ETCD_-Variable oder die Konfigurationsdatei. etcd --help listet die Flags der installierten Version auf.</translation>
+    </message>
+    <message>
+        <source>it was at %1</source>
+        <translation>er stand bei %1</translation>
+    </message>
+    <message>
+        <source>next seen at %1</source>
+        <translation>danach bei %1 gesehen</translation>
+    </message>
+    <message>
+        <source>the last time at %1</source>
+        <translation>zuletzt bei %1</translation>
+    </message>
+    <message>
+        <source>history now starts at %1</source>
+        <translation>der Verlauf beginnt jetzt bei %1</translation>
     </message>
 </context>
 <context>
@@ -6691,10 +6695,6 @@ Lease %2, dezimal %3</translation>
         <translation>Angelegt bei Index %1</translation>
     </message>
     <message>
-        <source>Renewed at %1 by its holder&apos;s clock</source>
-        <translation>Erneuert laut Uhr des Inhabers: %1</translation>
-    </message>
-    <message>
         <source>No leader.</source>
         <translation>Kein Leader.</translation>
     </message>
@@ -6736,22 +6736,6 @@ Lease %2, dezimal %3</translation>
         <source>This window&apos;s candidate is the leader.</source>
         <translation>Der Kandidat dieses Fensters ist Leader.</translation>
     </message>
-    <message>
-        <source>This window is requesting the lock…</source>
-        <translation>Dieses Fenster fordert die Sperre an…</translation>
-    </message>
-    <message>
-        <source>This window&apos;s candidate is joining…</source>
-        <translation>Der Kandidat dieses Fensters tritt an…</translation>
-    </message>
-    <message>
-        <source>This window is releasing the lock…</source>
-        <translation>Dieses Fenster gibt die Sperre frei…</translation>
-    </message>
-    <message>
-        <source>This window&apos;s candidate is resigning…</source>
-        <translation>Der Kandidat dieses Fensters tritt zurück…</translation>
-    </message>
     <message numerus="yes">
         <source>%1 Its lease has %Ln other key(s), which will expire after a release.</source>
         <translation>
@@ -6773,7 +6757,7 @@ Lease %2, dezimal %3</translation>
     </message>
     <message>
         <source>The lock “%1” could not be acquired. %2</source>
-        <translation>Die Sperre „%1“ ließ sich nicht nehmen. %2</translation>
+        <translation>Die Sperre „%1“ wurde nicht erlangt. %2</translation>
     </message>
     <message>
         <source>The candidate could not join “%1”. %2</source>
@@ -6901,6 +6885,26 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>The candidate in “%1” was lost: it expired or was removed.</source>
         <translation>Die Kandidatur in „%1“ ging verloren: Sie ist abgelaufen oder wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>Renewed at %1 (holder&apos;s clock)</source>
+        <translation>Erneuert um %1 (Uhr des Inhabers)</translation>
+    </message>
+    <message>
+        <source>Acquiring lock…</source>
+        <translation>Sperre wird angefordert…</translation>
+    </message>
+    <message>
+        <source>Joining election…</source>
+        <translation>Kandidatur wird angemeldet…</translation>
+    </message>
+    <message>
+        <source>Releasing lock…</source>
+        <translation>Sperre wird freigegeben…</translation>
+    </message>
+    <message>
+        <source>Resigning…</source>
+        <translation>Rücktritt läuft…</translation>
     </message>
 </context>
 <context>
@@ -7390,11 +7394,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Es gibt keine Datenbank</translation>
     </message>
     <message>
-        <source>%1 at r %2</source>
-        <comment>keys, a revision</comment>
-        <translation>%1 bei r %2</translation>
-    </message>
-    <message>
         <source>The database may be damaged</source>
         <translation>Die Datenbank ist vielleicht beschädigt</translation>
     </message>
@@ -7553,6 +7552,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>This member has been used with the v2 API. Its v2 keys are not included: only a running member can show or export them.</source>
         <translation>Dieser Member wurde mit der v2-API verwendet. Seine v2-Schlüssel sind nicht enthalten: Nur ein laufender Member kann sie anzeigen oder exportieren.</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>keys, a revision</comment>
+        <translation>%1 bei %2</translation>
     </message>
 </context>
 <context>
@@ -8644,7 +8648,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Checking health, %1</source>
-        <translation>Prüft Zustand, %1</translation>
+        <translation>Zustandsprüfung, %1</translation>
     </message>
     <message>
         <source>Working, %1</source>
@@ -9020,16 +9024,16 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>The connections file is damaged, and there is no backup. It was saved as %1.</source>
         <translation>Die Verbindungsdatei ist beschädigt, und es gibt kein Backup. Sie wurde als %1 gespeichert.</translation>
     </message>
-    <message>
-        <source>The connections could not be loaded: %1</source>
-        <translation>Die Verbindungen ließen sich nicht laden: %1</translation>
-    </message>
     <message numerus="yes">
         <source>%n connection setting(s) could not be read and were reset to safe defaults.</source>
         <translation>
             <numerusform>%n Verbindungseinstellung war nicht lesbar und wurde auf einen sicheren Standard gesetzt.</numerusform>
             <numerusform>%n Verbindungseinstellungen waren nicht lesbar und wurden auf sichere Standards gesetzt.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The connections could not be loaded.</source>
+        <translation>Die Verbindungen konnten nicht geladen werden.</translation>
     </message>
 </context>
 <context>
@@ -11276,10 +11280,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Unbekannt</translation>
     </message>
     <message>
-        <source>up to r %1</source>
-        <translation>bis r %1</translation>
-    </message>
-    <message>
         <source>%1, %2 s</source>
         <comment>a lease, its seconds</comment>
         <translation>%1, %2 s</translation>
@@ -11370,6 +11370,11 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>A key may also have been deleted with its lease. That is found only if the WAL has the key&apos;s put.</source>
         <translation>Ein Schlüssel kann auch mit seiner Lease gelöscht worden sein. Das wird nur gefunden, wenn das WAL seinen Put enthält.</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <comment>a revision</comment>
+        <translation>bis %1</translation>
     </message>
 </context>
 <context>
@@ -11784,26 +11789,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
             <numerusform>%Ln bearbeitete Schlüssel</numerusform>
         </translation>
     </message>
-    <message>
-        <source>just now</source>
-        <translation>gerade eben</translation>
-    </message>
-    <message>
-        <source>%1 min ago</source>
-        <translation>vor %1 Min.</translation>
-    </message>
-    <message>
-        <source>%1 h ago</source>
-        <translation>vor %1 Std.</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>gestern</translation>
-    </message>
-    <message>
-        <source>%1 days ago</source>
-        <translation>vor %1 Tagen</translation>
-    </message>
     <message numerus="yes">
         <source>%n need(s) attention</source>
         <comment>connections</comment>
@@ -11822,7 +11807,7 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
     <message>
         <source>Was healthy</source>
-        <translation>War gesund</translation>
+        <translation>Zuletzt gesund</translation>
     </message>
     <message>
         <source>Partly checked</source>
@@ -12774,10 +12759,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Löschen angefragt</translation>
     </message>
     <message>
-        <source>Deletion of a range requested</source>
-        <translation>Löschen eines Bereichs angefragt</translation>
-    </message>
-    <message>
         <source>Deleted</source>
         <translation>Gelöscht</translation>
     </message>
@@ -12835,7 +12816,7 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
     <message>
         <source>Has all committed writes</source>
-        <translation>Alles Committete vorhanden</translation>
+        <translation>Alle Commits vorhanden</translation>
     </message>
     <message>
         <source>Diverged</source>
@@ -12876,6 +12857,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>%1 cannot be read. Open it in a tab to see why.</source>
         <translation>%1 kann nicht gelesen werden. Beim Öffnen in einem Tab erfahren Sie den Grund.</translation>
+    </message>
+    <message>
+        <source>Range deletion requested</source>
+        <translation>Bereichslöschung angefragt</translation>
     </message>
 </context>
 <context>
@@ -12945,10 +12930,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>%1 (Port von etcd 0.4, für die v2-API)</translation>
     </message>
     <message>
-        <source>Server Certificate</source>
-        <translation>Serverzertifikat</translation>
-    </message>
-    <message>
         <source>Valid for: %1</source>
         <translation>Gültig für: %1</translation>
     </message>
@@ -12984,6 +12965,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>&amp;Do Not Accept</source>
         <translation>&amp;Nicht akzeptieren</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
     </message>
 </context>
 <context>
@@ -13043,6 +13028,29 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>It exceeds the limit of %1.</source>
         <translation>Die Grenze von %1 ist überschritten.</translation>
+    </message>
+</context>
+<context>
+    <name>TimeText</name>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>vor %1 Min.</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>vor %1 Std.</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>gestern</translation>
+    </message>
+    <message>
+        <source>%1 days ago</source>
+        <translation>vor %1 Tagen</translation>
     </message>
 </context>
 <context>
@@ -13114,10 +13122,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>%1, matches the certificate</source>
         <comment>a key</comment>
         <translation>%1, passt zum Zertifikat</translation>
-    </message>
-    <message>
-        <source>A certificate without a name</source>
-        <translation>Ein Zertifikat ohne Namen</translation>
     </message>
     <message>
         <source>itself</source>
@@ -13240,6 +13244,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1 has a key or signature that is too weak.</source>
         <translation>%1 hat einen zu schwachen Schlüssel oder eine zu schwache Signatur.</translation>
+    </message>
+    <message>
+        <source>Unnamed certificate</source>
+        <translation>Unbenanntes Zertifikat</translation>
     </message>
 </context>
 <context>
@@ -13783,11 +13791,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>%1 über %2</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <comment>what happened, the technical words for it</comment>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
         <source>If this happens again, check the pod and its node.</source>
         <translation>Wenn das wieder geschieht, prüfen Sie den Pod und seinen Node.</translation>
     </message>
@@ -14097,10 +14100,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Ein Wort beginnt mit einem typografischen Anführungszeichen oder einem Gedankenstrich. Geben Sie stattdessen &quot; oder -- ein. Gehört das Zeichen zu einem Schlüssel oder Wert, setzen Sie diesen in gerade Anführungszeichen.</translation>
     </message>
     <message>
-        <source>Never, because nothing is compared</source>
-        <translation>Nie, weil nichts verglichen wird</translation>
-    </message>
-    <message>
         <source>%1 of at most %2 operations, %3 of at most %4.</source>
         <translation>%1 von höchstens %2 Operationen, %3 von höchstens %4.</translation>
     </message>
@@ -14139,6 +14138,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>A shell would expand $ or ` in this command. Replace them with their values.</source>
         <translation>Eine Shell würde $ oder ` in diesem Befehl ersetzen. Setzen Sie dort die Werte ein.</translation>
+    </message>
+    <message>
+        <source>Never (no comparisons)</source>
+        <translation>Nie (keine Vergleiche)</translation>
     </message>
 </context>
 <context>
@@ -14308,10 +14311,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>Now: %1 writes, %2 deletes and %3 per second</source>
         <translation>Jetzt: %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
     </message>
-    <message>
-        <source>Last hour, as far as watched: %1 writes, %2 deletes and %3 per second</source>
-        <translation>Letzte Stunde, soweit beobachtet: %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
-    </message>
     <message numerus="yes">
         <source>Up to %Ln more write(s) may not be counted.</source>
         <translation>
@@ -14322,10 +14321,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Now: unknown, because the keys are not live</source>
         <translation>Jetzt: unbekannt, weil die Schlüssel nicht live sind</translation>
-    </message>
-    <message>
-        <source>Current values of the keys</source>
-        <translation>Aktuelle Werte der Schlüssel</translation>
     </message>
     <message>
         <source>Previous values of existing keys</source>
@@ -14382,6 +14377,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>Current key values</source>
+        <translation>Aktuelle Schlüsselwerte</translation>
+    </message>
+    <message>
+        <source>Last hour (as observed): %1 writes, %2 deletes and %3 per second</source>
+        <translation>Letzte Stunde (soweit beobachtet): %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
     </message>
 </context>
 <context>
@@ -16185,10 +16188,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Checking the keys… %1 of %2</source>
-        <translation>Schlüssel werden geprüft… %1 von %2</translation>
-    </message>
-    <message>
         <source>Writing… %1 of %2</source>
         <translation>Schreibt… %1 von %2</translation>
     </message>
@@ -16214,10 +16213,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Unstage Conflicts</source>
         <translation>Konflikte nicht mehr vormerken</translation>
-    </message>
-    <message>
-        <source>Checking the values…</source>
-        <translation>Werte werden geprüft…</translation>
     </message>
     <message>
         <source>Apply Anyway</source>
@@ -16267,6 +16262,14 @@ Nicht verfügbar: %2</translation>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first batch, and again as they are written.</source>
         <translation>Eine Transaktion fasst höchstens %1 Operationen und %2. Alle Schlüssel werden vor dem ersten Batch geprüft, und noch einmal beim Schreiben.</translation>
     </message>
+    <message>
+        <source>Checking values…</source>
+        <translation>Werte werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Checking keys… %1 of %2</source>
+        <translation>Schlüssel werden geprüft… %1 von %2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AuthenticationGroup</name>
@@ -16289,14 +16292,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>In the keychain</source>
         <translation>Im Schlüsselbund</translation>
-    </message>
-    <message>
-        <source>In memory until you quit</source>
-        <translation>Im RAM bis zum Beenden</translation>
-    </message>
-    <message>
-        <source>Do not save, always ask</source>
-        <translation>Nicht speichern, immer fragen</translation>
     </message>
     <message>
         <source>&amp;User:</source>
@@ -16378,6 +16373,14 @@ Nicht verfügbar: %2</translation>
         <source>Also applies to the key passphrase, proxy password and SSH login. They are never written to a file.</source>
         <translation>Gilt auch für Schlüssel-Passphrase, Proxy-Passwort und SSH-Anmeldung. Sie werden nie in eine Datei geschrieben.</translation>
     </message>
+    <message>
+        <source>In memory only</source>
+        <translation>Nur im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Never (always ask)</source>
+        <translation>Nie (immer fragen)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BackToResults</name>
@@ -16456,10 +16459,6 @@ Nicht verfügbar: %2</translation>
         <translation>Rückgängig</translation>
     </message>
     <message>
-        <source>Keys done</source>
-        <translation>Erledigte Schlüssel</translation>
-    </message>
-    <message>
         <source>Skipped keys</source>
         <translation>Übersprungene Schlüssel</translation>
     </message>
@@ -16491,6 +16490,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>… and %1 more</source>
         <translation>… und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
     </message>
 </context>
 <context>
@@ -16531,10 +16534,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gefundene Zertifikate</translation>
     </message>
     <message>
-        <source>Drop the files, or their folder, here</source>
-        <translation>Dateien oder ihren Ordner hierher ziehen</translation>
-    </message>
-    <message>
         <source>Client c&amp;ertificate</source>
         <translation>Client-&amp;Zertifikat</translation>
     </message>
@@ -16555,25 +16554,9 @@ Nicht verfügbar: %2</translation>
         <translation>Gespeichert oder bei Bedarf abgefragt</translation>
     </message>
     <message>
-        <source>Choose the one to use</source>
-        <translation>Eines auswählen</translation>
-    </message>
-    <message>
-        <source>Folder with Certificates</source>
-        <translation>Ordner mit Zertifikaten</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>Die Dateien werden gelesen…</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a file, its certificate</comment>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>These are more than %1 files. Choose the folder that has the certificates.</source>
-        <translation>Das sind mehr als %1 Dateien. Wählen Sie den Ordner mit den Zertifikaten.</translation>
     </message>
     <message>
         <source>No CA certificate or client certificate was found in these files.</source>
@@ -16590,6 +16573,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Passp&amp;hrase:</source>
         <translation>&amp;Passphrase:</translation>
+    </message>
+    <message>
+        <source>Drop files or a folder here</source>
+        <translation>Dateien oder Ordner hier ablegen</translation>
+    </message>
+    <message>
+        <source>Select a certificate</source>
+        <translation>Zertifikat auswählen</translation>
+    </message>
+    <message>
+        <source>Certificate Folder</source>
+        <translation>Zertifikatsordner</translation>
+    </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Too many files (over %1). Choose the certificate folder.</source>
+        <translation>Zu viele Dateien (über %1). Wählen Sie den Zertifikatsordner.</translation>
     </message>
 </context>
 <context>
@@ -16662,10 +16665,6 @@ Nicht verfügbar: %2</translation>
         <translation>Co&amp;mpare-and-Swap…</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>Weitere Aktionen für die Liste</translation>
-    </message>
-    <message>
         <source>The changes are being applied.</source>
         <translation>Die Änderungen werden gerade angewendet.</translation>
     </message>
@@ -16713,16 +16712,24 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie einen Eintrag im Änderungsverlauf.</translation>
     </message>
     <message>
-        <source>Clear the change history and its previous values from this computer? These changes can no longer be undone.</source>
-        <translation>Den Änderungsverlauf samt vorherigen Werten von diesem Rechner löschen? Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
-    </message>
-    <message>
         <source>Clear History</source>
         <translation>Verlauf leeren</translation>
     </message>
     <message>
         <source>Undo stages the opposite change, for you to review and apply.</source>
         <translation>Rückgängig merkt die umgekehrte Änderung vor, die Sie dann prüfen und anwenden.</translation>
+    </message>
+    <message>
+        <source>List actions</source>
+        <translation>Listenaktionen</translation>
+    </message>
+    <message>
+        <source>Clear the change history?</source>
+        <translation>Änderungsverlauf leeren?</translation>
+    </message>
+    <message>
+        <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <translation>Die vorherigen Werte werden von diesem Rechner gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -16892,10 +16899,6 @@ Nicht verfügbar: %2</translation>
         <translation>Letzte 6 Stunden</translation>
     </message>
     <message>
-        <source>More actions for the cluster</source>
-        <translation>Weitere Aktionen für den Cluster</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -16951,6 +16954,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All Charts</source>
         <translation>Alle Diagramme</translation>
+    </message>
+    <message>
+        <source>Cluster actions</source>
+        <translation>Cluster-Aktionen</translation>
     </message>
 </context>
 <context>
@@ -17122,10 +17129,6 @@ Nicht verfügbar: %2</translation>
         <translation>Exportiert nach %1</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
-        <translation>%1 ließ sich nicht schreiben: %2</translation>
-    </message>
-    <message>
         <source>Nothing was changed. %1</source>
         <translation>Nichts wurde geändert. %1</translation>
     </message>
@@ -17134,24 +17137,12 @@ Nicht verfügbar: %2</translation>
         <translation>Cluster</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>Copied the commands</source>
-        <translation>Befehle kopiert</translation>
-    </message>
-    <message>
         <source>This store is not a cluster.</source>
         <translation>Dieser Speicher ist kein Cluster.</translation>
     </message>
     <message>
         <source>&amp;Find Differing Keys…</source>
         <translation>Abweichende Schlüssel &amp;finden…</translation>
-    </message>
-    <message>
-        <source>Copied the link</source>
-        <translation>Link kopiert</translation>
     </message>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
@@ -17230,12 +17221,20 @@ Nicht verfügbar: %2</translation>
         <translation>Member-Liste geändert</translation>
     </message>
     <message>
-        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first. (%1)</source>
-        <translation>Der Cluster schützt sein Quorum: Die Voter müssen erst fünf Sekunden verbunden sein. (%1)</translation>
-    </message>
-    <message>
         <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
         <translation>Ergebnis unbekannt: Die Member-Liste zeigt die Änderung nicht, sie kann aber erfolgt sein oder noch erfolgen. %1</translation>
+    </message>
+    <message>
+        <source>Commands copied</source>
+        <translation>Befehle kopiert</translation>
+    </message>
+    <message>
+        <source>Link copied</source>
+        <translation>Link kopiert</translation>
+    </message>
+    <message>
+        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
+        <translation>Zum Schutz des Quorums verlangt etcd, dass die stimmberechtigten Member seit fünf Sekunden verbunden sind.</translation>
     </message>
 </context>
 <context>
@@ -17283,10 +17282,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Command Palette</source>
         <translation>Befehlspalette</translation>
-    </message>
-    <message>
-        <source>Search for a command, key or connection</source>
-        <translation>Befehl, Schlüssel oder Verbindung suchen</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -17531,6 +17526,30 @@ Nicht verfügbar: %2</translation>
         <source>Select the Largest</source>
         <translation>Größten auswählen</translation>
     </message>
+    <message>
+        <source>What to Do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>Recognize Apps in This Connection</source>
+        <translation>Apps in dieser Verbindung erkennen</translation>
+    </message>
+    <message>
+        <source>Recognize the App in This Folder</source>
+        <translation>App in diesem Ordner erkennen</translation>
+    </message>
+    <message>
+        <source>Commands to Replace This Member</source>
+        <translation>Befehle zum Ersetzen dieses Members</translation>
+    </message>
+    <message>
+        <source>Keys Before This</source>
+        <translation>Schlüssel davor</translation>
+    </message>
+    <message>
+        <source>Search commands, keys and connections</source>
+        <translation>Befehle, Schlüssel und Verbindungen suchen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -17686,14 +17705,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::CompletionPopup</name>
     <message>
-        <source>the key&apos;s name</source>
-        <translation>Name des Schlüssels</translation>
-    </message>
-    <message>
-        <source>size of the value, such as 1 MiB</source>
-        <translation>Größe des Werts, etwa 1 MiB</translation>
-    </message>
-    <message>
         <source>writes since the key was created</source>
         <translation>Schreibvorgänge seit dem Anlegen</translation>
     </message>
@@ -17730,18 +17741,6 @@ Nicht verfügbar: %2</translation>
         <translation>Tab ergänzt %1</translation>
     </message>
     <message>
-        <source>kind of a Kubernetes object, such as Pod</source>
-        <translation>Art eines Kubernetes-Objekts, etwa Pod</translation>
-    </message>
-    <message>
-        <source>name of a Kubernetes object</source>
-        <translation>Name eines Kubernetes-Objekts</translation>
-    </message>
-    <message>
-        <source>namespace of a Kubernetes object</source>
-        <translation>Namespace eines Kubernetes-Objekts</translation>
-    </message>
-    <message>
         <source>last writer of a Kubernetes object</source>
         <translation>letzter Schreiber eines Kubernetes-Objekts</translation>
     </message>
@@ -17768,6 +17767,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Query Syntax</source>
         <translation>Abfragesyntax</translation>
+    </message>
+    <message>
+        <source>key name</source>
+        <translation>Schlüsselname</translation>
+    </message>
+    <message>
+        <source>value size, such as 1 MiB</source>
+        <translation>Wertgröße, etwa 1 MiB</translation>
+    </message>
+    <message>
+        <source>Kubernetes kind, such as Pod</source>
+        <translation>Kubernetes-Kind, etwa Pod</translation>
+    </message>
+    <message>
+        <source>Kubernetes object name</source>
+        <translation>Kubernetes-Objektname</translation>
+    </message>
+    <message>
+        <source>Kubernetes namespace</source>
+        <translation>Kubernetes-Namespace</translation>
     </message>
 </context>
 <context>
@@ -17857,7 +17876,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Merge Both</source>
-        <translation>Beide mergen</translation>
+        <translation>Beide abgleichen</translation>
     </message>
     <message>
         <source>New Key form. New name: %1</source>
@@ -17979,7 +17998,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Connecting to %1</source>
-        <translation>Verbindet mit %1</translation>
+        <translation>Verbindung mit %1 wird hergestellt</translation>
     </message>
     <message>
         <source>Not connected to %1</source>
@@ -17988,10 +18007,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>Changes are saved when they work.</source>
-        <translation>Wird bei Erfolg gespeichert.</translation>
     </message>
     <message>
         <source>A&amp;ll Settings…</source>
@@ -18032,6 +18047,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>C&amp;onnect</source>
         <translation>&amp;Verbinden</translation>
+    </message>
+    <message>
+        <source>Changes are saved once connected.</source>
+        <translation>Wird bei Erfolg gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -18104,10 +18123,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The password could not be saved in the Credential Manager. It is kept in memory until you quit.</source>
         <translation>Das Passwort ließ sich nicht in der Anmeldeinformationsverwaltung speichern. Es bleibt bis zum Beenden im Speicher.</translation>
-    </message>
-    <message>
-        <source>Read Files with sudo</source>
-        <translation>Dateien mit sudo lesen</translation>
     </message>
     <message>
         <source>&amp;Use sudo</source>
@@ -18234,10 +18249,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle ausgewählten Einträge löschen?</translation>
     </message>
     <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
         <source>The clusters are not changed. You can undo this until you delete something else or quit.</source>
         <translation>Die Cluster bleiben unverändert. Sie können das rückgängig machen, bis Sie etwas anderes löschen oder das Programm beenden.</translation>
     </message>
@@ -18273,10 +18284,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All files (*)</source>
         <translation>Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>%1 could not be saved: %2</source>
-        <translation>%1 ließ sich nicht speichern: %2</translation>
     </message>
     <message>
         <source>Saved to %1 without passwords.</source>
@@ -18319,12 +18326,8 @@ Nicht verfügbar: %2</translation>
         <translation>Speichern oder verwerfen Sie zuerst die ungespeicherte Arbeit.</translation>
     </message>
     <message>
-        <source>Discard Unsaved Work</source>
-        <translation>Ungespeichertes verwerfen</translation>
-    </message>
-    <message>
         <source>Discard the unsaved work for %1?</source>
-        <translation>Die ungespeicherte Arbeit für %1 verwerfen?</translation>
+        <translation>Ungespeicherte Änderungen für %1 verwerfen?</translation>
     </message>
     <message>
         <source>The cluster is not changed. This cannot be undone.</source>
@@ -18363,12 +18366,12 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindungen exportiert?</translation>
     </message>
     <message>
-        <source>Not in the list</source>
-        <translation>Nicht in der Liste</translation>
-    </message>
-    <message>
         <source>To connect to a new address, type it and press Enter.</source>
         <translation>Um sich mit einer neuen Adresse zu verbinden, tippen Sie sie ein und drücken die Eingabetaste.</translation>
+    </message>
+    <message>
+        <source>No matching connections</source>
+        <translation>Keine passenden Verbindungen</translation>
     </message>
 </context>
 <context>
@@ -18528,10 +18531,6 @@ Nicht verfügbar: %2</translation>
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>Reading the file…</source>
-        <translation>Die Datei wird gelesen…</translation>
-    </message>
-    <message>
         <source>Read as %1</source>
         <translation>Als %1</translation>
     </message>
@@ -18546,14 +18545,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No key matches the query.</source>
         <translation>Kein Schlüssel passt zur Abfrage.</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot…</source>
-        <translation>Snapshot öffnen…</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot</source>
-        <translation>Snapshot öffnen</translation>
     </message>
     <message>
         <source>Nothing to copy</source>
@@ -18663,10 +18654,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Abfrage gilt für diesen Cluster; die Treffer erhalten ihre Werte aus dem Snapshot.</translation>
     </message>
     <message>
-        <source>Query the Snapshot</source>
-        <translation>Snapshot abfragen</translation>
-    </message>
-    <message>
         <source>The query is applied to the snapshot, so it also finds keys deleted since.</source>
         <translation>Die Abfrage gilt für den Snapshot und findet auch inzwischen gelöschte Schlüssel.</translation>
     </message>
@@ -18685,6 +18672,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last One Wins</source>
         <translation>Letzter Wert gilt</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>Snapshot öffnen…</translation>
+    </message>
+    <message>
+        <source>Open Snapshot</source>
+        <translation>Snapshot öffnen</translation>
+    </message>
+    <message>
+        <source>Query Snapshot</source>
+        <translation>Snapshot abfragen</translation>
+    </message>
+    <message>
+        <source>Reading file…</source>
+        <translation>Datei wird gelesen…</translation>
     </message>
 </context>
 <context>
@@ -18879,10 +18882,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Schlüssel werden in Blöcken gelöscht. Andere Clients können ein Teilergebnis sehen.</translation>
     </message>
     <message>
-        <source>Understood as: %1.</source>
-        <translation>Verstanden als: %1.</translation>
-    </message>
-    <message>
         <source>The copy is finished. Delete the originals to complete the move. Keys that were not copied, or have changed since, are kept.</source>
         <translation>Die Kopie ist fertig. Löschen Sie die Originale, um das Verschieben abzuschließen. Nicht kopierte und seither geänderte Schlüssel bleiben erhalten.</translation>
     </message>
@@ -18919,6 +18918,10 @@ Nicht verfügbar: %2</translation>
         <source>Delete Anyway</source>
         <translation>Trotzdem löschen</translation>
     </message>
+    <message>
+        <source>Interpreted as: %1.</source>
+        <translation>Interpretiert als: %1.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffList</name>
@@ -18927,24 +18930,12 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel</translation>
     </message>
     <message>
-        <source>Keys that differ</source>
-        <translation>Abweichende Schlüssel</translation>
-    </message>
-    <message>
-        <source>Members whose values are shown</source>
-        <translation>Member, deren Werte angezeigt werden</translation>
-    </message>
-    <message>
         <source>Differs in: %1</source>
         <translation>Unterschied: %1</translation>
     </message>
     <message>
         <source>− %1, + %2</source>
         <translation>− %1, + %2</translation>
-    </message>
-    <message>
-        <source>Reading the values…</source>
-        <translation>Die Werte werden gelesen…</translation>
     </message>
     <message>
         <source>The values could not be read</source>
@@ -18961,6 +18952,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Outlier</source>
         <translation>Abweichler</translation>
+    </message>
+    <message>
+        <source>Differing keys</source>
+        <translation>Abweichende Schlüssel</translation>
+    </message>
+    <message>
+        <source>Compared members</source>
+        <translation>Verglichene Member</translation>
+    </message>
+    <message>
+        <source>Loading values…</source>
+        <translation>Werte werden geladen…</translation>
     </message>
 </context>
 <context>
@@ -18995,14 +18998,6 @@ Nicht verfügbar: %2</translation>
         <translation>Anhalten</translation>
     </message>
     <message>
-        <source>Comparing the members…</source>
-        <translation>Die Member werden verglichen…</translation>
-    </message>
-    <message>
-        <source>Keys in which the members differ will be listed here.</source>
-        <translation>Schlüssel, in denen sich die Member unterscheiden, werden hier aufgelistet.</translation>
-    </message>
-    <message>
         <source>Compared %1 so far. Differences: %2</source>
         <comment>37,412 keys</comment>
         <translation>Bisher %1 verglichen. Unterschiede: %2</translation>
@@ -19024,20 +19019,12 @@ Nicht verfügbar: %2</translation>
         <translation>Abweichende Schlüssel finden: %1</translation>
     </message>
     <message>
-        <source>Copied the list</source>
-        <translation>Die Liste wurde kopiert</translation>
-    </message>
-    <message>
         <source>Export List</source>
         <translation>Liste exportieren</translation>
     </message>
     <message>
         <source>Exported to %1</source>
         <translation>Exportiert nach %1</translation>
-    </message>
-    <message>
-        <source>%1 could not be written: %2</source>
-        <translation>%1 ließ sich nicht schreiben: %2</translation>
     </message>
     <message>
         <source>It lists the keys whose value, revisions, version or lease differ between voting members. It is read-only, but adds load.</source>
@@ -19054,6 +19041,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Compare Latest Revisions</source>
         <translation>Neueste Revisionen vergleichen</translation>
+    </message>
+    <message>
+        <source>Comparing members…</source>
+        <translation>Member werden verglichen…</translation>
+    </message>
+    <message>
+        <source>Differing keys appear here.</source>
+        <translation>Abweichende Schlüssel erscheinen hier.</translation>
+    </message>
+    <message>
+        <source>List copied</source>
+        <translation>Liste kopiert</translation>
     </message>
 </context>
 <context>
@@ -19304,10 +19303,6 @@ Nicht verfügbar: %2</translation>
         <translation>Downgrade</translation>
     </message>
     <message>
-        <source>Asking the cluster…</source>
-        <translation>Cluster wird abgefragt…</translation>
-    </message>
-    <message>
         <source>A downgrade to %1 is possible</source>
         <translation>Ein Downgrade auf %1 ist möglich</translation>
     </message>
@@ -19350,6 +19345,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster version is still the older one. It updates a few seconds after all members run the newer version.</source>
         <translation>Der Cluster arbeitet noch mit einer älteren Version. Er wechselt von selbst, einige Sekunden nachdem alle Member die neuere ausführen.</translation>
+    </message>
+    <message>
+        <source>Loading status…</source>
+        <translation>Status wird geladen…</translation>
     </message>
 </context>
 <context>
@@ -19447,14 +19446,14 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Waiting for the cluster…</source>
-        <translation>Wartet auf den Cluster…</translation>
+        <translation>Warten auf den Cluster…</translation>
     </message>
     <message>
         <source>Your entry “%1” is kept.</source>
         <translation>Ihre Eingabe „%1“ bleibt erhalten.</translation>
     </message>
     <message>
-        <source>Checking the values…</source>
+        <source>Checking values…</source>
         <translation>Werte werden geprüft…</translation>
     </message>
 </context>
@@ -19481,10 +19480,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ihre Schlüssel bleiben im Arbeitsspeicher, bis der Tab geschlossen wird.</translation>
     </message>
     <message>
-        <source>Choose an EncryptionConfiguration</source>
-        <translation>EncryptionConfiguration wählen</translation>
-    </message>
-    <message>
         <source>&amp;Reload File</source>
         <translation>Datei &amp;neu laden</translation>
     </message>
@@ -19495,6 +19490,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The file passed to kube-apiserver as --encryption-provider-config</source>
         <translation>Die Datei, die kube-apiserver mit --encryption-provider-config erhält</translation>
+    </message>
+    <message>
+        <source>Open EncryptionConfiguration</source>
+        <translation>EncryptionConfiguration öffnen</translation>
     </message>
 </context>
 <context>
@@ -19601,10 +19600,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nie</translation>
     </message>
     <message>
-        <source>To any host, without the password</source>
-        <translation>Zu jedem Host, ohne Passwort</translation>
-    </message>
-    <message>
         <source>SRV &amp;domain:</source>
         <translation>SRV-&amp;Domain:</translation>
     </message>
@@ -19656,10 +19651,6 @@ Nicht verfügbar: %2</translation>
         <translation>Adresse</translation>
     </message>
     <message>
-        <source>Only to this connection&apos;s addresses</source>
-        <translation>Nur zu den Adressen dieser Verbindung</translation>
-    </message>
-    <message>
         <source>DNS and API</source>
         <translation>DNS und API</translation>
     </message>
@@ -19691,6 +19682,14 @@ Nicht verfügbar: %2</translation>
         <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
         <translation>Eine pro Zeile (Umschalt+Eingabe): Host, Host:Port oder URL. Der Standardport ist 2379. Jede TLS-Einstellung bedeutet https://.</translation>
     </message>
+    <message>
+        <source>Configured endpoints only</source>
+        <translation>Nur konfigurierte Endpunkte</translation>
+    </message>
+    <message>
+        <source>Any host, without password</source>
+        <translation>Jeder Host, ohne Passwort</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EnvironmentBadge</name>
@@ -19718,18 +19717,6 @@ Nicht verfügbar: %2</translation>
         <translation>Quelle</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>Was geschah</translation>
-    </message>
-    <message>
-        <source>Find a key or a member</source>
-        <translation>Schlüssel oder Member suchen</translation>
-    </message>
-    <message>
-        <source>Events name folders and members, and seldom single keys.</source>
-        <translation>Ereignisse nennen Ordner und Member, selten einzelne Schlüssel.</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
     </message>
@@ -19742,20 +19729,32 @@ Nicht verfügbar: %2</translation>
         <translation>%1 Ereignisse</translation>
     </message>
     <message>
-        <source>Shows the keys as they were at this revision</source>
-        <translation>Zeigt die Schlüssel, wie sie bei dieser Revision waren</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation> · </translation>
     </message>
     <message>
         <source>No matching events in this time range</source>
-        <translation>Kein Ereignis in diesem Zeitraum passt</translation>
+        <translation>Keine passenden Ereignisse im Zeitraum</translation>
     </message>
     <message>
         <source>%1 · older events dropped: %2</source>
         <translation>%1 · ältere verworfen: %2</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Filter by key or member</source>
+        <translation>Schlüssel, Member filtern</translation>
+    </message>
+    <message>
+        <source>Events list folders and members, rarely single keys.</source>
+        <translation>Ereignisse nennen Ordner und Member, selten einzelne Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Shows the keys at this revision</source>
+        <translation>Zeigt die Schlüssel bei dieser Revision</translation>
     </message>
 </context>
 <context>
@@ -19800,16 +19799,8 @@ Nicht verfügbar: %2</translation>
         <translation>verpasst</translation>
     </message>
     <message>
-        <source>The cluster&apos;s data was replaced</source>
-        <translation>Die Daten des Clusters wurden ersetzt</translation>
-    </message>
-    <message>
         <source>Changes %1 to %2 are missing</source>
         <translation>Änderungen %1 bis %2 fehlen</translation>
-    </message>
-    <message>
-        <source>Events before this were not recorded</source>
-        <translation>Frühere Ereignisse wurden nicht aufgezeichnet</translation>
     </message>
     <message>
         <source>had lease %1</source>
@@ -19859,16 +19850,20 @@ Nicht verfügbar: %2</translation>
         <source>earlier</source>
         <translation>früher</translation>
     </message>
+    <message>
+        <source>Cluster data replaced</source>
+        <translation>Cluster-Daten ersetzt</translation>
+    </message>
+    <message>
+        <source>Earlier events not recorded</source>
+        <translation>Frühere Ereignisse nicht aufgezeichnet</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventPanel</name>
     <message>
         <source>Follow</source>
         <translation>Folgen</translation>
-    </message>
-    <message>
-        <source>Keeps the newest event in view</source>
-        <translation>Hält das neueste Ereignis im Blick</translation>
     </message>
     <message>
         <source>Events</source>
@@ -19946,6 +19941,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Ereignisse kopiert</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Scrolls to new events</source>
+        <translation>Scrollt zu neuen Ereignissen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -19998,8 +19997,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ordner öffnen:</translation>
     </message>
     <message>
-        <source>Open exact key</source>
-        <translation>Genau diesen Schlüssel öffnen:</translation>
+        <source>Go to key</source>
+        <translation>Gehe zu Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -20017,16 +20016,8 @@ Nicht verfügbar: %2</translation>
         <translation>TTL erneuern</translation>
     </message>
     <message>
-        <source>Removes the TTL, so it no longer expires</source>
-        <translation>Entfernt die TTL, sodass nichts mehr abläuft</translation>
-    </message>
-    <message>
         <source>Restarts the TTL without notifying watchers</source>
         <translation>Startet die TTL neu, ohne Watcher zu benachrichtigen</translation>
-    </message>
-    <message>
-        <source>At %1 by this computer&apos;s clock</source>
-        <translation>Zeitpunkt laut Uhr dieses Rechners: %1</translation>
     </message>
     <message>
         <source>It is being saved.</source>
@@ -20039,10 +20030,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep alive while open</source>
         <translation>Keep-Alive, solange offen</translation>
-    </message>
-    <message>
-        <source>Stages the TTL change instead of writing it</source>
-        <translation>Merkt die Änderung der TTL vor, statt sie zu schreiben</translation>
     </message>
     <message>
         <source>Refreshes after each third of the TTL until you open another key</source>
@@ -20068,20 +20055,24 @@ Nicht verfügbar: %2</translation>
         <source>no TTL</source>
         <translation>keine TTL</translation>
     </message>
+    <message>
+        <source>Removes the expiry</source>
+        <translation>Entfernt die Ablaufzeit</translation>
+    </message>
+    <message>
+        <source>Stages the TTL change</source>
+        <translation>Merkt die TTL-Änderung vor</translation>
+    </message>
+    <message>
+        <source>At %1 (local clock)</source>
+        <translation>Um %1 (lokale Uhr)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
     <message>
         <source>JSON Lines</source>
         <translation>JSON Lines</translation>
-    </message>
-    <message>
-        <source>YAML of decoded values</source>
-        <translation>YAML mit dekodierten Werten</translation>
-    </message>
-    <message>
-        <source>CSV of decoded values</source>
-        <translation>CSV mit dekodierten Werten</translation>
     </message>
     <message>
         <source>etcdctl script</source>
@@ -20136,16 +20127,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel</translation>
     </message>
     <message>
-        <source>First keys</source>
-        <translation>Erste Schlüssel</translation>
-    </message>
-    <message>
         <source>Count Again</source>
         <translation>Erneut zählen</translation>
-    </message>
-    <message>
-        <source>Counting the keys…</source>
-        <translation>Schlüssel werden gezählt…</translation>
     </message>
     <message>
         <source>Stop Counting</source>
@@ -20168,20 +20151,12 @@ Nicht verfügbar: %2</translation>
         <translation>Eine Zeile je Schlüssel mit seinen genauen Bytes und seiner TTL. Ein Import stellt beides wieder her.</translation>
     </message>
     <message>
-        <source>Folder of files</source>
-        <translation>Ordner mit Dateien</translation>
-    </message>
-    <message>
         <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
         <translation>Eine Datei je Schlüssel mit seinen genauen Bytes, etwa für git. Die Namen sind ohne Präfix. Leases und TTLs bleiben nicht erhalten.</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>First files</source>
-        <translation>Erste Dateien</translation>
     </message>
     <message>
         <source>Only you can read the files that are written.</source>
@@ -20259,6 +20234,30 @@ Nicht verfügbar: %2</translation>
         <source>The folder does not record this, so do not delete keys because their files are missing.</source>
         <translation>Der Ordner hält das nicht fest; löschen Sie keine Schlüssel, nur weil ihre Dateien fehlen.</translation>
     </message>
+    <message>
+        <source>Folder (one file per key)</source>
+        <translation>Ordner (Datei je Schlüssel)</translation>
+    </message>
+    <message>
+        <source>YAML (decoded values)</source>
+        <translation>YAML (dekodierte Werte)</translation>
+    </message>
+    <message>
+        <source>CSV (decoded values)</source>
+        <translation>CSV (dekodierte Werte)</translation>
+    </message>
+    <message>
+        <source>Key preview</source>
+        <translation>Schlüsselvorschau</translation>
+    </message>
+    <message>
+        <source>Counting keys…</source>
+        <translation>Schlüssel werden gezählt…</translation>
+    </message>
+    <message>
+        <source>File preview</source>
+        <translation>Dateivorschau</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExternalEditor</name>
@@ -20277,14 +20276,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Write %1 from the production cluster %2 to a temporary file?</source>
         <translation>%1 aus dem Produktionscluster %2 in eine temporäre Datei schreiben?</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>The temporary file could not be written: %1</source>
-        <translation>Die temporäre Datei konnte nicht geschrieben werden: %1</translation>
     </message>
     <message>
         <source>No text editor was found. Enter its command in Settings.</source>
@@ -20350,6 +20341,10 @@ Nicht verfügbar: %2</translation>
         <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
         <translation>Die Datei ist nicht verschlüsselt, und nur Sie können sie lesen. Sie wird entfernt, wenn Sie den Tab des Schlüssels ohne ungespeicherte Änderung schließen. Ihr Editor kann eigene Kopien behalten.</translation>
     </message>
+    <message>
+        <source>The temporary file could not be written.</source>
+        <translation>Die temporäre Datei konnte nicht geschrieben werden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldNote</name>
@@ -20382,16 +20377,16 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Clear the path</source>
-        <translation>Pfad leeren</translation>
-    </message>
-    <message>
         <source>Choose a folder</source>
         <translation>Ordner wählen</translation>
     </message>
     <message>
         <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</source>
         <translation>Zertifikate und Schlüssel (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</translation>
+    </message>
+    <message>
+        <source>Clear path</source>
+        <translation>Pfad leeren</translation>
     </message>
 </context>
 <context>
@@ -20638,10 +20633,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::FolderPage</name>
     <message>
-        <source>More actions for the table</source>
-        <translation>Weitere Aktionen für die Tabelle</translation>
-    </message>
-    <message>
         <source>Slot %1</source>
         <translation>Slot %1</translation>
     </message>
@@ -20698,10 +20689,6 @@ Nicht verfügbar: %2</translation>
         <translation>lädt…</translation>
     </message>
     <message>
-        <source>Recognize the App in This Folder</source>
-        <translation>App in diesem Ordner erkennen</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
     </message>
@@ -20709,16 +20696,24 @@ Nicht verfügbar: %2</translation>
         <source>No app was found in this folder.</source>
         <translation>In diesem Ordner wurde keine App gefunden.</translation>
     </message>
+    <message>
+        <source>Detect App in Folder</source>
+        <translation>App im Ordner erkennen</translation>
+    </message>
+    <message>
+        <source>Table actions</source>
+        <translation>Tabellenaktionen</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FolderPlanView</name>
     <message>
         <source>File</source>
         <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Files in the folder</source>
-        <translation>Dateien im Ordner</translation>
     </message>
     <message numerus="yes">
         <source>%Ln file(s) will be created.</source>
@@ -20803,10 +20798,6 @@ Nicht verfügbar: %2</translation>
         <translation>Aktion</translation>
     </message>
     <message>
-        <source>&amp;Delete files that have no key</source>
-        <translation>Dateien ohne Schlüssel &amp;löschen</translation>
-    </message>
-    <message>
         <source>%1 is not empty.</source>
         <translation>%1 ist nicht leer.</translation>
     </message>
@@ -20845,6 +20836,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No file is partly written. Export again to complete the folder.</source>
         <translation>Keine Datei ist nur teilweise geschrieben. Exportieren Sie erneut, um den Ordner zu vervollständigen.</translation>
+    </message>
+    <message>
+        <source>&amp;Delete orphaned files</source>
+        <translation>Verwaiste Dateien &amp;löschen</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
     </message>
 </context>
 <context>
@@ -20889,10 +20888,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur für Protobuf und FlatBuffers</translation>
     </message>
     <message>
-        <source>Reading the schema…</source>
-        <translation>Schema wird gelesen…</translation>
-    </message>
-    <message>
         <source>This pattern does not match %1.</source>
         <translation>Dieses Muster passt nicht zu %1.</translation>
     </message>
@@ -20923,6 +20918,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Auto-Detect</source>
         <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Loading schema…</source>
+        <translation>Schema wird geladen…</translation>
     </message>
 </context>
 <context>
@@ -21100,10 +21099,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::GrantSheet</name>
     <message>
-        <source>Keep it &amp;alive while this tab is open</source>
-        <translation>A&amp;ktiv halten, solange dieser Tab offen ist</translation>
-    </message>
-    <message>
         <source>Grant</source>
         <translation>Anlegen</translation>
     </message>
@@ -21126,6 +21121,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
         <translation>Die ID muss eine Hexadezimalzahl von 1 bis 7fffffffffffffff sein.</translation>
+    </message>
+    <message>
+        <source>Keep &amp;alive while this tab is open</source>
+        <translation>A&amp;ktiv halten, solange der Tab offen ist</translation>
     </message>
 </context>
 <context>
@@ -21288,10 +21287,6 @@ Nicht verfügbar: %2</translation>
         <translation>Versteckte Schlüssel beginnen mit „_“. Geben Sie zum Auflisten den genauen Pfad ihres Verzeichnisses ein.</translation>
     </message>
     <message>
-        <source>Path of a hidden directory</source>
-        <translation>Pfad eines versteckten Verzeichnisses</translation>
-    </message>
-    <message>
         <source>Hidden keys</source>
         <translation>Versteckte Schlüssel</translation>
     </message>
@@ -21319,6 +21314,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 at %2. Reload to see changes.</source>
         <translation>%1 bei %2. Neu laden, um Änderungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Hidden directory path</source>
+        <translation>Pfad des versteckten Verzeichnisses</translation>
     </message>
 </context>
 <context>
@@ -21665,11 +21664,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Nested values</source>
-        <translation>Verschachteltes</translation>
-    </message>
-    <message>
-        <source>Join names with</source>
-        <translation>Verbinden mit</translation>
+        <translation>Verschachtelung</translation>
     </message>
     <message>
         <source>Remove apostrophes before formulas</source>
@@ -21686,10 +21681,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>no header</source>
         <translation>keine</translation>
-    </message>
-    <message>
-        <source>The row with the names of the columns. Keys begin below it.</source>
-        <translation>Die Zeile mit den Spaltennamen. Darunter beginnen die Schlüssel.</translation>
     </message>
     <message>
         <source>Key column</source>
@@ -21743,12 +21734,20 @@ Nicht verfügbar: %2</translation>
         <source>A key that appears more than once gets its last value.</source>
         <translation>Ein Schlüssel, der mehrmals vorkommt, erhält seinen letzten Wert.</translation>
     </message>
+    <message>
+        <source>Name separator</source>
+        <translation>Namenstrenner</translation>
+    </message>
+    <message>
+        <source>The row with the column names. Keys begin below it.</source>
+        <translation>Die Zeile mit den Spaltennamen. Darunter beginnen die Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ItemPage</name>
     <message>
-        <source>More actions for the selection</source>
-        <translation>Weitere Aktionen für die Auswahl</translation>
+        <source>Selection actions</source>
+        <translation>Auswahlaktionen</translation>
     </message>
 </context>
 <context>
@@ -21825,10 +21824,6 @@ Nicht verfügbar: %2</translation>
         <translation>Was Sie schreiben, erscheint hier und lässt sich rückgängig machen.</translation>
     </message>
     <message>
-        <source>No changed key matches.</source>
-        <translation>Kein geänderter Schlüssel passt.</translation>
-    </message>
-    <message>
         <source>History and staged changes are kept until you close this tab.</source>
         <translation>Verlauf und Vorgemerktes bleiben, bis Sie den Tab schließen.</translation>
     </message>
@@ -21843,6 +21838,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No response. The transaction may have run.</source>
         <translation>Keine Antwort. Die Transaktion wurde möglicherweise ausgeführt.</translation>
+    </message>
+    <message>
+        <source>No matching changes.</source>
+        <translation>Keine passenden Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -22016,10 +22015,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Index</source>
         <translation>&amp;Index</translation>
-    </message>
-    <message>
-        <source>Too many rows are selected</source>
-        <translation>Zu viele Zeilen sind ausgewählt</translation>
     </message>
     <message>
         <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
@@ -22374,8 +22369,12 @@ Nicht verfügbar: %2</translation>
         <translation>Alles darunter &amp;zuklappen</translation>
     </message>
     <message>
-        <source>More actions for the key</source>
-        <translation>Weitere Aktionen für den Schlüssel</translation>
+        <source>Too many rows selected</source>
+        <translation>Zu viele Zeilen ausgewählt</translation>
+    </message>
+    <message>
+        <source>Key actions</source>
+        <translation>Schlüsselaktionen</translation>
     </message>
 </context>
 <context>
@@ -22644,10 +22643,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zurück zum Wert</translation>
     </message>
     <message>
-        <source>Reading the history…</source>
-        <translation>Verlauf wird gelesen…</translation>
-    </message>
-    <message>
         <source>The history could not be read. %1</source>
         <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
     </message>
@@ -22674,10 +22669,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>seen %1</source>
         <translation>gesehen %1</translation>
-    </message>
-    <message>
-        <source>No version of this key was found</source>
-        <translation>Keine Version dieses Schlüssels gefunden</translation>
     </message>
     <message>
         <source>Compacted</source>
@@ -22721,11 +22712,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Compare with previous</source>
-        <translation>Gegen vorige</translation>
+        <translation>Diff zu vorher</translation>
     </message>
     <message>
         <source>Compare with %1</source>
-        <translation>Gegen %1</translation>
+        <translation>Diff zu %1</translation>
     </message>
     <message>
         <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
@@ -22752,16 +22743,12 @@ Nicht verfügbar: %2</translation>
         <translation>Versionen: %1 in der Datenbank</translation>
     </message>
     <message>
-        <source>This request keeps the value</source>
-        <translation>Diese Anfrage behält den Wert bei</translation>
-    </message>
-    <message>
         <source>It only sets the key&apos;s lease.</source>
         <translation>Sie setzt nur die Lease des Schlüssels.</translation>
     </message>
     <message>
         <source>Compare with current</source>
-        <translation>Gegen aktuell</translation>
+        <translation>Diff zu aktuell</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -22818,6 +22805,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Never changed since revision %1.</source>
         <translation>Seit Revision %1 nie geändert.</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>Verlauf wird geladen…</translation>
+    </message>
+    <message>
+        <source>No versions found</source>
+        <translation>Keine Versionen gefunden</translation>
+    </message>
+    <message>
+        <source>Value unchanged</source>
+        <translation>Wert unverändert</translation>
     </message>
 </context>
 <context>
@@ -22921,24 +22920,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::KeyPage</name>
     <message>
-        <source>This key expired</source>
-        <translation>Dieser Schlüssel ist abgelaufen</translation>
-    </message>
-    <message>
         <source>Expired at %1.</source>
         <translation>Abgelaufen bei %1.</translation>
     </message>
     <message>
-        <source>This key was deleted</source>
-        <translation>Dieser Schlüssel wurde gelöscht</translation>
-    </message>
-    <message>
         <source>Deleted at %1.</source>
         <translation>Gelöscht bei %1.</translation>
-    </message>
-    <message>
-        <source>This key does not exist</source>
-        <translation>Dieser Schlüssel existiert nicht</translation>
     </message>
     <message>
         <source>Not found in %1 at %2.</source>
@@ -22998,10 +22985,6 @@ Nicht verfügbar: %2</translation>
         <translation>neuer Schlüssel</translation>
     </message>
     <message>
-        <source>This key was not found</source>
-        <translation>Dieser Schlüssel wurde nicht gefunden</translation>
-    </message>
-    <message>
         <source>not found</source>
         <translation>nicht gefunden</translation>
     </message>
@@ -23016,10 +22999,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recreate…</source>
         <translation>Neu anlegen…</translation>
-    </message>
-    <message>
-        <source>No read permission for this key</source>
-        <translation>Keine Leseberechtigung für diesen Schlüssel</translation>
     </message>
     <message>
         <source>With write permission, you can still set a new value.</source>
@@ -23044,6 +23023,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Replace Staged Change</source>
         <translation>Vorgemerkte Änderung ersetzen</translation>
+    </message>
+    <message>
+        <source>Key expired</source>
+        <translation>Schlüssel abgelaufen</translation>
+    </message>
+    <message>
+        <source>Key deleted</source>
+        <translation>Schlüssel gelöscht</translation>
+    </message>
+    <message>
+        <source>Key not found</source>
+        <translation>Schlüssel nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Key does not exist</source>
+        <translation>Schlüssel existiert nicht</translation>
+    </message>
+    <message>
+        <source>No read permission</source>
+        <translation>Keine Leseberechtigung</translation>
     </message>
 </context>
 <context>
@@ -23089,12 +23088,12 @@ Nicht verfügbar: %2</translation>
         <translation>Anzeigen</translation>
     </message>
     <message>
-        <source>Recognize Apps in This Connection</source>
-        <translation>Apps in dieser Verbindung erkennen</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Detect Apps</source>
+        <translation>Apps erkennen</translation>
     </message>
 </context>
 <context>
@@ -23196,20 +23195,8 @@ Nicht verfügbar: %2</translation>
         <translation>enthält eine vorgemerkte Änderung</translation>
     </message>
     <message>
-        <source>is staged to be deleted or renamed</source>
-        <translation>ist zum Löschen oder Umbenennen vorgemerkt</translation>
-    </message>
-    <message>
         <source>has a staged change</source>
         <translation>hat eine vorgemerkte Änderung</translation>
-    </message>
-    <message>
-        <source>was deleted a moment ago</source>
-        <translation>wurde soeben gelöscht</translation>
-    </message>
-    <message>
-        <source>changed a moment ago</source>
-        <translation>wurde soeben geändert</translation>
     </message>
     <message>
         <source>expires in %1, at %2</source>
@@ -23246,6 +23233,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · has staged changes</source>
         <translation>%1 · mit vorgemerkten Änderungen</translation>
+    </message>
+    <message>
+        <source>staged for deletion or rename</source>
+        <translation>zum Löschen oder Umbenennen vorgemerkt</translation>
+    </message>
+    <message>
+        <source>just deleted</source>
+        <translation>gerade gelöscht</translation>
+    </message>
+    <message>
+        <source>just changed</source>
+        <translation>gerade geändert</translation>
     </message>
 </context>
 <context>
@@ -23371,10 +23370,6 @@ Nicht verfügbar: %2</translation>
         <translation>Spalten</translation>
     </message>
     <message>
-        <source>Order, groups and columns</source>
-        <translation>Sortierung, Gruppen und Spalten</translation>
-    </message>
-    <message>
         <source>Group by %1</source>
         <translation>Gruppiert nach %1</translation>
     </message>
@@ -23395,12 +23390,16 @@ Nicht verfügbar: %2</translation>
         <translation>Absteigend</translation>
     </message>
     <message>
-        <source>Another field</source>
-        <translation>Anderes Feld</translation>
-    </message>
-    <message>
         <source>Enter a path such as metadata.name.</source>
         <translation>Geben Sie einen Pfad wie metadata.name ein.</translation>
+    </message>
+    <message>
+        <source>Sorting, grouping and columns</source>
+        <translation>Sortierung, Gruppierung und Spalten</translation>
+    </message>
+    <message>
+        <source>Other field</source>
+        <translation>Anderes Feld</translation>
     </message>
 </context>
 <context>
@@ -23793,10 +23792,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur die v3-API hat Leases.</translation>
     </message>
     <message>
-        <source>Missing from the snapshot</source>
-        <translation>Fehlen im Snapshot</translation>
-    </message>
-    <message>
         <source>Attached keys</source>
         <translation>Angehängte Schlüssel</translation>
     </message>
@@ -23811,10 +23806,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select a lease to see its keys and TTL.</source>
         <translation>Wählen Sie eine Lease, um Schlüssel und TTL zu sehen.</translation>
-    </message>
-    <message>
-        <source>Copied the lease ID</source>
-        <translation>Lease-ID kopiert</translation>
     </message>
     <message>
         <source>R&amp;ecreate Keys…</source>
@@ -23879,6 +23870,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recreated %1.</source>
         <translation>%1 neu angelegt.</translation>
+    </message>
+    <message>
+        <source>Lease ID copied</source>
+        <translation>Lease-ID kopiert</translation>
+    </message>
+    <message>
+        <source>Not in snapshot</source>
+        <translation>Nicht im Snapshot</translation>
     </message>
 </context>
 <context>
@@ -23951,16 +23950,12 @@ Nicht verfügbar: %2</translation>
         <source>The link has more than the limit of 65,536 characters.</source>
         <translation>Der Link hat mehr als die erlaubten 65.536 Zeichen.</translation>
     </message>
-    <message>
-        <source>Open Link</source>
-        <translation>Link öffnen</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::ListButtons</name>
     <message>
-        <source>More actions for the list</source>
-        <translation>Weitere Aktionen für die Liste</translation>
+        <source>List actions</source>
+        <translation>Listenaktionen</translation>
     </message>
 </context>
 <context>
@@ -23970,8 +23965,8 @@ Nicht verfügbar: %2</translation>
         <translation>S&amp;uchen</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>Weitere Aktionen für die Liste</translation>
+        <source>List actions</source>
+        <translation>Listenaktionen</translation>
     </message>
 </context>
 <context>
@@ -24031,15 +24026,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Go Live</source>
-        <translation>Live gehen</translation>
+        <translation>Live schalten</translation>
     </message>
     <message>
         <source>%1 of %2 keys at %3, connection lost, retrying</source>
         <translation>%1 von %2 Schlüsseln bei %3, Verbindung verloren, neuer Versuch</translation>
-    </message>
-    <message>
-        <source>Loading the keys failed, retrying</source>
-        <translation>Laden der Schlüssel gescheitert, neuer Versuch</translation>
     </message>
     <message>
         <source>%1 of %2 keys at %3</source>
@@ -24161,6 +24152,10 @@ Nicht verfügbar: %2</translation>
         <source>Load All</source>
         <translation>Alle laden</translation>
     </message>
+    <message>
+        <source>Loading failed, retrying</source>
+        <translation>Laden fehlgeschlagen, neuer Versuch</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LockButton</name>
@@ -24186,8 +24181,8 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Sitzung ist schreibgeschützt. Ein Klick erlaubt das Schreiben.</translation>
     </message>
     <message>
-        <source>You can change the cluster. Click to make the session read-only.</source>
-        <translation>Sie können den Cluster ändern. Ein Klick macht die Sitzung schreibgeschützt.</translation>
+        <source>Writing is allowed. Click to make the session read-only.</source>
+        <translation>Schreiben ist erlaubt. Klicken Sie, um den Schreibschutz einzuschalten.</translation>
     </message>
 </context>
 <context>
@@ -24499,10 +24494,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sperre a&amp;nfordern…</translation>
     </message>
     <message>
-        <source>Copied a condition for etcdctl txn</source>
-        <translation>Bedingung für etcdctl txn kopiert</translation>
-    </message>
-    <message>
         <source>Copy as T&amp;xn Condition</source>
         <translation>Als T&amp;xn-Bedingung kopieren</translation>
     </message>
@@ -24570,6 +24561,10 @@ Nicht verfügbar: %2</translation>
         <source>A snapshot has no active locks. Their keys are on the Keys page.</source>
         <translation>Ein Snapshot hat keine aktiven Sperren. Ihre Schlüssel stehen auf der Seite „Schlüssel“.</translation>
     </message>
+    <message>
+        <source>Txn condition copied</source>
+        <translation>Txn-Bedingung kopiert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogBar</name>
@@ -24586,16 +24581,8 @@ Nicht verfügbar: %2</translation>
         <translation>Log &amp;einfügen</translation>
     </message>
     <message>
-        <source>Reading the logs</source>
-        <translation>Die Logs werden gelesen</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Anhalten</translation>
-    </message>
-    <message>
-        <source>Stop reading the logs</source>
-        <translation>Lesen der Logs anhalten</translation>
     </message>
     <message>
         <source>The clipboard has no text.</source>
@@ -24643,6 +24630,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 was skipped, because another log contains all of it.</source>
         <translation>%1 wurde ausgelassen, weil ein anderes Log den ganzen Text enthält.</translation>
+    </message>
+    <message>
+        <source>Reading logs</source>
+        <translation>Logs werden gelesen</translation>
+    </message>
+    <message>
+        <source>Stop reading logs</source>
+        <translation>Lesen der Logs stoppen</translation>
     </message>
 </context>
 <context>
@@ -24841,10 +24836,6 @@ Nicht verfügbar: %2</translation>
         <translation>Das steht nur im WAL: Die Datenbank wurde seither kompaktiert.</translation>
     </message>
     <message>
-        <source>Reading the WAL…</source>
-        <translation>Das WAL wird gelesen…</translation>
-    </message>
-    <message>
         <source>There is no readable WAL.</source>
         <translation>Es gibt kein lesbares WAL.</translation>
     </message>
@@ -24860,20 +24851,16 @@ Nicht verfügbar: %2</translation>
         <source>The WAL has no timestamps.</source>
         <translation>Das WAL hat keine Zeitstempel.</translation>
     </message>
+    <message>
+        <source>Reading WAL…</source>
+        <translation>WAL wird gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogLinesDialog</name>
     <message>
         <source>Log Lines</source>
         <translation>Logzeilen</translation>
-    </message>
-    <message>
-        <source>Reading the logs…</source>
-        <translation>Die Logs werden gelesen…</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Die Logs werden gelesen</translation>
     </message>
     <message>
         <source>Close</source>
@@ -24899,6 +24886,14 @@ Nicht verfügbar: %2</translation>
         <source>Log lines can contain values, passwords and tokens.</source>
         <translation>Logzeilen können Werte, Passwörter und Token enthalten.</translation>
     </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>Logs werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Reading logs</source>
+        <translation>Logs werden gelesen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogPanel</name>
@@ -24913,10 +24908,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show heartbeats</source>
         <translation>Heartbeats zeigen</translation>
-    </message>
-    <message>
-        <source>Background requests that check the cluster every few seconds</source>
-        <translation>Hintergrundanfragen, die den Cluster alle paar Sekunden prüfen</translation>
     </message>
     <message>
         <source>Request details</source>
@@ -24955,10 +24946,6 @@ Nicht verfügbar: %2</translation>
         <translation>Anfragen &amp;filtern</translation>
     </message>
     <message>
-        <source>Removes finished requests from the log</source>
-        <translation>Entfernt beendete Anfragen aus dem Log</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>Anfragen</translation>
     </message>
@@ -24969,6 +24956,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The log does not have all the data for this command.</source>
         <translation>Das Log enthält nicht alle Daten für diesen Befehl.</translation>
+    </message>
+    <message>
+        <source>Periodic background status checks</source>
+        <translation>Regelmäßige Statusabfragen im Hintergrund</translation>
+    </message>
+    <message>
+        <source>Clears finished requests</source>
+        <translation>Entfernt beendete Anfragen</translation>
     </message>
 </context>
 <context>
@@ -25208,10 +25203,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Snapshot wird gerade gespeichert.</translation>
     </message>
     <message>
-        <source>This needs the role root. Sign in as a user who has it.</source>
-        <translation>Dazu ist die Rolle root nötig. Melden Sie sich als Benutzer mit dieser Rolle an.</translation>
-    </message>
-    <message>
         <source>A downgrade needs etcd 3.5 or newer.</source>
         <translation>Ein Downgrade erfordert etcd 3.5 oder neuer.</translation>
     </message>
@@ -25226,14 +25217,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Save a Snapshot of %1</source>
         <translation>Snapshot von %1 speichern</translation>
-    </message>
-    <message>
-        <source>It comes from %1. That member has no leader, so it may lack the latest writes.</source>
-        <translation>Er stammt von %1. Dieser Member hat keinen Leader, daher können die letzten Schreibvorgänge fehlen.</translation>
-    </message>
-    <message>
-        <source>It comes from %1.</source>
-        <translation>Er stammt von %1.</translation>
     </message>
     <message>
         <source>The alarms are in the snapshot too. Disarm them after a restore.</source>
@@ -25383,6 +25366,18 @@ Nicht verfügbar: %2</translation>
         <source>Downgrade disabled</source>
         <translation>Downgrade deaktiviert</translation>
     </message>
+    <message>
+        <source>This requires the root role. Sign in as a user who has it.</source>
+        <translation>Dafür ist die Rolle root nötig. Melden Sie sich mit einem Benutzer an, der sie hat.</translation>
+    </message>
+    <message>
+        <source>Source: %1. That member has no leader, so it may lack the latest writes.</source>
+        <translation>Quelle: %1. Dieser Member hat keinen Leader, daher können die neuesten Schreibvorgänge fehlen.</translation>
+    </message>
+    <message>
+        <source>Source: %1.</source>
+        <translation>Quelle: %1.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestPreview</name>
@@ -25458,10 +25453,6 @@ Nicht verfügbar: %2</translation>
         <translation>Manifeste &amp;speichern…</translation>
     </message>
     <message>
-        <source>Command that applies the file</source>
-        <translation>Befehl, der die Datei anwendet</translation>
-    </message>
-    <message>
         <source>The command was copied.</source>
         <translation>Der Befehl wurde kopiert.</translation>
     </message>
@@ -25490,10 +25481,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saving %1…</source>
         <translation>%1 wird gespeichert…</translation>
-    </message>
-    <message>
-        <source>%1 was not written. %2</source>
-        <translation>%1 wurde nicht geschrieben. %2</translation>
     </message>
     <message numerus="yes">
         <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
@@ -25529,13 +25516,13 @@ Nicht verfügbar: %2</translation>
         <source>No object is checked.</source>
         <translation>Kein Objekt ist angehakt.</translation>
     </message>
+    <message>
+        <source>Apply command</source>
+        <translation>Befehl zum Anwenden</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestView</name>
-    <message>
-        <source>Preview of the file</source>
-        <translation>Vorschau der Datei</translation>
-    </message>
     <message>
         <source>&amp;Copy</source>
         <translation>&amp;Kopieren</translation>
@@ -25547,6 +25534,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Secret values are masked.</source>
         <translation>Die Werte der Secrets sind maskiert.</translation>
+    </message>
+    <message>
+        <source>File preview</source>
+        <translation>Dateivorschau</translation>
     </message>
 </context>
 <context>
@@ -25564,8 +25555,8 @@ Nicht verfügbar: %2</translation>
         <translation>Kapitel</translation>
     </message>
     <message>
-        <source>No chapter has all of these words.</source>
-        <translation>Kein Kapitel enthält alle diese Wörter.</translation>
+        <source>No matching chapters.</source>
+        <translation>Keine passenden Kapitel.</translation>
     </message>
 </context>
 <context>
@@ -25620,10 +25611,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::MemberCards</name>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln request(s) applied</source>
         <translation>
@@ -25681,12 +25668,12 @@ Nicht verfügbar: %2</translation>
         <translation>Anfragen</translation>
     </message>
     <message>
-        <source>More data directory actions</source>
-        <translation>Weitere Aktionen zum Datenverzeichnis</translation>
-    </message>
-    <message>
         <source>How to Fix</source>
         <translation>So beheben</translation>
+    </message>
+    <message>
+        <source>Data directory actions</source>
+        <translation>Datenverzeichnis-Aktionen</translation>
     </message>
 </context>
 <context>
@@ -25781,14 +25768,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;New leader</source>
         <translation>&amp;Neuer Leader</translation>
-    </message>
-    <message>
-        <source>The member stops and cannot come back with its data. It is the leader, so writes wait for an election. Better move the leader first.</source>
-        <translation>Der Member stoppt und kann mit seinen Daten nicht zurückkehren. Er ist der Leader, daher warten Schreibvorgänge auf eine Wahl. Wechseln Sie besser zuerst den Leader.</translation>
-    </message>
-    <message>
-        <source>The member stops and cannot come back with its data.</source>
-        <translation>Der Member stoppt und kann mit seinen Daten nicht zurückkehren.</translation>
     </message>
     <message>
         <source>This tab has no other endpoint, so it loses its connection.</source>
@@ -25914,6 +25893,14 @@ Nicht verfügbar: %2</translation>
         <source>Only the leader can transfer leadership, and it is unreachable from here.</source>
         <translation>Nur der Leader kann übergeben, und er ist von hier nicht erreichbar.</translation>
     </message>
+    <message>
+        <source>The member stops and cannot rejoin with its data. It is the leader, so writes wait for an election. Consider moving the leader first.</source>
+        <translation>Der Member stoppt und kann mit seinen Daten nicht wieder beitreten. Er ist der Leader, daher warten Schreibzugriffe auf eine Wahl. Wechseln Sie am besten zuerst den Leader.</translation>
+    </message>
+    <message>
+        <source>The member stops and cannot rejoin with its data.</source>
+        <translation>Der Member stoppt und kann mit seinen Daten nicht wieder beitreten.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MessageBar</name>
@@ -25945,8 +25932,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Show the next message</source>
-        <translation>Nächste Meldung zeigen</translation>
+        <source>Next message</source>
+        <translation>Nächste Meldung</translation>
     </message>
 </context>
 <context>
@@ -25979,10 +25966,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster was at %1 then.</source>
         <translation>Der Cluster war damals bei %1.</translation>
-    </message>
-    <message>
-        <source>No event is selected</source>
-        <translation>Kein Ereignis ausgewählt</translation>
     </message>
     <message>
         <source>began %1</source>
@@ -26019,6 +26002,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Slow requests in this time range</source>
         <translation>Langsame Anfragen im ganzen Zeitraum</translation>
+    </message>
+    <message>
+        <source>No event selected</source>
+        <translation>Kein Ereignis ausgewählt</translation>
     </message>
 </context>
 <context>
@@ -26061,10 +26048,6 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Namespace</source>
         <translation>&amp;Namespace</translation>
     </message>
-    <message>
-        <source>Choose one</source>
-        <translation>Bitte wählen</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %Ln object(s)</source>
         <translation>
@@ -26096,6 +26079,10 @@ Nicht verfügbar: %2</translation>
         <source>terminating in %1</source>
         <translation>wird in %1 gelöscht</translation>
     </message>
+    <message>
+        <source>Select…</source>
+        <translation>Auswählen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NamespacePage</name>
@@ -26108,16 +26095,8 @@ Nicht verfügbar: %2</translation>
         <translation>Snapshot öffnen…</translation>
     </message>
     <message>
-        <source>No Kubernetes objects were found</source>
-        <translation>Keine Kubernetes-Objekte gefunden</translation>
-    </message>
-    <message>
         <source>Looking for Kubernetes objects…</source>
         <translation>Kubernetes-Objekte werden gesucht…</translation>
-    </message>
-    <message>
-        <source>Reading the namespaces…</source>
-        <translation>Die Namespaces werden gelesen…</translation>
     </message>
     <message>
         <source>Reading %1…</source>
@@ -26133,10 +26112,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Choose a revision or a snapshot from before its deletion.</source>
         <translation>Wählen Sie eine Revision oder einen Snapshot aus der Zeit vor dem Löschen.</translation>
-    </message>
-    <message>
-        <source>Choose a namespace</source>
-        <translation>Wählen Sie einen Namespace</translation>
     </message>
     <message numerus="yes">
         <source>The history still has %Ln deleted namespace(s), at the top of the list. Save the file soon: an API server compacts the history every five minutes.</source>
@@ -26160,10 +26135,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The objects could not be read</source>
         <translation>Die Objekte konnten nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot</source>
-        <translation>Snapshot öffnen</translation>
     </message>
     <message>
         <source>Secret values were copied masked. Save the file to get them.</source>
@@ -26208,6 +26179,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The oldest available revision is %1. Anything older needs a snapshot.</source>
         <translation>Die älteste verfügbare Revision ist %1. Für alles Ältere ist ein Snapshot nötig.</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects found</source>
+        <translation>Keine Kubernetes-Objekte gefunden</translation>
+    </message>
+    <message>
+        <source>Loading namespaces…</source>
+        <translation>Namespaces werden geladen…</translation>
+    </message>
+    <message>
+        <source>No namespace selected</source>
+        <translation>Kein Namespace ausgewählt</translation>
+    </message>
+    <message>
+        <source>Open Snapshot</source>
+        <translation>Snapshot öffnen</translation>
     </message>
 </context>
 <context>
@@ -26348,16 +26335,8 @@ Nicht verfügbar: %2</translation>
         <translation>Beliebiger Text. Andere Bytes: \x00 bis \xff</translation>
     </message>
     <message>
-        <source>A path starting with “/”</source>
-        <translation>Ein Pfad, der mit „/“ beginnt</translation>
-    </message>
-    <message>
         <source>Type</source>
         <translation>Typ</translation>
-    </message>
-    <message>
-        <source>In-order key (the server chooses the name)</source>
-        <translation>Fortlaufender Schlüssel (Server wählt den Namen)</translation>
     </message>
     <message>
         <source>Directory</source>
@@ -26457,10 +26436,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sie haben einen unfertigen neuen Schlüssel. In „%1“ umbenennen?</translation>
     </message>
     <message>
-        <source>Use This Name</source>
-        <translation>Diesen Namen nehmen</translation>
-    </message>
-    <message>
         <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
         <translation>Geben Sie eine TTL oder eine Lease ein, nicht beides. Eine TTL erzeugt eine neue Lease.</translation>
     </message>
@@ -26495,6 +26470,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
         <translation>Dieser Schlüssel hat bereits eine vorgemerkte oder ungespeicherte Änderung. Ihr Text bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Path starting with “/”</source>
+        <translation>Pfad mit „/“ am Anfang</translation>
+    </message>
+    <message>
+        <source>In-order key (server-assigned name)</source>
+        <translation>Fortlaufender Schlüssel (Name vom Server)</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Keep Name</source>
+        <translation>Namen behalten</translation>
     </message>
 </context>
 <context>
@@ -26821,10 +26812,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ObjectReportView</name>
     <message>
-        <source>Copied the command</source>
-        <translation>Befehl kopiert</translation>
-    </message>
-    <message>
         <source>Open Key</source>
         <translation>Schlüssel öffnen</translation>
     </message>
@@ -26855,6 +26842,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Terminating</source>
         <translation>Terminating</translation>
+    </message>
+    <message>
+        <source>Command copied</source>
+        <translation>Befehl kopiert</translation>
     </message>
 </context>
 <context>
@@ -26905,10 +26896,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>cannot be stored</source>
         <translation>nicht speicherbar</translation>
-    </message>
-    <message>
-        <source>Keys that differ</source>
-        <translation>Abweichende Schlüssel</translation>
     </message>
     <message>
         <source>%1 · − destination, + source</source>
@@ -27002,6 +26989,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>skipped: lease expired</source>
         <translation>übersprungen: Lease abgelaufen</translation>
+    </message>
+    <message>
+        <source>Differing keys</source>
+        <translation>Abweichende Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -27334,7 +27325,7 @@ Nicht verfügbar: %2</translation>
         <translation>Nur die ausgewählten oder gefilterten Schlüssel.</translation>
     </message>
     <message>
-        <source>Use Whole Prefix</source>
+        <source>Use Entire Prefix</source>
         <translation>Ganzes Präfix verwenden</translation>
     </message>
 </context>
@@ -27447,10 +27438,6 @@ Nicht verfügbar: %2</translation>
         <translation>Belegung zeigen</translation>
     </message>
     <message>
-        <source>Everything since a revision or time</source>
-        <translation>Alles ab einer Revision oder Zeit</translation>
-    </message>
-    <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>Der Verlauf beginnt schon bei Revision %1, also entfernt das Kompaktieren bis %2 nichts.</translation>
     </message>
@@ -27507,16 +27494,8 @@ Nicht verfügbar: %2</translation>
         <translation>Das Quorum braucht jeden laufenden Voter, daher kann der ganze Cluster bei jeder Defragmentierung stillstehen.</translation>
     </message>
     <message>
-        <source>Not waited for, because unreachable from here: %1.</source>
-        <translation>Nicht abgewartet, da von hier nicht erreichbar: %1.</translation>
-    </message>
-    <message>
         <source>Copy as Commands includes all members. Run those on a node.</source>
         <translation>„Als Befehle kopieren“ umfasst alle Member. Führen Sie diese auf einem Knoten aus.</translation>
-    </message>
-    <message>
-        <source>Skipped, because unreachable from here: %1.</source>
-        <translation>Übersprungen, da von hier nicht erreichbar: %1.</translation>
     </message>
     <message>
         <source>Unreachable from here: %1.</source>
@@ -27527,19 +27506,31 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht erreichbar: %1. Zuerst müssen alle stimmberechtigten Member gesund sein.</translation>
     </message>
     <message>
-        <source>A number of revisions</source>
-        <translation>Eine Anzahl von Revisionen</translation>
-    </message>
-    <message>
         <source>&amp;Revision or time</source>
         <translation>&amp;Revision oder Zeit</translation>
+    </message>
+    <message>
+        <source>History since a revision or time</source>
+        <translation>Verlauf ab Revision oder Zeitpunkt</translation>
+    </message>
+    <message>
+        <source>Last N revisions</source>
+        <translation>Letzte N Revisionen</translation>
+    </message>
+    <message>
+        <source>Not waiting for unreachable members: %1.</source>
+        <translation>Auf nicht erreichbare Member wird nicht gewartet: %1.</translation>
+    </message>
+    <message>
+        <source>Skipped (unreachable from here): %1.</source>
+        <translation>Übersprungen (von hier nicht erreichbar): %1.</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
     <message>
-        <source>Objects of the namespace</source>
-        <translation>Objekte des Namespace</translation>
+        <source>Namespace objects</source>
+        <translation>Namespace-Objekte</translation>
     </message>
 </context>
 <context>
@@ -27573,10 +27564,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::PrefixRow</name>
     <message>
-        <source>Prefixes, separated by spaces</source>
-        <translation>Präfixe, durch Leerzeichen getrennt</translation>
-    </message>
-    <message>
         <source>Add Prefix…</source>
         <translation>Präfix hinzufügen…</translation>
     </message>
@@ -27587,6 +27574,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Missing a lock?</source>
         <translation>Fehlt eine Sperre?</translation>
+    </message>
+    <message>
+        <source>Space-separated prefixes</source>
+        <translation>Präfixe, durch Leerzeichen getrennt</translation>
     </message>
 </context>
 <context>
@@ -27602,10 +27593,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The first %1 problems are shown.</source>
         <translation>Die ersten %1 Probleme werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>Ignore This Problem</source>
-        <translation>Dieses Problem ignorieren</translation>
     </message>
     <message>
         <source>Ignore for This Key</source>
@@ -27631,13 +27618,13 @@ Nicht verfügbar: %2</translation>
         <source>Open Key</source>
         <translation>Schlüssel öffnen</translation>
     </message>
+    <message>
+        <source>Ignore Problem</source>
+        <translation>Problem ignorieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ProductionOffer</name>
-    <message>
-        <source>Treat as Production</source>
-        <translation>Als Produktion behandeln</translation>
-    </message>
     <message>
         <source>Not Production</source>
         <translation>Keine Produktion</translation>
@@ -27649,6 +27636,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The address will be saved as a connection.</source>
         <translation>Die Adresse wird dann als Verbindung gespeichert.</translation>
+    </message>
+    <message>
+        <source>Mark as Production</source>
+        <translation>Als Produktion markieren</translation>
     </message>
 </context>
 <context>
@@ -27712,10 +27703,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Unsaved changes</source>
-        <translation>Ungespeicherte Änderungen</translation>
     </message>
     <message>
         <source>Discard this new connection?</source>
@@ -27829,10 +27816,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::QueryLine</name>
     <message>
-        <source>Search word by word</source>
-        <translation>Wort für Wort suchen</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <comment>a count as a sentence</comment>
         <translation>%1.</translation>
@@ -27843,16 +27826,20 @@ Nicht verfügbar: %2</translation>
         <translation>%1: %2.</translation>
     </message>
     <message>
-        <source>Understood as: %1.</source>
-        <translation>Verstanden als: %1.</translation>
-    </message>
-    <message>
         <source>The unfinished last part is ignored.</source>
         <translation>Der unfertige letzte Teil zählt nicht.</translation>
     </message>
     <message>
         <source>Keys searched: %1.</source>
         <translation>Durchsuchte Schlüssel: %1.</translation>
+    </message>
+    <message>
+        <source>Search as separate words</source>
+        <translation>Einzelne Wörter suchen</translation>
+    </message>
+    <message>
+        <source>Interpreted as: %1.</source>
+        <translation>Interpretiert als: %1.</translation>
     </message>
 </context>
 <context>
@@ -27913,20 +27900,8 @@ Nicht verfügbar: %2</translation>
         <translation>Der Text ist ein unscharfes Muster.</translation>
     </message>
     <message>
-        <source>Search Only Names</source>
-        <translation>Nur Namen durchsuchen</translation>
-    </message>
-    <message>
-        <source>Search Values Too</source>
-        <translation>Auch Werte durchsuchen</translation>
-    </message>
-    <message>
         <source>Searched %1.</source>
         <translation>%1 durchsucht.</translation>
-    </message>
-    <message>
-        <source>Search for this text</source>
-        <translation>Nach diesem Text suchen</translation>
     </message>
     <message>
         <source>Key filter</source>
@@ -27939,6 +27914,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reset Options</source>
         <translation>Optionen zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Search Names Only</source>
+        <translation>Nur Namen durchsuchen</translation>
+    </message>
+    <message>
+        <source>Include Values</source>
+        <translation>Werte einbeziehen</translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>Als Text suchen</translation>
     </message>
 </context>
 <context>
@@ -27971,10 +27958,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Name</source>
         <translation>&amp;Name</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Replace</source>
@@ -28109,6 +28092,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::QuestionSheet</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>Klicken Sie, oder drücken Sie die Leertaste. Die Eingabetaste bestätigt nicht.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::QuorumGuide</name>
     <message>
         <source>&amp;Back</source>
@@ -28129,14 +28123,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Save as Snapshot…</source>
         <translation>Als &amp;Snapshot speichern…</translation>
-    </message>
-    <message>
-        <source>Choose the Survivor&apos;s Data Directory</source>
-        <translation>Datenverzeichnis des verbliebenen Members wählen</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>Die Dateien werden gelesen…</translation>
     </message>
     <message>
         <source>That is not a readable data directory of this member.</source>
@@ -28194,6 +28180,18 @@ Nicht verfügbar: %2</translation>
         <source>Show &amp;Commands</source>
         <translation>&amp;Befehle anzeigen</translation>
     </message>
+    <message>
+        <source>Open Survivor&apos;s Data Directory</source>
+        <translation>Datenverzeichnis des verbliebenen Members öffnen</translation>
+    </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Continue without v2 keys?</source>
+        <translation>Ohne v2-Schlüssel fortfahren?</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReadOnlySwitch</name>
@@ -28227,10 +28225,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>Nach %n Minute</numerusform>
             <numerusform>Nach %n Minuten</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Allow Writing to Production</source>
-        <translation>Schreiben in Produktion erlauben</translation>
     </message>
     <message>
         <source>Allow writing to %1?</source>
@@ -28270,8 +28264,8 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Produktionssitzung wird wegen Inaktivität um %1 schreibgeschützt. %2</translation>
     </message>
     <message>
-        <source>Keep Writing</source>
-        <translation>Weiter schreiben</translation>
+        <source>Keep Writable</source>
+        <translation>Schreibbar lassen</translation>
     </message>
 </context>
 <context>
@@ -28321,10 +28315,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Save Value to File</source>
         <translation>Wert in Datei speichern</translation>
-    </message>
-    <message>
-        <source>%1 was not written. %2</source>
-        <translation>%1 wurde nicht geschrieben. %2</translation>
     </message>
     <message numerus="yes">
         <source>Saved %Ln value(s) to %1.</source>
@@ -28458,20 +28448,12 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Reloading the files…</source>
+        <source>Reloading files…</source>
         <translation>Dateien werden neu geladen…</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::RenameSheet</name>
-    <message>
-        <source>Keys checked</source>
-        <translation>Geprüfte Schlüssel</translation>
-    </message>
-    <message>
-        <source>Keys and their new names</source>
-        <translation>Schlüssel und ihre neuen Namen</translation>
-    </message>
     <message>
         <source>&amp;New name:</source>
         <translation>&amp;Neuer Name:</translation>
@@ -28544,10 +28526,6 @@ Nicht verfügbar: %2</translation>
         <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation>Das lässt sich weder rückgängig machen noch vormerken: Die Werte sind zu groß zum Aufbewahren.</translation>
     </message>
-    <message>
-        <source>Checking the new names…</source>
-        <translation>Neue Namen werden geprüft…</translation>
-    </message>
     <message numerus="yes">
         <source>Run in %n step(s). &amp;Other clients may see a partial result.</source>
         <translation>
@@ -28590,10 +28568,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Another bulk operation is running.</source>
         <translation>Ein anderer Massenvorgang läuft.</translation>
-    </message>
-    <message>
-        <source>Keys with a lease keep it.</source>
-        <translation>Schlüssel mit Lease behalten sie.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln key(s) with a lease will keep it.</source>
@@ -28653,6 +28627,22 @@ Nicht verfügbar: %2</translation>
         <source>Move Anyway</source>
         <translation>Trotzdem verschieben</translation>
     </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>New key names</source>
+        <translation>Neue Schlüsselnamen</translation>
+    </message>
+    <message>
+        <source>Keys keep their leases.</source>
+        <translation>Schlüssel behalten ihre Leases.</translation>
+    </message>
+    <message>
+        <source>Checking new names…</source>
+        <translation>Neue Namen werden geprüft…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplaceDiff</name>
@@ -28701,10 +28691,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Steps</source>
         <translation>Schritte</translation>
-    </message>
-    <message>
-        <source>Flags of the new member</source>
-        <translation>Flags des neuen Members</translation>
     </message>
     <message>
         <source>Close Guide</source>
@@ -28809,6 +28795,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop the etcd service of %1 if its host is still up. Then add the new member, with the same or another peer URL.</source>
         <translation>Stoppen Sie den etcd-Dienst von %1, falls sein Host noch läuft. Fügen Sie dann den neuen Member mit derselben oder einer anderen Peer-URL hinzu.</translation>
+    </message>
+    <message>
+        <source>New member flags</source>
+        <translation>Flags des neuen Members</translation>
     </message>
 </context>
 <context>
@@ -29254,14 +29244,6 @@ Nicht verfügbar: %2</translation>
         <translation>Anfragen</translation>
     </message>
     <message>
-        <source>More actions for the selection</source>
-        <translation>Weitere Aktionen für die Auswahl</translation>
-    </message>
-    <message>
-        <source>Keys of the request</source>
-        <translation>Schlüssel der Anfrage</translation>
-    </message>
-    <message>
         <source>Written Value</source>
         <translation>Geschriebener Wert</translation>
     </message>
@@ -29272,10 +29254,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No request selected</source>
         <translation>Keine Anfrage ausgewählt</translation>
-    </message>
-    <message>
-        <source>This entry cannot be read any more</source>
-        <translation>Dieser Eintrag ist nicht mehr lesbar</translation>
     </message>
     <message>
         <source>Its file has changed since it was opened.</source>
@@ -29326,10 +29304,6 @@ Nicht verfügbar: %2</translation>
         <translation>So beheben</translation>
     </message>
     <message>
-        <source>Reading the WAL and the database…</source>
-        <translation>WAL und Datenbank werden gelesen…</translation>
-    </message>
-    <message>
         <source>It may have deleted more keys that are no longer in the WAL or the database.</source>
         <translation>Sie hat vielleicht weitere Schlüssel gelöscht, die nicht mehr im WAL oder in der Datenbank stehen.</translation>
     </message>
@@ -29343,6 +29317,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>These files contain no key that this request writes or deletes.</source>
         <translation>Diese Dateien enthalten keinen Schlüssel, den diese Anfrage schreibt oder löscht.</translation>
+    </message>
+    <message>
+        <source>Selection actions</source>
+        <translation>Auswahlaktionen</translation>
+    </message>
+    <message>
+        <source>Affected keys</source>
+        <translation>Betroffene Schlüssel</translation>
+    </message>
+    <message>
+        <source>Entry no longer readable</source>
+        <translation>Eintrag nicht mehr lesbar</translation>
+    </message>
+    <message>
+        <source>Reading WAL and database…</source>
+        <translation>WAL und Datenbank werden gelesen…</translation>
     </message>
 </context>
 <context>
@@ -29393,10 +29383,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Next</source>
         <translation>Nächste</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
     </message>
     <message>
         <source>Stage</source>
@@ -29468,6 +29454,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 Your edit is kept but not saved.</source>
         <translation>%1 Ihre Änderung bleibt erhalten, ist aber nicht gespeichert.</translation>
     </message>
+    <message>
+        <source>Back to Value</source>
+        <translation>Zurück zum Wert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoreCommandsView</name>
@@ -29489,16 +29479,16 @@ Nicht verfügbar: %2</translation>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Copied the commands</source>
-        <translation>Befehle kopiert</translation>
-    </message>
-    <message>
         <source>Members to Restore</source>
         <translation>Wiederherzustellende Member</translation>
     </message>
     <message>
         <source>Copy Step %1</source>
         <translation>Schritt %1 kopieren</translation>
+    </message>
+    <message>
+        <source>Commands copied</source>
+        <translation>Befehle kopiert</translation>
     </message>
 </context>
 <context>
@@ -29568,10 +29558,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle</translation>
     </message>
     <message>
-        <source>The keys and folders that are selected in the tree</source>
-        <translation>Die im Baum ausgewählten Schlüssel und Ordner</translation>
-    </message>
-    <message>
         <source>Not compared</source>
         <translation>Nicht verglichen</translation>
     </message>
@@ -29582,10 +29568,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No key selected</source>
         <translation>Kein Schlüssel ausgewählt</translation>
-    </message>
-    <message>
-        <source>%1 · as it was then</source>
-        <translation>%1 · damaliger Stand</translation>
     </message>
     <message>
         <source>This key did not exist then.</source>
@@ -29613,10 +29595,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
         <translation>Zu viele Schlüssel haben sich geändert, um sie auf einmal zu vergleichen. Wählen Sie eine spätere Revision oder den Verlauf eines kleineren Ordners.</translation>
-    </message>
-    <message>
-        <source>No key has changed since</source>
-        <translation>Seitdem hat sich nichts geändert</translation>
     </message>
     <message>
         <source>%1 · restoring attaches it to lease %2</source>
@@ -29653,6 +29631,18 @@ Nicht verfügbar: %2</translation>
         <source>Staged %1.</source>
         <translation>%1 vorgemerkt.</translation>
     </message>
+    <message>
+        <source>Keys and folders selected in the tree</source>
+        <translation>Im Baum ausgewählte Schlüssel und Ordner</translation>
+    </message>
+    <message>
+        <source>No changes since this revision</source>
+        <translation>Keine Änderungen seit dieser Revision</translation>
+    </message>
+    <message>
+        <source>%1 · past value</source>
+        <translation>%1 · damaliger Wert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -29679,10 +29669,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::ResultBar</name>
-    <message>
-        <source>More actions for the results</source>
-        <translation>Weitere Aktionen für die Treffer</translation>
-    </message>
     <message>
         <source>Too many keys are selected for one watch.</source>
         <translation>Für einen Watch sind zu viele Schlüssel ausgewählt.</translation>
@@ -29747,6 +29733,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restore from Snapshot…</source>
         <translation>Aus Snapshot wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Result actions</source>
+        <translation>Trefferaktionen</translation>
     </message>
 </context>
 <context>
@@ -29860,7 +29850,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Merge Both</source>
-        <translation>Beide mergen</translation>
+        <translation>Beide abgleichen</translation>
     </message>
     <message>
         <source>%1 The two changes can be merged.</source>
@@ -29878,7 +29868,7 @@ Nicht verfügbar: %2</translation>
         <translation>jetzt</translation>
     </message>
     <message>
-        <source>Bars show the changes since you connected</source>
+        <source>Bars: changes since connecting</source>
         <translation>Balken: Änderungen seit dem Verbinden</translation>
     </message>
 </context>
@@ -30014,22 +30004,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nach diesem Schritt stoppen</translation>
     </message>
     <message>
-        <source>Maintenance is running</source>
-        <translation>Wartung läuft</translation>
-    </message>
-    <message>
-        <source>Maintenance stops after this step</source>
-        <translation>Wartung stoppt nach diesem Schritt</translation>
-    </message>
-    <message>
-        <source>Maintenance was stopped</source>
-        <translation>Wartung wurde gestoppt</translation>
-    </message>
-    <message>
-        <source>Maintenance did not finish</source>
-        <translation>Wartung wurde nicht abgeschlossen</translation>
-    </message>
-    <message>
         <source>“%1” failed. %2</source>
         <translation>„%1“ ist gescheitert. %2</translation>
     </message>
@@ -30069,6 +30043,22 @@ Nicht verfügbar: %2</translation>
         <source>“%1” got no response. It may have finished, or may still be running. %2</source>
         <translation>Auf „%1“ kam keine Antwort. Der Member kann es erledigt haben oder noch dabei sein. %2</translation>
     </message>
+    <message>
+        <source>Maintenance running</source>
+        <translation>Wartung läuft</translation>
+    </message>
+    <message>
+        <source>Stopping after this step</source>
+        <translation>Stoppt nach diesem Schritt</translation>
+    </message>
+    <message>
+        <source>Maintenance stopped</source>
+        <translation>Wartung gestoppt</translation>
+    </message>
+    <message>
+        <source>Maintenance incomplete</source>
+        <translation>Wartung unvollständig</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RunSheet</name>
@@ -30083,10 +30073,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It may delete %1. They could not be counted. %2</source>
         <translation>Die Transaktion kann %1 löschen. Diese ließen sich nicht zählen. %2</translation>
-    </message>
-    <message>
-        <source>Counting the keys…</source>
-        <translation>Schlüssel werden gezählt…</translation>
     </message>
     <message>
         <source>Run Anyway</source>
@@ -30107,6 +30093,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This cannot be undone: previous values are not kept.</source>
         <translation>Das lässt sich nicht rückgängig machen: Vorherige Werte werden nicht aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Counting keys…</source>
+        <translation>Schlüssel werden gezählt…</translation>
     </message>
 </context>
 <context>
@@ -30137,10 +30127,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Schlüssel &amp;lesen</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>%1 kann nicht geschrieben werden: %2</translation>
-    </message>
-    <message>
         <source>A report contains no values, passwords or tokens. It contains the names and addresses of members, and the addresses of slow clients.</source>
         <translation>Ein Bericht enthält keine Werte, Passwörter oder Tokens. Er enthält die Namen und Adressen der Member und die Adressen langsamer Clients.</translation>
     </message>
@@ -30153,16 +30139,16 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel&amp;namen</translation>
     </message>
     <message>
-        <source>Reading keys for the usage section…</source>
-        <translation>Die Schlüssel werden für die Belegung gelesen…</translation>
-    </message>
-    <message>
         <source>The usage in this report is stale. Updating it reads all keys.</source>
         <translation>Die Belegung in diesem Bericht ist veraltet. Das Aktualisieren liest alle Schlüssel.</translation>
     </message>
     <message>
         <source>The report has no usage yet. Adding it reads all keys.</source>
         <translation>Der Bericht enthält noch keine Belegung. Um sie zu ermitteln, werden alle Schlüssel gelesen.</translation>
+    </message>
+    <message>
+        <source>Analyzing usage…</source>
+        <translation>Belegung wird analysiert…</translation>
     </message>
 </context>
 <context>
@@ -30190,10 +30176,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>your edit</source>
         <translation>Ihre Änderung</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
     </message>
     <message>
         <source>Save Anyway</source>
@@ -30257,10 +30239,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Entries after %1 cannot be applied, so later changes are missing.</source>
         <translation>Einträge nach %1 lassen sich nicht anwenden, daher fehlen spätere Änderungen.</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>Die Dateien werden gelesen…</translation>
     </message>
     <message>
         <source>Writing the snapshot…</source>
@@ -30430,6 +30408,10 @@ Nicht verfügbar: %2</translation>
         <source>Saves what --snapshot reads as a new snapshot, in place of the report. With --salvage=uncertain, it has the certain and the uncertain keys.</source>
         <translation>Speichert statt des Berichts, was --snapshot liest, als neuen Snapshot. Mit --salvage=uncertain enthält er die sicheren und die unsicheren Schlüssel.</translation>
     </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>Dateien werden gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -30445,10 +30427,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Match case</source>
         <translation>Groß/klein beachten</translation>
-    </message>
-    <message>
-        <source>Treats upper and lower case as different</source>
-        <translation>Unterscheidet Groß- und Kleinschreibung</translation>
     </message>
     <message>
         <source>.*</source>
@@ -30471,10 +30449,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Fuzzy</source>
         <translation>Unscharf</translation>
-    </message>
-    <message>
-        <source>Finds the letters in this order, even with others between them</source>
-        <translation>Findet die Buchstaben in dieser Reihenfolge, auch mit anderen dazwischen</translation>
     </message>
     <message>
         <source>in values</source>
@@ -30533,6 +30507,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Search Server for “%1…”</source>
         <translation>„%1…“ auf dem Server suchen</translation>
+    </message>
+    <message>
+        <source>Case-sensitive search</source>
+        <translation>Groß-/Kleinschreibung beachten</translation>
+    </message>
+    <message>
+        <source>Matches characters in order, with gaps</source>
+        <translation>Findet Zeichen in dieser Reihenfolge, auch mit Lücken</translation>
     </message>
 </context>
 <context>
@@ -30667,14 +30649,6 @@ Nicht verfügbar: %2</translation>
         <translation>Im Schlüsselbund</translation>
     </message>
     <message>
-        <source>In memory until you quit</source>
-        <translation>Im RAM bis zum Beenden</translation>
-    </message>
-    <message>
-        <source>Do not save, always ask</source>
-        <translation>Nicht speichern, immer fragen</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve</source>
         <translation>&amp;Speichern</translation>
     </message>
@@ -30758,6 +30732,14 @@ Nicht verfügbar: %2</translation>
         <source>The Credential Manager is not available (%1).</source>
         <comment>why</comment>
         <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar (%1).</translation>
+    </message>
+    <message>
+        <source>In memory only</source>
+        <translation>Nur im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Never (always ask)</source>
+        <translation>Nie (immer fragen)</translation>
     </message>
 </context>
 <context>
@@ -31115,10 +31097,6 @@ Nicht verfügbar: %2</translation>
         <translation>Standard für Verbindungen ohne eigenen Proxy. Gilt nicht für Adressen dieses Rechners.</translation>
     </message>
     <message>
-        <source>Clear Local Data</source>
-        <translation>Lokale Daten löschen</translation>
-    </message>
-    <message>
         <source>Delete unsaved edits, the change history and the key cache from this computer?</source>
         <translation>Ungespeicherte Änderungen, Änderungsverlauf und Schlüssel-Cache von diesem Rechner löschen?</translation>
     </message>
@@ -31131,10 +31109,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ordner öffnen</translation>
     </message>
     <message>
-        <source>Open the folder of app definitions</source>
-        <translation>Ordner der App-Definitionen öffnen</translation>
-    </message>
-    <message>
         <source>App definitions:</source>
         <translation>App-Definitionen:</translation>
     </message>
@@ -31145,6 +31119,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 could not be opened.</source>
         <translation>%1 konnte nicht geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Open app definitions folder</source>
+        <translation>Ordner der App-Definitionen öffnen</translation>
     </message>
 </context>
 <context>
@@ -31236,10 +31214,6 @@ Nicht verfügbar: %2</translation>
         <translation>Langsame Anfragen</translation>
     </message>
     <message>
-        <source>Reading the logs…</source>
-        <translation>Die Logs werden gelesen…</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Anhalten</translation>
     </message>
@@ -31292,6 +31266,10 @@ Nicht verfügbar: %2</translation>
         <source>Unknown client</source>
         <translation>Unbekannter Client</translation>
     </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>Logs werden gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SnapshotPage</name>
@@ -31300,20 +31278,12 @@ Nicht verfügbar: %2</translation>
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>No snapshot was saved</source>
-        <translation>Kein Snapshot gespeichert</translation>
-    </message>
-    <message>
         <source>Waiting for the member…</source>
-        <translation>Wartet auf den Member…</translation>
+        <translation>Warten auf den Member…</translation>
     </message>
     <message>
         <source>%1 of %2, at %3/s</source>
         <translation>%1 von %2, mit %3/s</translation>
-    </message>
-    <message>
-        <source>The file cannot be written: %1</source>
-        <translation>Die Datei lässt sich nicht schreiben: %1</translation>
     </message>
     <message>
         <source>Nothing was written to %1.</source>
@@ -31381,6 +31351,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.</source>
         <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.</translation>
+    </message>
+    <message>
+        <source>Snapshot not saved</source>
+        <translation>Snapshot nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>The file cannot be written.</source>
+        <translation>Die Datei kann nicht geschrieben werden.</translation>
     </message>
 </context>
 <context>
@@ -31450,10 +31428,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Datei hat keine. Das ist bei der Datenbank eines Members üblich.</translation>
     </message>
     <message>
-        <source>The SHA-256 is being checked…</source>
-        <translation>SHA-256 wird geprüft…</translation>
-    </message>
-    <message>
         <source>The SHA-256 could not be checked.</source>
         <translation>SHA-256 ließ sich nicht prüfen.</translation>
     </message>
@@ -31490,10 +31464,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
     </message>
     <message>
-        <source>File in the archive</source>
-        <translation>Datei im Archiv</translation>
-    </message>
-    <message>
         <source>Sho&amp;w Usage</source>
         <translation>&amp;Belegung anzeigen</translation>
     </message>
@@ -31510,20 +31480,12 @@ Nicht verfügbar: %2</translation>
         <translation>Als &amp;Snapshot speichern…</translation>
     </message>
     <message>
-        <source>&amp;Commands to Replace This Member</source>
-        <translation>Befehle zum &amp;Ersetzen dieses Members</translation>
-    </message>
-    <message>
         <source>Restore &amp;Commands</source>
         <translation>Befehle zum &amp;Wiederherstellen</translation>
     </message>
     <message>
         <source>Back to the Data Directory</source>
         <translation>Zurück zum Datenverzeichnis</translation>
-    </message>
-    <message>
-        <source>What to &amp;Do</source>
-        <translation>Was zu &amp;tun ist</translation>
     </message>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
@@ -31598,6 +31560,22 @@ Nicht verfügbar: %2</translation>
         <source>The SHA-256 is truncated, so it could not be checked.</source>
         <translation>Die SHA-256-Prüfsumme ist abgeschnitten und ließ sich daher nicht prüfen.</translation>
     </message>
+    <message>
+        <source>Member Replacement &amp;Commands</source>
+        <translation>Befehle für Member-&amp;Ersatz</translation>
+    </message>
+    <message>
+        <source>How to Fi&amp;x</source>
+        <translation>S&amp;o beheben</translation>
+    </message>
+    <message>
+        <source>Archive entry</source>
+        <translation>Archiveintrag</translation>
+    </message>
+    <message>
+        <source>Verifying SHA-256…</source>
+        <translation>SHA-256 wird geprüft…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>
@@ -31622,8 +31600,8 @@ Nicht verfügbar: %2</translation>
         <translation>Gesamte Zeit</translation>
     </message>
     <message>
-        <source>Time range of the logs</source>
-        <translation>Zeitraum der Logs</translation>
+        <source>Log time range</source>
+        <translation>Log-Zeitraum</translation>
     </message>
 </context>
 <context>
@@ -31673,10 +31651,6 @@ Nicht verfügbar: %2</translation>
         <translation>Akzeptieren Sie den Schlüssel nur, wenn der Administrator des Servers denselben Fingerabdruck nennt. ssh trägt ihn dann in known_hosts ein.</translation>
     </message>
     <message>
-        <source>Only ssh gets your answer.</source>
-        <translation>Nur ssh erhält Ihre Antwort.</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve in the keychain</source>
         <translation>Im Schlüsselbund &amp;speichern</translation>
     </message>
@@ -31703,6 +31677,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The host key of %1 is unknown. Its fingerprint is:</source>
         <translation>Der Host-Key von %1 ist unbekannt. Sein Fingerabdruck:</translation>
+    </message>
+    <message>
+        <source>Your answer is only passed to ssh.</source>
+        <translation>Ihre Antwort wird nur an ssh übergeben.</translation>
     </message>
 </context>
 <context>
@@ -31763,10 +31741,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln vorgemerkt</numerusform>
             <numerusform>%Ln vorgemerkt</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Nothing is staged</source>
-        <translation>Nichts vorgemerkt</translation>
     </message>
     <message>
         <source>conflict</source>
@@ -31899,6 +31873,10 @@ Nicht verfügbar: %2</translation>
         <source>Accept Theirs</source>
         <translation>Fremde nehmen</translation>
     </message>
+    <message>
+        <source>No staged changes</source>
+        <translation>Keine vorgemerkten Änderungen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartList</name>
@@ -31916,10 +31894,6 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Arbeit ist in einem Tab oder einem anderen Fenster geöffnet. Verwerfen Sie sie dort.</translation>
     </message>
     <message>
-        <source>The work could not be discarded: %1</source>
-        <translation>Die Arbeit ließ sich nicht verwerfen: %1</translation>
-    </message>
-    <message>
         <source>Listed while it has unsaved work</source>
         <translation>Bleibt, solange es Ungespeichertes gibt</translation>
     </message>
@@ -31927,16 +31901,16 @@ Nicht verfügbar: %2</translation>
         <source>Local data cannot be read</source>
         <translation>Lokale Daten sind nicht lesbar</translation>
     </message>
+    <message>
+        <source>The work could not be discarded.</source>
+        <translation>Die Arbeit konnte nicht verworfen werden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartPage</name>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Stops the playground from starting</source>
-        <translation>Bricht den Start der Spielwiese ab</translation>
     </message>
     <message>
         <source>Starting the playground</source>
@@ -31971,10 +31945,6 @@ Nicht verfügbar: %2</translation>
         <translation>Spielwiese</translation>
     </message>
     <message>
-        <source>An etcd on this computer, with sample data. It is deleted when you close its tab.</source>
-        <translation>Ein etcd mit Beispieldaten auf diesem Computer. Es wird mit seinem Tab gelöscht.</translation>
-    </message>
-    <message>
         <source>Start Playground</source>
         <translation>Spielwiese starten</translation>
     </message>
@@ -31984,7 +31954,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Unpacking %1…</source>
-        <translation>Entpackt %1…</translation>
+        <translation>%1 wird entpackt…</translation>
     </message>
     <message>
         <source>Open File</source>
@@ -31993,6 +31963,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A snapshot, a data directory, keys to import, a recording or etcd logs. You can also drop it on this window.</source>
         <translation>Snapshot, Datenverzeichnis, Schlüssel, Aufzeichnung oder Logs. Auch per Ziehen und Ablegen.</translation>
+    </message>
+    <message>
+        <source>A local etcd with sample data. It is deleted when you close its tab.</source>
+        <translation>Ein lokales etcd mit Beispieldaten. Es wird beim Schließen des Tabs gelöscht.</translation>
+    </message>
+    <message>
+        <source>Cancels the start</source>
+        <translation>Bricht den Start ab</translation>
     </message>
 </context>
 <context>
@@ -32124,20 +32102,8 @@ Nicht verfügbar: %2</translation>
         <translation>Verbliebene Member</translation>
     </message>
     <message>
-        <source>Keys that would lose a change</source>
-        <translation>Schlüssel, die eine Änderung verlieren würden</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>Fortschritt</translation>
-    </message>
-    <message>
-        <source>Add a Data Directory</source>
-        <translation>Datenverzeichnis hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add an Archive of a Data Directory</source>
-        <translation>Archiv eines Datenverzeichnisses hinzufügen</translation>
     </message>
     <message>
         <source>No data directory is open</source>
@@ -32146,10 +32112,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reading %1…</source>
         <translation>%1 wird gelesen…</translation>
-    </message>
-    <message>
-        <source>Comparing the members…</source>
-        <translation>Die Member werden verglichen…</translation>
     </message>
     <message>
         <source>Finding the keys reads all keys and values of each running member once.</source>
@@ -32169,7 +32131,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Recovering from %1 loses:</source>
-        <translation>Mit %1 geht verloren:</translation>
+        <translation>Bei Wiederherstellung aus %1 geht verloren:</translation>
     </message>
     <message>
         <source>Find Keys</source>
@@ -32178,6 +32140,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>As of its last response</source>
         <translation>Laut seiner letzten Antwort</translation>
+    </message>
+    <message>
+        <source>Keys with lost changes</source>
+        <translation>Schlüssel mit verlorenen Änderungen</translation>
+    </message>
+    <message>
+        <source>Add Data Directory</source>
+        <translation>Datenverzeichnis hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add Data Directory Archive</source>
+        <translation>Datenverzeichnis-Archiv hinzufügen</translation>
+    </message>
+    <message>
+        <source>Comparing members…</source>
+        <translation>Member werden verglichen…</translation>
     </message>
 </context>
 <context>
@@ -32308,10 +32286,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nichts wurde vorgemerkt. Der Index in Slot %1 hat „%2“ für eine andere Zeile.</translation>
     </message>
     <message>
-        <source>Select a cell of a value first. To rename a key, use the tree.</source>
-        <translation>Wählen Sie zuerst die Zelle eines Werts. Schlüssel benennen Sie im Baum um.</translation>
-    </message>
-    <message>
         <source>This cell cannot be edited here. Open the key instead.</source>
         <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
     </message>
@@ -32340,10 +32314,6 @@ Nicht verfügbar: %2</translation>
         <translation>Für Zeile %1 wurde nichts vorgemerkt. %2</translation>
     </message>
     <message>
-        <source>Undid the last staging step</source>
-        <translation>Das letzte Vormerken wurde zurückgenommen</translation>
-    </message>
-    <message>
         <source>The filter is invalid. %1</source>
         <translation>Der Filter ist ungültig. %1</translation>
     </message>
@@ -32368,16 +32338,24 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Wert kopieren</translation>
     </message>
     <message>
-        <source>Select a cell of a value first.</source>
-        <translation>Wählen Sie zuerst eine Zelle eines Werts.</translation>
-    </message>
-    <message>
         <source>Nothing was copied. This row has no such field.</source>
         <translation>Nichts wurde kopiert. Diese Zeile hat kein solches Feld.</translation>
     </message>
     <message>
         <source>Value copied</source>
         <translation>Wert kopiert</translation>
+    </message>
+    <message>
+        <source>Staging undone</source>
+        <translation>Vormerken rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>Select a value cell first.</source>
+        <translation>Wählen Sie zuerst eine Wertzelle.</translation>
+    </message>
+    <message>
+        <source>Select a value cell first. To rename a key, use the tree.</source>
+        <translation>Wählen Sie zuerst eine Wertzelle. Schlüssel benennen Sie im Baum um.</translation>
     </message>
 </context>
 <context>
@@ -32470,10 +32448,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::TablePanel</name>
     <message>
-        <source>Value of the row</source>
-        <translation>Wert der Zeile</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
     </message>
@@ -32545,10 +32519,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nichts wurde exportiert. %1</translation>
     </message>
     <message>
-        <source>No row matches.</source>
-        <translation>Keine Zeile passt.</translation>
-    </message>
-    <message>
         <source>%1 of %2 loaded.</source>
         <translation>%1 von %2 geladen.</translation>
     </message>
@@ -32567,6 +32537,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Go to Row</source>
         <translation>Zur Zeile</translation>
+    </message>
+    <message>
+        <source>Row value</source>
+        <translation>Zeilenwert</translation>
+    </message>
+    <message>
+        <source>No matching rows.</source>
+        <translation>Keine passenden Zeilen.</translation>
     </message>
 </context>
 <context>
@@ -32695,10 +32673,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Vorlage „%1“ wurde gelöscht.</translation>
     </message>
     <message>
-        <source>&amp;Name:</source>
-        <translation>&amp;Name:</translation>
-    </message>
-    <message>
         <source>Template %1</source>
         <translation>Vorlage %1</translation>
     </message>
@@ -32749,6 +32723,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>“%1” is saved with this connection.</source>
         <translation>„%1“ ist mit dieser Verbindung gespeichert.</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
     </message>
 </context>
 <context>
@@ -32909,10 +32887,6 @@ Nicht verfügbar: %2</translation>
         <translation>Jetzt gesetzt, läuft sie ohne Erneuerung in %1 ab, um %2.</translation>
     </message>
     <message>
-        <source>If set now, it expires in %1, on %2 at %3, unless renewed.</source>
-        <translation>Jetzt gesetzt, läuft sie ohne Erneuerung in %1 ab, am %2 um %3.</translation>
-    </message>
-    <message>
         <source>The maximum TTL is %1 seconds.</source>
         <translation>Die maximale TTL ist %1 Sekunden.</translation>
     </message>
@@ -33003,10 +32977,6 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie eine Revision von %1 bis %2 ein.</translation>
     </message>
     <message>
-        <source>Reading the history…</source>
-        <translation>Verlauf wird gelesen…</translation>
-    </message>
-    <message>
         <source>Revision</source>
         <translation>Revision</translation>
     </message>
@@ -33042,16 +33012,20 @@ Nicht verfügbar: %2</translation>
         <translation>Revision %1 gibt es noch nicht. Angezeigt wird %2, die neueste.</translation>
     </message>
     <message>
-        <source>All keys as they were at revision %1</source>
-        <translation>Alle Schlüssel, Stand Revision %1</translation>
-    </message>
-    <message>
-        <source>%1 as it was at revision %2</source>
-        <translation>%1, Stand Revision %2</translation>
-    </message>
-    <message>
         <source>“Now” is revision %1. Keys have changed since.</source>
         <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>Verlauf wird geladen…</translation>
+    </message>
+    <message>
+        <source>All keys at revision %1</source>
+        <translation>Alle Schlüssel bei Revision %1</translation>
+    </message>
+    <message>
+        <source>%1 at revision %2</source>
+        <translation>%1 bei Revision %2</translation>
     </message>
 </context>
 <context>
@@ -33059,10 +33033,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Charts and events over time</source>
         <translation>Diagramme und Ereignisse im Zeitverlauf</translation>
-    </message>
-    <message>
-        <source>Choose another chart</source>
-        <translation>Anderes Diagramm wählen</translation>
     </message>
     <message>
         <source>highest</source>
@@ -33126,6 +33096,10 @@ Nicht verfügbar: %2</translation>
         <source>logs only</source>
         <translation>nur Logs</translation>
     </message>
+    <message>
+        <source>Select chart</source>
+        <translation>Diagramm wählen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>
@@ -33158,28 +33132,8 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Bericht speichern…</translation>
     </message>
     <message>
-        <source>More actions for the timeline</source>
-        <translation>Weitere Aktionen für die Zeitleiste</translation>
-    </message>
-    <message>
         <source>recorded since %1</source>
         <translation>aufgezeichnet seit %1</translation>
-    </message>
-    <message>
-        <source>Reading the logs…</source>
-        <translation>Die Logs werden gelesen…</translation>
-    </message>
-    <message>
-        <source>Nothing has happened since %1.</source>
-        <translation>Seit %1 ist nichts geschehen.</translation>
-    </message>
-    <message>
-        <source>No log has been added</source>
-        <translation>Kein Log wurde hinzugefügt</translation>
-    </message>
-    <message>
-        <source>&amp;Keys Before This</source>
-        <translation>S&amp;chlüssel davor</translation>
     </message>
     <message>
         <source>Restore &amp;Namespace…</source>
@@ -33213,6 +33167,26 @@ Nicht verfügbar: %2</translation>
         <source>This event&apos;s log may be from another cluster.</source>
         <translation>Das Log dieses Ereignisses kann von einem anderen Cluster stammen.</translation>
     </message>
+    <message>
+        <source>Timeline actions</source>
+        <translation>Zeitleistenaktionen</translation>
+    </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>Logs werden gelesen…</translation>
+    </message>
+    <message>
+        <source>No events since %1.</source>
+        <translation>Keine Ereignisse seit %1.</translation>
+    </message>
+    <message>
+        <source>No logs added</source>
+        <translation>Keine Logs hinzugefügt</translation>
+    </message>
+    <message>
+        <source>&amp;Keys Before Event</source>
+        <translation>S&amp;chlüssel vor Ereignis</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -33241,16 +33215,8 @@ Nicht verfügbar: %2</translation>
         <translation>Entfernen</translation>
     </message>
     <message>
-        <source>No longer accept these certificates</source>
-        <translation>Diese Zertifikate nicht mehr akzeptieren</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>Ohne</translation>
-    </message>
-    <message>
-        <source>Same as the endpoint&apos;s host</source>
-        <translation>Wie der Host des Endpunkts</translation>
     </message>
     <message>
         <source>TLS settings only apply to https:// endpoints.</source>
@@ -33319,6 +33285,14 @@ Nicht verfügbar: %2</translation>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 legt seine Zertifikate in %2 ab, das Sie nicht lesen dürfen. Kopieren Sie den Ordner als root und wählen Sie in der Kopie %3 als CA-Zertifikat.</translation>
     </message>
+    <message>
+        <source>Remove accepted certificates</source>
+        <translation>Akzeptierte Zertifikate entfernen</translation>
+    </message>
+    <message>
+        <source>Same as endpoint host</source>
+        <translation>Wie Endpunkt-Host</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TouchedKeys</name>
@@ -33344,10 +33318,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>In limits.json, change refundDays to 60.</source>
         <translation>Ändern Sie in limits.json refundDays auf 60.</translation>
-    </message>
-    <message>
-        <source>Save it, then undo</source>
-        <translation>Speichern, dann rückgängig</translation>
     </message>
     <message>
         <source>Save an edit with %1, then click Undo in the status bar.</source>
@@ -33384,6 +33354,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Under Scenarios, choose Stop Leader.</source>
         <translation>Wählen Sie unter „Szenarien“ „Leader stoppen“.</translation>
+    </message>
+    <message>
+        <source>Save and undo</source>
+        <translation>Speichern und rückgängig</translation>
     </message>
 </context>
 <context>
@@ -33473,7 +33447,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Waiting for the cluster…</source>
-        <translation>Wartet auf den Cluster…</translation>
+        <translation>Warten auf den Cluster…</translation>
     </message>
     <message>
         <source>Run…</source>
@@ -33601,10 +33575,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gestoppte Member &amp;starten</translation>
     </message>
     <message>
-        <source>Filling the database…</source>
-        <translation>Die Datenbank wird gefüllt…</translation>
-    </message>
-    <message>
         <source>Old versions of %1 have filled the quota.</source>
         <translation>Alte Versionen von %1 haben die Quota gefüllt.</translation>
     </message>
@@ -33623,10 +33593,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Start the stopped members first.</source>
         <translation>Starten Sie zuerst die gestoppten Member.</translation>
-    </message>
-    <message>
-        <source>Looking for the leader…</source>
-        <translation>Der Leader wird gesucht…</translation>
     </message>
     <message>
         <source>All members are running.</source>
@@ -33772,6 +33738,14 @@ Nicht verfügbar: %2</translation>
         <source>The quota is already full.</source>
         <translation>Die Quota ist schon voll.</translation>
     </message>
+    <message>
+        <source>Filling database…</source>
+        <translation>Datenbank wird gefüllt…</translation>
+    </message>
+    <message>
+        <source>Finding leader…</source>
+        <translation>Leader wird gesucht…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -33806,10 +33780,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>user@host:port, or a name in ~/.ssh/config</source>
         <translation>user@host:port oder ein Name aus ~/.ssh/config</translation>
-    </message>
-    <message>
-        <source>Optional, separated by commas</source>
-        <translation>Optional, durch Kommas getrennt</translation>
     </message>
     <message>
         <source>T&amp;unnel:</source>
@@ -33928,6 +33898,10 @@ Nicht verfügbar: %2</translation>
         <source>Running kubectl…</source>
         <translation>kubectl läuft…</translation>
     </message>
+    <message>
+        <source>Optional, comma-separated</source>
+        <translation>Optional, kommagetrennt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TxnEditor</name>
@@ -33948,12 +33922,12 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Transaktion ist zu lang für das Formular.</translation>
     </message>
     <message>
-        <source>The form has no field for a part of this text.</source>
-        <translation>Für einen Teil dieses Texts hat das Formular kein Feld.</translation>
-    </message>
-    <message>
         <source>Only the transaction is taken from this command. It runs in this tab, whatever endpoints and user the command names.</source>
         <translation>Aus diesem Befehl wird nur die Transaktion übernommen. Sie läuft in diesem Tab, gleich welche Endpunkte und welchen Benutzer der Befehl nennt.</translation>
+    </message>
+    <message>
+        <source>Part of this text cannot be shown in the form.</source>
+        <translation>Ein Teil dieses Textes lässt sich im Formular nicht darstellen.</translation>
     </message>
 </context>
 <context>
@@ -34028,14 +34002,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>keep lease</source>
         <translation>Lease behalten</translation>
-    </message>
-    <message>
-        <source>Choose one, or type the ID of a lease</source>
-        <translation>Auswählen oder Lease-ID eingeben</translation>
-    </message>
-    <message>
-        <source>Remove this row</source>
-        <translation>Diese Zeile entfernen</translation>
     </message>
     <message>
         <source>value</source>
@@ -34113,6 +34079,14 @@ Nicht verfügbar: %2</translation>
         <source>The range end must sort after the first key.</source>
         <translation>Das Bereichsende muss nach dem ersten Schlüssel liegen.</translation>
     </message>
+    <message>
+        <source>Select a lease or enter its ID</source>
+        <translation>Lease auswählen oder ID eingeben</translation>
+    </message>
+    <message>
+        <source>Remove row</source>
+        <translation>Zeile entfernen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::UndoNote</name>
@@ -34166,10 +34140,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel von Sperren werden nicht wieder angelegt, weil kein Client sie freigeben würde.</translation>
     </message>
     <message>
-        <source>Checking what was written…</source>
-        <translation>Das Geschriebene wird geprüft…</translation>
-    </message>
-    <message>
         <source>This cannot be undone: the previous values are unknown.</source>
         <translation>Das lässt sich nicht rückgängig machen: Die vorherigen Werte sind unbekannt.</translation>
     </message>
@@ -34195,6 +34165,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel übersprungen, dessen vorheriger Wert unbekannt ist.</numerusform>
             <numerusform>%Ln Schlüssel übersprungen, deren vorherige Werte unbekannt sind.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Verifying writes…</source>
+        <translation>Schreibvorgänge werden geprüft…</translation>
     </message>
 </context>
 <context>
@@ -34291,10 +34265,6 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>Back</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
         <source>&amp;Group By</source>
         <translation>&amp;Gruppieren nach</translation>
     </message>
@@ -34310,10 +34280,6 @@ Nicht verfügbar: %2</translation>
         <translation>Defragmentieren…</translation>
     </message>
     <message>
-        <source>Revision to compact to</source>
-        <translation>Revision, bis zu der kompaktiert wird</translation>
-    </message>
-    <message>
         <source>to revision</source>
         <translation>bis Revision</translation>
     </message>
@@ -34326,8 +34292,12 @@ Nicht verfügbar: %2</translation>
         <translation>Stoppen Sie erst den Schreiber, sonst ist die DB in etwa %1 wieder voll.</translation>
     </message>
     <message>
-        <source>What another compaction frees is unknown.</source>
-        <translation>Was eine weitere Kompaktierung freigibt, ist nicht bekannt.</translation>
+        <source>Compaction revision</source>
+        <translation>Zielrevision der Kompaktierung</translation>
+    </message>
+    <message>
+        <source>The gain from another compaction is unknown.</source>
+        <translation>Der Gewinn einer weiteren Kompaktierung ist unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -34341,10 +34311,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ebene %1, etwa „%2“</translation>
     </message>
     <message>
-        <source>Field or metadata to group by</source>
-        <translation>Feld oder Metadaten zum Gruppieren</translation>
-    </message>
-    <message>
         <source>etcd does not record writers, and no object here has managedFields.</source>
         <translation>etcd sagt nicht, wer schreibt, und kein Objekt hier hat managedFields.</translation>
     </message>
@@ -34356,13 +34322,13 @@ Nicht verfügbar: %2</translation>
         <source>Type a field such as metadata.name, or key metadata such as @lease.</source>
         <translation>Geben Sie ein Feld wie metadata.name oder Metadaten wie @lease ein.</translation>
     </message>
+    <message>
+        <source>Group by field or metadata</source>
+        <translation>Nach Feld oder Metadaten gruppieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::UsageHead</name>
-    <message>
-        <source>More actions for Usage</source>
-        <translation>Weitere Aktionen für die Belegung</translation>
-    </message>
     <message>
         <source>Read at %1.</source>
         <translation>Gelesen: %1.</translation>
@@ -34426,6 +34392,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · outdated</source>
         <translation>%1 · veraltet</translation>
+    </message>
+    <message>
+        <source>Usage actions</source>
+        <translation>Belegungsaktionen</translation>
     </message>
 </context>
 <context>
@@ -34505,16 +34475,16 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::UsageTable</name>
     <message>
-        <source>Space and writes</source>
-        <translation>Platz und Schreibvorgänge</translation>
-    </message>
-    <message>
         <source>&amp;Sort By</source>
         <translation>&amp;Sortieren nach</translation>
     </message>
     <message>
         <source>&amp;Columns</source>
         <translation>S&amp;palten</translation>
+    </message>
+    <message>
+        <source>Size and write rate</source>
+        <translation>Größe und Schreibrate</translation>
     </message>
 </context>
 <context>
@@ -34545,10 +34515,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The database is being measured.</source>
         <translation>Die Datenbank wird gerade gemessen.</translation>
-    </message>
-    <message>
-        <source>This needs the role root. Sign in as a user who has it.</source>
-        <translation>Dazu ist die Rolle root nötig. Melden Sie sich als Benutzer mit dieser Rolle an.</translation>
     </message>
     <message>
         <source>Nothing is being read.</source>
@@ -34582,6 +34548,10 @@ Nicht verfügbar: %2</translation>
         <source>Retry</source>
         <translation>Erneut versuchen</translation>
     </message>
+    <message>
+        <source>This requires the root role. Sign in as a user who has it.</source>
+        <translation>Dafür ist die Rolle root nötig. Melden Sie sich mit einem Benutzer an, der sie hat.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::V2Actions</name>
@@ -34596,10 +34566,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Allow &amp;v2 Writes…</source>
         <translation>&amp;v2-Schreiben erlauben…</translation>
-    </message>
-    <message>
-        <source>v2 Quorum Reads</source>
-        <translation>v2-Quorum-Reads</translation>
     </message>
     <message>
         <source>Read v2 keys through the quorum in this tab?</source>
@@ -34645,16 +34611,16 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ValueBar</name>
     <message>
-        <source>More actions for the value</source>
-        <translation>Weitere Aktionen für den Wert</translation>
-    </message>
-    <message>
         <source>Shows the value in another format without changing it.</source>
         <translation>Zeigt den Wert in einem anderen Format, ohne ihn zu ändern.</translation>
     </message>
     <message>
         <source>Format: %1</source>
         <translation>Format: %1</translation>
+    </message>
+    <message>
+        <source>Value actions</source>
+        <translation>Wertaktionen</translation>
     </message>
 </context>
 <context>
@@ -34758,12 +34724,8 @@ Nicht verfügbar: %2</translation>
         <translation>In %1 gespeichert: %2.</translation>
     </message>
     <message>
-        <source>The value could not be saved to %1. %2</source>
-        <translation>Der Wert ließ sich nicht in %1 speichern. %2</translation>
-    </message>
-    <message>
         <source>Loading %1…</source>
-        <translation>Lädt %1…</translation>
+        <translation>%1 wird geladen…</translation>
     </message>
     <message>
         <source>Loading %1: %2 of %3</source>
@@ -34864,10 +34826,6 @@ Nicht verfügbar: %2</translation>
         <translation>Bei Byte %1 beginnt ein Sonderzeichen, daher lässt sich dieser Wert nicht als Text bearbeiten.</translation>
     </message>
     <message>
-        <source>The line endings of the pasted text were changed to match the value.</source>
-        <translation>Die Zeilenenden des eingefügten Texts wurden an den Wert angepasst.</translation>
-    </message>
-    <message>
         <source>This value is not UTF-8. It may be text in %1.</source>
         <translation>Kein UTF-8. Vielleicht Text in %1.</translation>
     </message>
@@ -34918,6 +34876,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Read-only: an edit here bypasses the Kubernetes API server.</source>
         <translation>Schreibgeschützt: Eine Änderung hier umgeht den Kubernetes-API-Server.</translation>
+    </message>
+    <message>
+        <source>Pasted line endings were converted to match the value.</source>
+        <translation>Eingefügte Zeilenenden wurden an den Wert angepasst.</translation>
     </message>
 </context>
 <context>
@@ -35370,14 +35332,6 @@ Nicht verfügbar: %2</translation>
         <translation>S&amp;uchen</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>Weitere Aktionen für die Liste</translation>
-    </message>
-    <message>
-        <source>More actions for the event</source>
-        <translation>Weitere Aktionen für das Ereignis</translation>
-    </message>
-    <message>
         <source>Open Recording</source>
         <translation>Aufzeichnung öffnen</translation>
     </message>
@@ -35455,6 +35409,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recording all watches in %1</source>
         <translation>Alle Watches werden in %1 aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>List actions</source>
+        <translation>Listenaktionen</translation>
+    </message>
+    <message>
+        <source>Event actions</source>
+        <translation>Ereignisaktionen</translation>
     </message>
 </context>
 <context>
@@ -35639,10 +35601,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::WriteQuestion</name>
     <message>
-        <source>Review</source>
-        <translation>Prüfen</translation>
-    </message>
-    <message>
         <source>Write Anyway</source>
         <translation>Trotzdem schreiben</translation>
     </message>
@@ -35665,14 +35623,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Write to %1?</source>
         <translation>In %1 schreiben?</translation>
-    </message>
-    <message>
-        <source>Click, or press Space. Enter does not confirm.</source>
-        <translation>Klicken Sie, oder drücken Sie die Leertaste. Die Eingabetaste bestätigt nicht.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>

@@ -878,10 +878,6 @@
         <translation>已撤销重命名：%1</translation>
     </message>
     <message>
-        <source>interrupted; checking what was written</source>
-        <translation>已中断；正在检查已写入的内容</translation>
-    </message>
-    <message>
         <source>no response</source>
         <translation>未收到响应</translation>
     </message>
@@ -952,6 +948,10 @@
         <translation>
             <numerusform>未收到响应：在集群恢复响应之前，%Ln 项变更的结果未知。再次应用是安全的。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>interrupted; verifying writes</source>
+        <translation>已中断；正在验证写入</translation>
     </message>
 </context>
 <context>
@@ -2901,11 +2901,6 @@ Try &apos;%1 --help&apos;.
         <translation>服务器重定向到了其他地址。</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <comment>what happened, the technical words for it</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>If the address belongs to the cluster, add it as an endpoint. For the v2 API you can also allow redirects.</source>
         <translation>如果该地址属于此集群，请将其添加为端点。使用 v2 API 时也可以允许重定向。</translation>
     </message>
@@ -3032,14 +3027,6 @@ Try &apos;%1 --help&apos;.
         <translation>监听事件被缓冲，通常是代理所致。nginx 请设置“proxy_buffering off;”。</translation>
     </message>
     <message>
-        <source>This needs the root role. (%1)</source>
-        <translation>需要 root 角色。（%1）</translation>
-    </message>
-    <message>
-        <source>The cluster rejected the request: %1</source>
-        <translation>集群拒绝了请求：%1</translation>
-    </message>
-    <message>
         <source>v2 writes and quorum reads are blocked, because a member&apos;s version is unknown. They would crash etcd 3.6.</source>
         <translation>某个成员的版本未知，因此已阻止 v2 写入和法定人数读取。它们会导致 etcd 3.6 崩溃。</translation>
     </message>
@@ -3095,6 +3082,23 @@ Try &apos;%1 --help&apos;.
         <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
         <translation>服务器证书没有使用者可选名称 (SAN)，而其通用名称不作数。</translation>
     </message>
+    <message>
+        <source>%1 Error: “%2”.</source>
+        <comment>a sentence, the technical words for it</comment>
+        <translation>%1错误：“%2”。</translation>
+    </message>
+    <message>
+        <source>%1 could not be written.</source>
+        <translation>无法写入 %1。</translation>
+    </message>
+    <message>
+        <source>This needs the root role.</source>
+        <translation>此操作需要 root 角色。</translation>
+    </message>
+    <message>
+        <source>The cluster rejected the request.</source>
+        <translation>集群拒绝了该请求。</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -3149,10 +3153,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 was defragmented</source>
         <translation>%1 已完成碎片整理</translation>
-    </message>
-    <message>
-        <source>it was at r %1</source>
-        <translation>此前位于 r %1</translation>
     </message>
     <message>
         <source>It was restored from a backup, or another cluster answers at this address. Revisions of earlier events no longer apply.</source>
@@ -3257,10 +3257,6 @@ Try &apos;%1 --help&apos;.
         <translation>多次压缩历史</translation>
     </message>
     <message>
-        <source>the last time at r %1</source>
-        <translation>最后一次在 r %1</translation>
-    </message>
-    <message>
         <source>Only the newest compactions are listed one by one.</source>
         <translation>只有最近的压缩会逐条列出。</translation>
     </message>
@@ -3271,10 +3267,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Compacted</source>
         <translation>已压缩历史</translation>
-    </message>
-    <message>
-        <source>history now starts at r %1</source>
-        <translation>历史现在从 r %1 开始</translation>
     </message>
     <message>
         <source>At least %1 leases ended together</source>
@@ -3329,10 +3321,6 @@ Try &apos;%1 --help&apos;.
         <translation>
             <numerusform>%1 次写入</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>next seen at r %1</source>
-        <translation>随后见到时为 r %1</translation>
     </message>
     <message>
         <source>%1 learned that %2 is the leader</source>
@@ -3543,6 +3531,22 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Correct the flag, the ETCD_ variable or the configuration file. etcd --help lists the flags of the installed version.</source>
         <translation>请更正参数、ETCD_ 变量或配置文件。etcd --help 会列出已安装版本的参数。</translation>
+    </message>
+    <message>
+        <source>it was at %1</source>
+        <translation>此前位于 %1</translation>
+    </message>
+    <message>
+        <source>next seen at %1</source>
+        <translation>之后见于 %1</translation>
+    </message>
+    <message>
+        <source>the last time at %1</source>
+        <translation>最近一次在 %1</translation>
+    </message>
+    <message>
+        <source>history now starts at %1</source>
+        <translation>历史现在始于 %1</translation>
     </message>
 </context>
 <context>
@@ -6658,10 +6662,6 @@ Lease %2, in decimal %3</source>
         <translation>创建于索引 %1</translation>
     </message>
     <message>
-        <source>Renewed at %1 by its holder&apos;s clock</source>
-        <translation>按持有者的时钟，续约于 %1</translation>
-    </message>
-    <message>
         <source>No leader.</source>
         <translation>没有 Leader。</translation>
     </message>
@@ -6700,22 +6700,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>This window&apos;s candidate is the leader.</source>
         <translation>本窗口的候选者是 Leader。</translation>
-    </message>
-    <message>
-        <source>This window is requesting the lock…</source>
-        <translation>本窗口正在请求锁…</translation>
-    </message>
-    <message>
-        <source>This window&apos;s candidate is joining…</source>
-        <translation>本窗口的候选者正在加入…</translation>
-    </message>
-    <message>
-        <source>This window is releasing the lock…</source>
-        <translation>本窗口正在释放锁…</translation>
-    </message>
-    <message>
-        <source>This window&apos;s candidate is resigning…</source>
-        <translation>本窗口的候选者正在卸任…</translation>
     </message>
     <message numerus="yes">
         <source>%1 Its lease has %Ln other key(s), which will expire after a release.</source>
@@ -6864,6 +6848,26 @@ Lease %2, in decimal %3</source>
     <message>
         <source>The candidate in “%1” was lost: it expired or was removed.</source>
         <translation>已失去“%1”的候选资格：它已过期或被移除。</translation>
+    </message>
+    <message>
+        <source>Renewed at %1 (holder&apos;s clock)</source>
+        <translation>续约于 %1（持有者时钟）</translation>
+    </message>
+    <message>
+        <source>Acquiring lock…</source>
+        <translation>正在获取锁…</translation>
+    </message>
+    <message>
+        <source>Joining election…</source>
+        <translation>正在参加选举…</translation>
+    </message>
+    <message>
+        <source>Releasing lock…</source>
+        <translation>正在释放锁…</translation>
+    </message>
+    <message>
+        <source>Resigning…</source>
+        <translation>正在卸任…</translation>
     </message>
 </context>
 <context>
@@ -7342,11 +7346,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>没有数据库</translation>
     </message>
     <message>
-        <source>%1 at r %2</source>
-        <comment>keys, a revision</comment>
-        <translation>%1，位于 r %2</translation>
-    </message>
-    <message>
         <source>The database may be damaged</source>
         <translation>数据库可能已损坏</translation>
     </message>
@@ -7501,6 +7500,11 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>This member has been used with the v2 API. Its v2 keys are not included: only a running member can show or export them.</source>
         <translation>此成员曾使用 v2 API。这里不包含它的 v2 键：只有运行中的成员才能显示或导出它们。</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>keys, a revision</comment>
+        <translation>%2 时的 %1</translation>
     </message>
 </context>
 <context>
@@ -8959,15 +8963,15 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>The connections file is damaged, and there is no backup. It was saved as %1.</source>
         <translation>连接文件已损坏，且没有备份。已另存为 %1。</translation>
     </message>
-    <message>
-        <source>The connections could not be loaded: %1</source>
-        <translation>无法加载连接：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n connection setting(s) could not be read and were reset to safe defaults.</source>
         <translation>
             <numerusform>%n 项连接设置无法读取，已重置为安全的默认值。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The connections could not be loaded.</source>
+        <translation>无法加载连接。</translation>
     </message>
 </context>
 <context>
@@ -9340,7 +9344,7 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
     <message>
         <source>Watch recording</source>
-        <translation>监听录制</translation>
+        <translation>监听录制文件</translation>
     </message>
     <message>
         <source>etcd log</source>
@@ -11202,10 +11206,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>未知</translation>
     </message>
     <message>
-        <source>up to r %1</source>
-        <translation>直到 r %1</translation>
-    </message>
-    <message>
         <source>%1, %2 s</source>
         <comment>a lease, its seconds</comment>
         <translation>%1，%2 秒</translation>
@@ -11291,6 +11291,11 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>A key may also have been deleted with its lease. That is found only if the WAL has the key&apos;s put.</source>
         <translation>键也可能随其租约一起被删除。只有 WAL 中有该键的写入时才能找到这种情况。</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <comment>a revision</comment>
+        <translation>直到 %1</translation>
     </message>
 </context>
 <context>
@@ -11701,26 +11706,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
             <numerusform>%Ln 个已编辑的键</numerusform>
         </translation>
     </message>
-    <message>
-        <source>just now</source>
-        <translation>刚刚</translation>
-    </message>
-    <message>
-        <source>%1 min ago</source>
-        <translation>%1 分钟前</translation>
-    </message>
-    <message>
-        <source>%1 h ago</source>
-        <translation>%1 小时前</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>昨天</translation>
-    </message>
-    <message>
-        <source>%1 days ago</source>
-        <translation>%1 天前</translation>
-    </message>
     <message numerus="yes">
         <source>%n need(s) attention</source>
         <comment>connections</comment>
@@ -11738,7 +11723,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Was healthy</source>
-        <translation>曾为健康</translation>
+        <translation>上次健康</translation>
     </message>
     <message>
         <source>Partly checked</source>
@@ -12680,10 +12665,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>请求删除</translation>
     </message>
     <message>
-        <source>Deletion of a range requested</source>
-        <translation>请求删除一个范围</translation>
-    </message>
-    <message>
         <source>Deleted</source>
         <translation>已删除</translation>
     </message>
@@ -12783,6 +12764,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>%1 cannot be read. Open it in a tab to see why.</source>
         <translation>无法读取 %1。在标签页中打开它可了解原因。</translation>
     </message>
+    <message>
+        <source>Range deletion requested</source>
+        <translation>已请求范围删除</translation>
+    </message>
 </context>
 <context>
     <name>TabCapture</name>
@@ -12851,10 +12836,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1（etcd 0.4 的端口，用于 v2 API）</translation>
     </message>
     <message>
-        <source>Server Certificate</source>
-        <translation>服务器证书</translation>
-    </message>
-    <message>
         <source>Valid for: %1</source>
         <translation>适用于：%1</translation>
     </message>
@@ -12890,6 +12871,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>&amp;Do Not Accept</source>
         <translation>不接受(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -12949,6 +12934,29 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>It exceeds the limit of %1.</source>
         <translation>已超过 %1 的上限。</translation>
+    </message>
+</context>
+<context>
+    <name>TimeText</name>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>%1 分钟前</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>%1 小时前</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>昨天</translation>
+    </message>
+    <message>
+        <source>%1 days ago</source>
+        <translation>%1 天前</translation>
     </message>
 </context>
 <context>
@@ -13019,10 +13027,6 @@ The certificate claims, without proof: %3</source>
         <source>%1, matches the certificate</source>
         <comment>a key</comment>
         <translation>%1，与证书匹配</translation>
-    </message>
-    <message>
-        <source>A certificate without a name</source>
-        <translation>无名称的证书</translation>
     </message>
     <message>
         <source>itself</source>
@@ -13143,6 +13147,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 has a key or signature that is too weak.</source>
         <translation>%1 的密钥或签名强度太弱。</translation>
+    </message>
+    <message>
+        <source>Unnamed certificate</source>
+        <translation>未命名的证书</translation>
     </message>
 </context>
 <context>
@@ -13660,11 +13668,6 @@ The certificate claims, without proof: %3</source>
         <translation>%1（经由 %2）</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <comment>what happened, the technical words for it</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>If this happens again, check the pod and its node.</source>
         <translation>如果再次发生，请检查 Pod 及其所在节点。</translation>
     </message>
@@ -13974,10 +13977,6 @@ The certificate claims, without proof: %3</source>
         <translation>有一个词以弯引号或长破折号开头。请改为输入 &quot; 或 --。如果该符号是键或值的一部分，请用直引号把它们括起来。</translation>
     </message>
     <message>
-        <source>Never, because nothing is compared</source>
-        <translation>从不执行，因为没有比较条件</translation>
-    </message>
-    <message>
         <source>%1 of at most %2 operations, %3 of at most %4.</source>
         <translation>%1 个操作（最多 %2 个），%3（最多 %4）。</translation>
     </message>
@@ -14016,6 +14015,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>A shell would expand $ or ` in this command. Replace them with their values.</source>
         <translation>Shell 会替换此命令中的 $ 或 `。请在相应位置填入实际的值。</translation>
+    </message>
+    <message>
+        <source>Never (no comparisons)</source>
+        <translation>从不（无比较条件）</translation>
     </message>
 </context>
 <context>
@@ -14183,10 +14186,6 @@ The certificate claims, without proof: %3</source>
         <source>Now: %1 writes, %2 deletes and %3 per second</source>
         <translation>现在：每秒 %1 次写入、%2 次删除、%3</translation>
     </message>
-    <message>
-        <source>Last hour, as far as watched: %1 writes, %2 deletes and %3 per second</source>
-        <translation>最近一小时（已观察的部分）：每秒 %1 次写入、%2 次删除、%3</translation>
-    </message>
     <message numerus="yes">
         <source>Up to %Ln more write(s) may not be counted.</source>
         <translation>
@@ -14196,10 +14195,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Now: unknown, because the keys are not live</source>
         <translation>当前：未知，因为键不是实时的</translation>
-    </message>
-    <message>
-        <source>Current values of the keys</source>
-        <translation>键当前的值</translation>
     </message>
     <message>
         <source>Previous values of existing keys</source>
@@ -14256,6 +14251,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>Current key values</source>
+        <translation>键的当前值</translation>
+    </message>
+    <message>
+        <source>Last hour (as observed): %1 writes, %2 deletes and %3 per second</source>
+        <translation>最近一小时（观测值）：每秒 %1 次写入、%2 次删除、%3</translation>
     </message>
 </context>
 <context>
@@ -16046,10 +16049,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Checking the keys… %1 of %2</source>
-        <translation>正在检查键… %1 / %2</translation>
-    </message>
-    <message>
         <source>Writing… %1 of %2</source>
         <translation>正在写入… %1 / %2</translation>
     </message>
@@ -16074,10 +16073,6 @@ Not available: %2</source>
     <message>
         <source>Unstage Conflicts</source>
         <translation>取消暂存冲突项</translation>
-    </message>
-    <message>
-        <source>Checking the values…</source>
-        <translation>正在检查值…</translation>
     </message>
     <message>
         <source>Apply Anyway</source>
@@ -16123,6 +16118,14 @@ Not available: %2</source>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first batch, and again as they are written.</source>
         <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在第一批之前检查，写入时再检查一次。</translation>
     </message>
+    <message>
+        <source>Checking values…</source>
+        <translation>正在检查值…</translation>
+    </message>
+    <message>
+        <source>Checking keys… %1 of %2</source>
+        <translation>正在检查键… %1 / %2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AuthenticationGroup</name>
@@ -16145,14 +16148,6 @@ Not available: %2</source>
     <message>
         <source>In the keychain</source>
         <translation>存入密钥环</translation>
-    </message>
-    <message>
-        <source>In memory until you quit</source>
-        <translation>存于内存，退出即清除</translation>
-    </message>
-    <message>
-        <source>Do not save, always ask</source>
-        <translation>不保存，每次询问</translation>
     </message>
     <message>
         <source>&amp;User:</source>
@@ -16234,6 +16229,14 @@ Not available: %2</source>
         <source>Also applies to the key passphrase, proxy password and SSH login. They are never written to a file.</source>
         <translation>也适用于私钥口令、代理密码和 SSH 登录。它们绝不会写入文件。</translation>
     </message>
+    <message>
+        <source>In memory only</source>
+        <translation>仅存于内存</translation>
+    </message>
+    <message>
+        <source>Never (always ask)</source>
+        <translation>从不（每次询问）</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BackToResults</name>
@@ -16312,10 +16315,6 @@ Not available: %2</source>
         <translation>撤销</translation>
     </message>
     <message>
-        <source>Keys done</source>
-        <translation>已处理的键</translation>
-    </message>
-    <message>
         <source>Skipped keys</source>
         <translation>跳过的键</translation>
     </message>
@@ -16347,6 +16346,10 @@ Not available: %2</source>
     <message>
         <source>… and %1 more</source>
         <translation>…及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
     </message>
 </context>
 <context>
@@ -16387,10 +16390,6 @@ Not available: %2</source>
         <translation>找到的证书</translation>
     </message>
     <message>
-        <source>Drop the files, or their folder, here</source>
-        <translation>将文件或其文件夹拖到此处</translation>
-    </message>
-    <message>
         <source>Client c&amp;ertificate</source>
         <translation>客户端证书(&amp;E)</translation>
     </message>
@@ -16411,25 +16410,9 @@ Not available: %2</source>
         <translation>已保存，或在需要时询问</translation>
     </message>
     <message>
-        <source>Choose the one to use</source>
-        <translation>请选择要使用的证书</translation>
-    </message>
-    <message>
-        <source>Folder with Certificates</source>
-        <translation>证书所在文件夹</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>正在读取文件…</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a file, its certificate</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>These are more than %1 files. Choose the folder that has the certificates.</source>
-        <translation>文件超过 %1 个。请选择存放证书的文件夹。</translation>
     </message>
     <message>
         <source>No CA certificate or client certificate was found in these files.</source>
@@ -16446,6 +16429,26 @@ Not available: %2</source>
     <message>
         <source>Passp&amp;hrase:</source>
         <translation>口令(&amp;H)：</translation>
+    </message>
+    <message>
+        <source>Drop files or a folder here</source>
+        <translation>将文件或文件夹拖到此处</translation>
+    </message>
+    <message>
+        <source>Select a certificate</source>
+        <translation>选择证书</translation>
+    </message>
+    <message>
+        <source>Certificate Folder</source>
+        <translation>证书文件夹</translation>
+    </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>Too many files (over %1). Choose the certificate folder.</source>
+        <translation>文件过多（超过 %1 个）。请选择证书文件夹。</translation>
     </message>
 </context>
 <context>
@@ -16518,10 +16521,6 @@ Not available: %2</source>
         <translation>比较并交换(&amp;M)…</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>更多列表操作</translation>
-    </message>
-    <message>
         <source>The changes are being applied.</source>
         <translation>正在应用变更。</translation>
     </message>
@@ -16568,16 +16567,24 @@ Not available: %2</source>
         <translation>请在变更历史中选择一项。</translation>
     </message>
     <message>
-        <source>Clear the change history and its previous values from this computer? These changes can no longer be undone.</source>
-        <translation>从本机清除变更历史及其中的旧值？清除后，这些变更将无法撤销。</translation>
-    </message>
-    <message>
         <source>Clear History</source>
         <translation>清除历史</translation>
     </message>
     <message>
         <source>Undo stages the opposite change, for you to review and apply.</source>
         <translation>撤销会暂存相反的变更，供你检查并应用。</translation>
+    </message>
+    <message>
+        <source>List actions</source>
+        <translation>列表操作</translation>
+    </message>
+    <message>
+        <source>Clear the change history?</source>
+        <translation>清除变更历史？</translation>
+    </message>
+    <message>
+        <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <translation>其中的旧值将从本机删除。清除后，这些变更将无法撤销。</translation>
     </message>
 </context>
 <context>
@@ -16746,10 +16753,6 @@ Not available: %2</source>
         <translation>最近 6 小时</translation>
     </message>
     <message>
-        <source>More actions for the cluster</source>
-        <translation>更多集群操作</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
@@ -16805,6 +16808,10 @@ Not available: %2</source>
     <message>
         <source>All Charts</source>
         <translation>全部图表</translation>
+    </message>
+    <message>
+        <source>Cluster actions</source>
+        <translation>集群操作</translation>
     </message>
 </context>
 <context>
@@ -16967,10 +16974,6 @@ Not available: %2</source>
         <translation>已导出到 %1</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>Nothing was changed. %1</source>
         <translation>未做任何更改。%1</translation>
     </message>
@@ -16979,24 +16982,12 @@ Not available: %2</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Copied the commands</source>
-        <translation>已复制命令</translation>
-    </message>
-    <message>
         <source>This store is not a cluster.</source>
         <translation>此存储不是集群。</translation>
     </message>
     <message>
         <source>&amp;Find Differing Keys…</source>
         <translation>查找不同的键(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>Copied the link</source>
-        <translation>已复制链接</translation>
     </message>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
@@ -17075,12 +17066,20 @@ Not available: %2</source>
         <translation>成员已变更</translation>
     </message>
     <message>
-        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first. (%1)</source>
-        <translation>集群在保护法定人数：投票成员须先保持连接五秒。（%1）</translation>
-    </message>
-    <message>
         <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
         <translation>结果未知：成员列表中看不到此变更，但它可能已经生效，也可能稍后生效。%1</translation>
+    </message>
+    <message>
+        <source>Commands copied</source>
+        <translation>已复制命令</translation>
+    </message>
+    <message>
+        <source>Link copied</source>
+        <translation>已复制链接</translation>
+    </message>
+    <message>
+        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
+        <translation>为保护法定人数，etcd 要求投票成员先保持连接五秒。</translation>
     </message>
 </context>
 <context>
@@ -17126,10 +17125,6 @@ Not available: %2</source>
     <message>
         <source>Command Palette</source>
         <translation>命令面板</translation>
-    </message>
-    <message>
-        <source>Search for a command, key or connection</source>
-        <translation>搜索命令、键或连接</translation>
     </message>
     <message>
         <source>Commands</source>
@@ -17374,6 +17369,30 @@ Not available: %2</source>
         <source>Select the Largest</source>
         <translation>选中最大项</translation>
     </message>
+    <message>
+        <source>What to Do</source>
+        <translation>如何处理</translation>
+    </message>
+    <message>
+        <source>Recognize Apps in This Connection</source>
+        <translation>识别此连接中的应用</translation>
+    </message>
+    <message>
+        <source>Recognize the App in This Folder</source>
+        <translation>识别此文件夹中的应用</translation>
+    </message>
+    <message>
+        <source>Commands to Replace This Member</source>
+        <translation>替换此成员的命令</translation>
+    </message>
+    <message>
+        <source>Keys Before This</source>
+        <translation>此前的键</translation>
+    </message>
+    <message>
+        <source>Search commands, keys and connections</source>
+        <translation>搜索命令、键和连接</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -17529,14 +17548,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::CompletionPopup</name>
     <message>
-        <source>the key&apos;s name</source>
-        <translation>键名</translation>
-    </message>
-    <message>
-        <source>size of the value, such as 1 MiB</source>
-        <translation>值的大小，例如 1 MiB</translation>
-    </message>
-    <message>
         <source>writes since the key was created</source>
         <translation>键创建以来的写入次数</translation>
     </message>
@@ -17572,18 +17583,6 @@ Not available: %2</source>
         <translation>按 Tab 补全 %1</translation>
     </message>
     <message>
-        <source>kind of a Kubernetes object, such as Pod</source>
-        <translation>Kubernetes 对象的类型，如 Pod</translation>
-    </message>
-    <message>
-        <source>name of a Kubernetes object</source>
-        <translation>Kubernetes 对象的名称</translation>
-    </message>
-    <message>
-        <source>namespace of a Kubernetes object</source>
-        <translation>Kubernetes 对象的命名空间</translation>
-    </message>
-    <message>
         <source>last writer of a Kubernetes object</source>
         <translation>Kubernetes 对象的最后写入者</translation>
     </message>
@@ -17610,6 +17609,26 @@ Not available: %2</source>
     <message>
         <source>Query Syntax</source>
         <translation>查询语法</translation>
+    </message>
+    <message>
+        <source>key name</source>
+        <translation>键名</translation>
+    </message>
+    <message>
+        <source>value size, such as 1 MiB</source>
+        <translation>值大小，如 1 MiB</translation>
+    </message>
+    <message>
+        <source>Kubernetes kind, such as Pod</source>
+        <translation>Kubernetes 类型，如 Pod</translation>
+    </message>
+    <message>
+        <source>Kubernetes object name</source>
+        <translation>Kubernetes 对象名称</translation>
+    </message>
+    <message>
+        <source>Kubernetes namespace</source>
+        <translation>Kubernetes 命名空间</translation>
     </message>
 </context>
 <context>
@@ -17832,10 +17851,6 @@ Not available: %2</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
     <message>
-        <source>Changes are saved when they work.</source>
-        <translation>连接成功后保存更改。</translation>
-    </message>
-    <message>
         <source>A&amp;ll Settings…</source>
         <translation>全部设置(&amp;L)…</translation>
     </message>
@@ -17874,6 +17889,10 @@ Not available: %2</source>
     <message>
         <source>C&amp;onnect</source>
         <translation>连接(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Changes are saved once connected.</source>
+        <translation>连接成功后保存更改。</translation>
     </message>
 </context>
 <context>
@@ -17945,10 +17964,6 @@ Not available: %2</source>
     <message>
         <source>The password could not be saved in the Credential Manager. It is kept in memory until you quit.</source>
         <translation>无法将密码存入凭据管理器，将在内存中保留到退出。</translation>
-    </message>
-    <message>
-        <source>Read Files with sudo</source>
-        <translation>用 sudo 读取文件</translation>
     </message>
     <message>
         <source>&amp;Use sudo</source>
@@ -18074,10 +18089,6 @@ Not available: %2</source>
         <translation>删除所有选中项？</translation>
     </message>
     <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
         <source>The clusters are not changed. You can undo this until you delete something else or quit.</source>
         <translation>集群不受影响。在删除其他内容或退出之前可以撤销。</translation>
     </message>
@@ -18112,10 +18123,6 @@ Not available: %2</source>
     <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>%1 could not be saved: %2</source>
-        <translation>无法保存 %1：%2</translation>
     </message>
     <message>
         <source>Saved to %1 without passwords.</source>
@@ -18158,12 +18165,8 @@ Not available: %2</source>
         <translation>请先保存或放弃未保存的工作。</translation>
     </message>
     <message>
-        <source>Discard Unsaved Work</source>
-        <translation>放弃未保存的工作</translation>
-    </message>
-    <message>
         <source>Discard the unsaved work for %1?</source>
-        <translation>要放弃 %1 的未保存工作吗？</translation>
+        <translation>要丢弃 %1 未保存的更改吗？</translation>
     </message>
     <message>
         <source>The cluster is not changed. This cannot be undone.</source>
@@ -18202,12 +18205,12 @@ Not available: %2</source>
         <translation>已有导出的连接？</translation>
     </message>
     <message>
-        <source>Not in the list</source>
-        <translation>不在列表中</translation>
-    </message>
-    <message>
         <source>To connect to a new address, type it and press Enter.</source>
         <translation>要连接新地址，请输入地址并按 Enter。</translation>
+    </message>
+    <message>
+        <source>No matching connections</source>
+        <translation>没有匹配的连接</translation>
     </message>
 </context>
 <context>
@@ -18362,10 +18365,6 @@ Not available: %2</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Reading the file…</source>
-        <translation>正在读取文件…</translation>
-    </message>
-    <message>
         <source>Read as %1</source>
         <translation>按 %1 读取</translation>
     </message>
@@ -18380,14 +18379,6 @@ Not available: %2</source>
     <message>
         <source>No key matches the query.</source>
         <translation>没有与查询匹配的键。</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot…</source>
-        <translation>打开快照…</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot</source>
-        <translation>打开快照</translation>
     </message>
     <message>
         <source>Nothing to copy</source>
@@ -18496,10 +18487,6 @@ Not available: %2</source>
         <translation>查询应用于此集群，匹配的键将取快照中的值。</translation>
     </message>
     <message>
-        <source>Query the Snapshot</source>
-        <translation>查询快照</translation>
-    </message>
-    <message>
         <source>The query is applied to the snapshot, so it also finds keys deleted since.</source>
         <translation>查询应用于快照，因此也会找到此后已删除的键。</translation>
     </message>
@@ -18518,6 +18505,22 @@ Not available: %2</source>
     <message>
         <source>Last One Wins</source>
         <translation>以最后的值为准</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>打开快照…</translation>
+    </message>
+    <message>
+        <source>Open Snapshot</source>
+        <translation>打开快照</translation>
+    </message>
+    <message>
+        <source>Query Snapshot</source>
+        <translation>查询快照</translation>
+    </message>
+    <message>
+        <source>Reading file…</source>
+        <translation>正在读取文件…</translation>
     </message>
 </context>
 <context>
@@ -18711,10 +18714,6 @@ Not available: %2</source>
         <translation>键将分批删除。其他客户端可能会看到部分结果。</translation>
     </message>
     <message>
-        <source>Understood as: %1.</source>
-        <translation>理解为：%1。</translation>
-    </message>
-    <message>
         <source>The copy is finished. Delete the originals to complete the move. Keys that were not copied, or have changed since, are kept.</source>
         <translation>复制已完成。删除原键即可完成移动。未复制或之后已更改的键会保留。</translation>
     </message>
@@ -18751,6 +18750,10 @@ Not available: %2</source>
         <source>Delete Anyway</source>
         <translation>仍然删除</translation>
     </message>
+    <message>
+        <source>Interpreted as: %1.</source>
+        <translation>解析为：%1。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffList</name>
@@ -18759,24 +18762,12 @@ Not available: %2</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Keys that differ</source>
-        <translation>有差异的键</translation>
-    </message>
-    <message>
-        <source>Members whose values are shown</source>
-        <translation>显示其值的成员</translation>
-    </message>
-    <message>
         <source>Differs in: %1</source>
         <translation>差异：%1</translation>
     </message>
     <message>
         <source>− %1, + %2</source>
         <translation>− %1，+ %2</translation>
-    </message>
-    <message>
-        <source>Reading the values…</source>
-        <translation>正在读取值…</translation>
     </message>
     <message>
         <source>The values could not be read</source>
@@ -18793,6 +18784,18 @@ Not available: %2</source>
     <message>
         <source>Outlier</source>
         <translation>与多数不同者</translation>
+    </message>
+    <message>
+        <source>Differing keys</source>
+        <translation>不一致的键</translation>
+    </message>
+    <message>
+        <source>Compared members</source>
+        <translation>比较的成员</translation>
+    </message>
+    <message>
+        <source>Loading values…</source>
+        <translation>正在加载值…</translation>
     </message>
 </context>
 <context>
@@ -18827,14 +18830,6 @@ Not available: %2</source>
         <translation>停止</translation>
     </message>
     <message>
-        <source>Comparing the members…</source>
-        <translation>正在比较成员…</translation>
-    </message>
-    <message>
-        <source>Keys in which the members differ will be listed here.</source>
-        <translation>成员之间不同的键将列在此处。</translation>
-    </message>
-    <message>
         <source>Compared %1 so far. Differences: %2</source>
         <comment>37,412 keys</comment>
         <translation>目前已比较 %1。差异：%2</translation>
@@ -18856,20 +18851,12 @@ Not available: %2</source>
         <translation>查找不同的键：%1</translation>
     </message>
     <message>
-        <source>Copied the list</source>
-        <translation>已复制列表</translation>
-    </message>
-    <message>
         <source>Export List</source>
         <translation>导出列表</translation>
     </message>
     <message>
         <source>Exported to %1</source>
         <translation>已导出到 %1</translation>
-    </message>
-    <message>
-        <source>%1 could not be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
     </message>
     <message>
         <source>It lists the keys whose value, revisions, version or lease differ between voting members. It is read-only, but adds load.</source>
@@ -18886,6 +18873,18 @@ Not available: %2</source>
     <message>
         <source>Compare Latest Revisions</source>
         <translation>比较最新修订版本</translation>
+    </message>
+    <message>
+        <source>Comparing members…</source>
+        <translation>正在比较成员…</translation>
+    </message>
+    <message>
+        <source>Differing keys appear here.</source>
+        <translation>不一致的键将显示在此处。</translation>
+    </message>
+    <message>
+        <source>List copied</source>
+        <translation>已复制列表</translation>
     </message>
 </context>
 <context>
@@ -19136,10 +19135,6 @@ Not available: %2</source>
         <translation>降级</translation>
     </message>
     <message>
-        <source>Asking the cluster…</source>
-        <translation>正在查询集群…</translation>
-    </message>
-    <message>
         <source>A downgrade to %1 is possible</source>
         <translation>可以降级到 %1</translation>
     </message>
@@ -19182,6 +19177,10 @@ Not available: %2</source>
     <message>
         <source>The cluster version is still the older one. It updates a few seconds after all members run the newer version.</source>
         <translation>集群仍以较旧的版本工作。所有成员都运行较新版本几秒后，它会自动升上去。</translation>
+    </message>
+    <message>
+        <source>Loading status…</source>
+        <translation>正在加载状态…</translation>
     </message>
 </context>
 <context>
@@ -19286,7 +19285,7 @@ Not available: %2</source>
         <translation>你输入的“%1”已保留。</translation>
     </message>
     <message>
-        <source>Checking the values…</source>
+        <source>Checking values…</source>
         <translation>正在检查值…</translation>
     </message>
 </context>
@@ -19313,10 +19312,6 @@ Not available: %2</source>
         <translation>其中的密钥保留在内存中，直到标签页关闭。</translation>
     </message>
     <message>
-        <source>Choose an EncryptionConfiguration</source>
-        <translation>选择 EncryptionConfiguration</translation>
-    </message>
-    <message>
         <source>&amp;Reload File</source>
         <translation>重新加载文件(&amp;R)</translation>
     </message>
@@ -19327,6 +19322,10 @@ Not available: %2</source>
     <message>
         <source>The file passed to kube-apiserver as --encryption-provider-config</source>
         <translation>通过 --encryption-provider-config 传给 kube-apiserver 的文件</translation>
+    </message>
+    <message>
+        <source>Open EncryptionConfiguration</source>
+        <translation>打开 EncryptionConfiguration</translation>
     </message>
 </context>
 <context>
@@ -19432,10 +19431,6 @@ Not available: %2</source>
         <translation>从不</translation>
     </message>
     <message>
-        <source>To any host, without the password</source>
-        <translation>任意主机，但不带密码</translation>
-    </message>
-    <message>
         <source>SRV &amp;domain:</source>
         <translation>SRV 域名(&amp;D)：</translation>
     </message>
@@ -19487,10 +19482,6 @@ Not available: %2</source>
         <translation>地址</translation>
     </message>
     <message>
-        <source>Only to this connection&apos;s addresses</source>
-        <translation>仅限此连接的地址</translation>
-    </message>
-    <message>
         <source>DNS and API</source>
         <translation>DNS 和 API</translation>
     </message>
@@ -19522,6 +19513,14 @@ Not available: %2</source>
         <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
         <translation>每行一个（Shift+Enter）：主机、主机:端口或 URL。默认端口为 2379。任何 TLS 设置都意味着 https://。</translation>
     </message>
+    <message>
+        <source>Configured endpoints only</source>
+        <translation>仅限已配置的端点</translation>
+    </message>
+    <message>
+        <source>Any host, without password</source>
+        <translation>任意主机，不带密码</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EnvironmentBadge</name>
@@ -19549,18 +19548,6 @@ Not available: %2</source>
         <translation>来源</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Find a key or a member</source>
-        <translation>查找键或成员</translation>
-    </message>
-    <message>
-        <source>Events name folders and members, and seldom single keys.</source>
-        <translation>事件提到的是文件夹和成员，很少提到单个键。</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
@@ -19573,10 +19560,6 @@ Not available: %2</source>
         <translation>%1 个事件</translation>
     </message>
     <message>
-        <source>Shows the keys as they were at this revision</source>
-        <translation>显示键在此修订版本时的状态</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation> · </translation>
     </message>
@@ -19587,6 +19570,22 @@ Not available: %2</source>
     <message>
         <source>%1 · older events dropped: %2</source>
         <translation>%1 · 未保留的较早事件：%2</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Filter by key or member</source>
+        <translation>按键或成员筛选</translation>
+    </message>
+    <message>
+        <source>Events list folders and members, rarely single keys.</source>
+        <translation>事件通常列出文件夹和成员，很少列出单个键。</translation>
+    </message>
+    <message>
+        <source>Shows the keys at this revision</source>
+        <translation>显示此修订版本的键</translation>
     </message>
 </context>
 <context>
@@ -19631,16 +19630,8 @@ Not available: %2</source>
         <translation>遗漏</translation>
     </message>
     <message>
-        <source>The cluster&apos;s data was replaced</source>
-        <translation>集群数据已被替换</translation>
-    </message>
-    <message>
         <source>Changes %1 to %2 are missing</source>
         <translation>缺少 %1 到 %2 的变更</translation>
-    </message>
-    <message>
-        <source>Events before this were not recorded</source>
-        <translation>此前的事件未录制</translation>
     </message>
     <message>
         <source>had lease %1</source>
@@ -19690,16 +19681,20 @@ Not available: %2</source>
         <source>earlier</source>
         <translation>更早</translation>
     </message>
+    <message>
+        <source>Cluster data replaced</source>
+        <translation>集群数据已替换</translation>
+    </message>
+    <message>
+        <source>Earlier events not recorded</source>
+        <translation>更早的事件未录制</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventPanel</name>
     <message>
         <source>Follow</source>
         <translation>跟随</translation>
-    </message>
-    <message>
-        <source>Keeps the newest event in view</source>
-        <translation>始终显示最新的事件</translation>
     </message>
     <message>
         <source>Events</source>
@@ -19773,6 +19768,10 @@ Not available: %2</source>
             <numerusform>已复制 %Ln 个事件</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Scrolls to new events</source>
+        <translation>自动滚动到新事件</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -19825,8 +19824,8 @@ Not available: %2</source>
         <translation>打开文件夹</translation>
     </message>
     <message>
-        <source>Open exact key</source>
-        <translation>直接打开键</translation>
+        <source>Go to key</source>
+        <translation>转到键</translation>
     </message>
 </context>
 <context>
@@ -19844,16 +19843,8 @@ Not available: %2</source>
         <translation>刷新 TTL</translation>
     </message>
     <message>
-        <source>Removes the TTL, so it no longer expires</source>
-        <translation>移除 TTL，使其不再过期</translation>
-    </message>
-    <message>
         <source>Restarts the TTL without notifying watchers</source>
         <translation>重新开始 TTL 计时，不通知监听方</translation>
-    </message>
-    <message>
-        <source>At %1 by this computer&apos;s clock</source>
-        <translation>按本机时钟为 %1</translation>
     </message>
     <message>
         <source>It is being saved.</source>
@@ -19866,10 +19857,6 @@ Not available: %2</source>
     <message>
         <source>Keep alive while open</source>
         <translation>打开期间保活</translation>
-    </message>
-    <message>
-        <source>Stages the TTL change instead of writing it</source>
-        <translation>暂存对 TTL 的更改，而不是写入</translation>
     </message>
     <message>
         <source>Refreshes after each third of the TTL until you open another key</source>
@@ -19895,20 +19882,24 @@ Not available: %2</source>
         <source>no TTL</source>
         <translation>无 TTL</translation>
     </message>
+    <message>
+        <source>Removes the expiry</source>
+        <translation>取消过期</translation>
+    </message>
+    <message>
+        <source>Stages the TTL change</source>
+        <translation>暂存 TTL 变更</translation>
+    </message>
+    <message>
+        <source>At %1 (local clock)</source>
+        <translation>%1（本机时间）</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
     <message>
         <source>JSON Lines</source>
         <translation>JSON Lines</translation>
-    </message>
-    <message>
-        <source>YAML of decoded values</source>
-        <translation>YAML（解码后的值）</translation>
-    </message>
-    <message>
-        <source>CSV of decoded values</source>
-        <translation>CSV（解码后的值）</translation>
     </message>
     <message>
         <source>etcdctl script</source>
@@ -19963,16 +19954,8 @@ Not available: %2</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>First keys</source>
-        <translation>开头的键</translation>
-    </message>
-    <message>
         <source>Count Again</source>
         <translation>重新计数</translation>
-    </message>
-    <message>
-        <source>Counting the keys…</source>
-        <translation>正在统计键…</translation>
     </message>
     <message>
         <source>Stop Counting</source>
@@ -19995,20 +19978,12 @@ Not available: %2</source>
         <translation>每个键一行，包含其精确字节和 TTL。导入时两者都会恢复。</translation>
     </message>
     <message>
-        <source>Folder of files</source>
-        <translation>文件夹（每键一个文件）</translation>
-    </message>
-    <message>
         <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
         <translation>每个键一个文件，字节完全一致，例如可用于 git。名称不含前缀。不保留租约和 TTL。</translation>
     </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>First files</source>
-        <translation>前几个文件</translation>
     </message>
     <message>
         <source>Only you can read the files that are written.</source>
@@ -20086,6 +20061,30 @@ Not available: %2</source>
         <source>The folder does not record this, so do not delete keys because their files are missing.</source>
         <translation>文件夹无法记录这一点。请勿因为其中没有对应文件而删除键。</translation>
     </message>
+    <message>
+        <source>Folder (one file per key)</source>
+        <translation>文件夹（每键一个文件）</translation>
+    </message>
+    <message>
+        <source>YAML (decoded values)</source>
+        <translation>YAML（解码后的值）</translation>
+    </message>
+    <message>
+        <source>CSV (decoded values)</source>
+        <translation>CSV（解码后的值）</translation>
+    </message>
+    <message>
+        <source>Key preview</source>
+        <translation>键预览</translation>
+    </message>
+    <message>
+        <source>Counting keys…</source>
+        <translation>正在统计键…</translation>
+    </message>
+    <message>
+        <source>File preview</source>
+        <translation>文件预览</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExternalEditor</name>
@@ -20104,14 +20103,6 @@ Not available: %2</source>
     <message>
         <source>Write %1 from the production cluster %2 to a temporary file?</source>
         <translation>要将生产集群 %2 中的 %1 写入临时文件吗？</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>The temporary file could not be written: %1</source>
-        <translation>无法写入临时文件：%1</translation>
     </message>
     <message>
         <source>No text editor was found. Enter its command in Settings.</source>
@@ -20177,6 +20168,10 @@ Not available: %2</source>
         <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
         <translation>该文件未加密，只有你能读取。在没有未保存编辑的情况下关闭该键的标签时，它会被删除。你的编辑器可能会保留自己的副本。</translation>
     </message>
+    <message>
+        <source>The temporary file could not be written.</source>
+        <translation>无法写入临时文件。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldNote</name>
@@ -20209,16 +20204,16 @@ Not available: %2</source>
         <translation>所有文件 (*)</translation>
     </message>
     <message>
-        <source>Clear the path</source>
-        <translation>清除路径</translation>
-    </message>
-    <message>
         <source>Choose a folder</source>
         <translation>选择文件夹</translation>
     </message>
     <message>
         <source>Certificates and keys (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</source>
         <translation>证书和私钥 (*.pem *.crt *.cer *.der *.key *.p8 *.p12 *.pfx *.p7b)</translation>
+    </message>
+    <message>
+        <source>Clear path</source>
+        <translation>清除路径</translation>
     </message>
 </context>
 <context>
@@ -20464,10 +20459,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::FolderPage</name>
     <message>
-        <source>More actions for the table</source>
-        <translation>更多表格操作</translation>
-    </message>
-    <message>
         <source>Slot %1</source>
         <translation>槽位 %1</translation>
     </message>
@@ -20524,10 +20515,6 @@ Not available: %2</source>
         <translation>正在加载…</translation>
     </message>
     <message>
-        <source>Recognize the App in This Folder</source>
-        <translation>识别此文件夹中的应用</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>键</translation>
     </message>
@@ -20535,16 +20522,24 @@ Not available: %2</source>
         <source>No app was found in this folder.</source>
         <translation>此文件夹中未发现应用。</translation>
     </message>
+    <message>
+        <source>Detect App in Folder</source>
+        <translation>识别文件夹中的应用</translation>
+    </message>
+    <message>
+        <source>Table actions</source>
+        <translation>表格操作</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FolderPlanView</name>
     <message>
         <source>File</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>Files in the folder</source>
-        <translation>文件夹中的文件</translation>
     </message>
     <message numerus="yes">
         <source>%Ln file(s) will be created.</source>
@@ -20623,10 +20618,6 @@ Not available: %2</source>
         <translation>操作</translation>
     </message>
     <message>
-        <source>&amp;Delete files that have no key</source>
-        <translation>删除没有对应键的文件(&amp;D)</translation>
-    </message>
-    <message>
         <source>%1 is not empty.</source>
         <translation>%1 不为空。</translation>
     </message>
@@ -20661,6 +20652,14 @@ Not available: %2</source>
     <message>
         <source>No file is partly written. Export again to complete the folder.</source>
         <translation>没有只写入一部分的文件。再次导出即可补全文件夹。</translation>
+    </message>
+    <message>
+        <source>&amp;Delete orphaned files</source>
+        <translation>删除无对应键的文件(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
     </message>
 </context>
 <context>
@@ -20705,10 +20704,6 @@ Not available: %2</source>
         <translation>仅用于 Protobuf 和 FlatBuffers</translation>
     </message>
     <message>
-        <source>Reading the schema…</source>
-        <translation>正在读取 Schema…</translation>
-    </message>
-    <message>
         <source>This pattern does not match %1.</source>
         <translation>此模式不匹配 %1。</translation>
     </message>
@@ -20739,6 +20734,10 @@ Not available: %2</source>
     <message>
         <source>Auto-Detect</source>
         <translation>自动检测</translation>
+    </message>
+    <message>
+        <source>Loading schema…</source>
+        <translation>正在加载 Schema…</translation>
     </message>
 </context>
 <context>
@@ -20916,10 +20915,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::GrantSheet</name>
     <message>
-        <source>Keep it &amp;alive while this tab is open</source>
-        <translation>本标签页打开期间为其保活(&amp;A)</translation>
-    </message>
-    <message>
         <source>Grant</source>
         <translation>创建</translation>
     </message>
@@ -20942,6 +20937,10 @@ Not available: %2</source>
     <message>
         <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
         <translation>ID 必须是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
+    </message>
+    <message>
+        <source>Keep &amp;alive while this tab is open</source>
+        <translation>标签页打开期间保活(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -21103,10 +21102,6 @@ Not available: %2</source>
         <translation>隐藏键以“_”开头。输入其目录的准确路径即可列出。</translation>
     </message>
     <message>
-        <source>Path of a hidden directory</source>
-        <translation>隐藏目录的路径</translation>
-    </message>
-    <message>
         <source>Hidden keys</source>
         <translation>隐藏键</translation>
     </message>
@@ -21134,6 +21129,10 @@ Not available: %2</source>
     <message>
         <source>%1 at %2. Reload to see changes.</source>
         <translation>%1（%2）。重新加载可查看变化。</translation>
+    </message>
+    <message>
+        <source>Hidden directory path</source>
+        <translation>隐藏目录路径</translation>
     </message>
 </context>
 <context>
@@ -21477,11 +21476,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Nested values</source>
-        <translation>嵌套的值</translation>
-    </message>
-    <message>
-        <source>Join names with</source>
-        <translation>名称连接符</translation>
+        <translation>嵌套值</translation>
     </message>
     <message>
         <source>Remove apostrophes before formulas</source>
@@ -21498,10 +21493,6 @@ Not available: %2</source>
     <message>
         <source>no header</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>The row with the names of the columns. Keys begin below it.</source>
-        <translation>包含列名的行。键从其下一行开始。</translation>
     </message>
     <message>
         <source>Key column</source>
@@ -21555,12 +21546,20 @@ Not available: %2</source>
         <source>A key that appears more than once gets its last value.</source>
         <translation>多次出现的键取其最后一个值。</translation>
     </message>
+    <message>
+        <source>Name separator</source>
+        <translation>名称分隔符</translation>
+    </message>
+    <message>
+        <source>The row with the column names. Keys begin below it.</source>
+        <translation>列名所在的行。键从其下一行开始。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ItemPage</name>
     <message>
-        <source>More actions for the selection</source>
-        <translation>对选中项的更多操作</translation>
+        <source>Selection actions</source>
+        <translation>所选项操作</translation>
     </message>
 </context>
 <context>
@@ -21637,10 +21636,6 @@ Not available: %2</source>
         <translation>你的写入会显示在这里，并且可以撤销。</translation>
     </message>
     <message>
-        <source>No changed key matches.</source>
-        <translation>你修改过的键中没有匹配项。</translation>
-    </message>
-    <message>
         <source>History and staged changes are kept until you close this tab.</source>
         <translation>历史和暂存的变更仅保留到本标签页关闭。</translation>
     </message>
@@ -21655,6 +21650,10 @@ Not available: %2</source>
     <message>
         <source>No response. The transaction may have run.</source>
         <translation>未收到响应。事务可能已执行。</translation>
+    </message>
+    <message>
+        <source>No matching changes.</source>
+        <translation>没有匹配的变更。</translation>
     </message>
 </context>
 <context>
@@ -21827,10 +21826,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Index</source>
         <translation>索引(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Too many rows are selected</source>
-        <translation>所选的行过多</translation>
     </message>
     <message>
         <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
@@ -22185,8 +22180,12 @@ Not available: %2</source>
         <translation>折叠所有下级(&amp;O)</translation>
     </message>
     <message>
-        <source>More actions for the key</source>
-        <translation>更多键操作</translation>
+        <source>Too many rows selected</source>
+        <translation>所选行过多</translation>
+    </message>
+    <message>
+        <source>Key actions</source>
+        <translation>键操作</translation>
     </message>
 </context>
 <context>
@@ -22447,10 +22446,6 @@ Not available: %2</source>
         <translation>返回查看值</translation>
     </message>
     <message>
-        <source>Reading the history…</source>
-        <translation>正在读取历史…</translation>
-    </message>
-    <message>
         <source>The history could not be read. %1</source>
         <translation>无法读取历史。%1</translation>
     </message>
@@ -22477,10 +22472,6 @@ Not available: %2</source>
     <message>
         <source>seen %1</source>
         <translation>见于 %1</translation>
-    </message>
-    <message>
-        <source>No version of this key was found</source>
-        <translation>未找到此键的任何版本</translation>
     </message>
     <message>
         <source>Compacted</source>
@@ -22555,10 +22546,6 @@ Not available: %2</source>
         <translation>版本：数据库中 %1 个</translation>
     </message>
     <message>
-        <source>This request keeps the value</source>
-        <translation>此请求保留原值</translation>
-    </message>
-    <message>
         <source>It only sets the key&apos;s lease.</source>
         <translation>它只设置该键的租约。</translation>
     </message>
@@ -22621,6 +22608,18 @@ Not available: %2</source>
     <message>
         <source>Never changed since revision %1.</source>
         <translation>自修订版本 %1 起从未修改。</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>正在加载历史…</translation>
+    </message>
+    <message>
+        <source>No versions found</source>
+        <translation>未找到版本</translation>
+    </message>
+    <message>
+        <source>Value unchanged</source>
+        <translation>值未更改</translation>
     </message>
 </context>
 <context>
@@ -22724,24 +22723,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::KeyPage</name>
     <message>
-        <source>This key expired</source>
-        <translation>此键已过期</translation>
-    </message>
-    <message>
         <source>Expired at %1.</source>
         <translation>过期于%1。</translation>
     </message>
     <message>
-        <source>This key was deleted</source>
-        <translation>此键已被删除</translation>
-    </message>
-    <message>
         <source>Deleted at %1.</source>
         <translation>删除于%1。</translation>
-    </message>
-    <message>
-        <source>This key does not exist</source>
-        <translation>此键不存在</translation>
     </message>
     <message>
         <source>Not found in %1 at %2.</source>
@@ -22801,10 +22788,6 @@ Not available: %2</source>
         <translation>新键</translation>
     </message>
     <message>
-        <source>This key was not found</source>
-        <translation>未找到此键</translation>
-    </message>
-    <message>
         <source>not found</source>
         <translation>未找到</translation>
     </message>
@@ -22819,10 +22802,6 @@ Not available: %2</source>
     <message>
         <source>Recreate…</source>
         <translation>重新创建…</translation>
-    </message>
-    <message>
-        <source>No read permission for this key</source>
-        <translation>无权读取此键</translation>
     </message>
     <message>
         <source>With write permission, you can still set a new value.</source>
@@ -22847,6 +22826,26 @@ Not available: %2</source>
     <message>
         <source>Replace Staged Change</source>
         <translation>替换暂存的变更</translation>
+    </message>
+    <message>
+        <source>Key expired</source>
+        <translation>键已过期</translation>
+    </message>
+    <message>
+        <source>Key deleted</source>
+        <translation>键已删除</translation>
+    </message>
+    <message>
+        <source>Key not found</source>
+        <translation>未找到键</translation>
+    </message>
+    <message>
+        <source>Key does not exist</source>
+        <translation>键不存在</translation>
+    </message>
+    <message>
+        <source>No read permission</source>
+        <translation>无读权限</translation>
     </message>
 </context>
 <context>
@@ -22891,12 +22890,12 @@ Not available: %2</source>
         <translation>显示</translation>
     </message>
     <message>
-        <source>Recognize Apps in This Connection</source>
-        <translation>识别此连接中的应用</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Detect Apps</source>
+        <translation>识别应用</translation>
     </message>
 </context>
 <context>
@@ -22998,20 +22997,8 @@ Not available: %2</source>
         <translation>其中有暂存的变更</translation>
     </message>
     <message>
-        <source>is staged to be deleted or renamed</source>
-        <translation>已暂存删除或重命名</translation>
-    </message>
-    <message>
         <source>has a staged change</source>
         <translation>有暂存的变更</translation>
-    </message>
-    <message>
-        <source>was deleted a moment ago</source>
-        <translation>刚被删除</translation>
-    </message>
-    <message>
-        <source>changed a moment ago</source>
-        <translation>刚被修改</translation>
     </message>
     <message>
         <source>expires in %1, at %2</source>
@@ -23048,6 +23035,18 @@ Not available: %2</source>
     <message>
         <source>%1 · has staged changes</source>
         <translation>%1 · 有暂存的变更</translation>
+    </message>
+    <message>
+        <source>staged for deletion or rename</source>
+        <translation>已暂存删除或重命名</translation>
+    </message>
+    <message>
+        <source>just deleted</source>
+        <translation>刚刚删除</translation>
+    </message>
+    <message>
+        <source>just changed</source>
+        <translation>刚刚更改</translation>
     </message>
 </context>
 <context>
@@ -23173,10 +23172,6 @@ Not available: %2</source>
         <translation>列</translation>
     </message>
     <message>
-        <source>Order, groups and columns</source>
-        <translation>排序、分组和列</translation>
-    </message>
-    <message>
         <source>Group by %1</source>
         <translation>按 %1 分组</translation>
     </message>
@@ -23197,12 +23192,16 @@ Not available: %2</source>
         <translation>降序</translation>
     </message>
     <message>
-        <source>Another field</source>
-        <translation>其他字段</translation>
-    </message>
-    <message>
         <source>Enter a path such as metadata.name.</source>
         <translation>请输入路径，例如 metadata.name。</translation>
+    </message>
+    <message>
+        <source>Sorting, grouping and columns</source>
+        <translation>排序、分组和列</translation>
+    </message>
+    <message>
+        <source>Other field</source>
+        <translation>其他字段</translation>
     </message>
 </context>
 <context>
@@ -23594,10 +23593,6 @@ Not available: %2</source>
         <translation>只有 v3 API 才有租约。</translation>
     </message>
     <message>
-        <source>Missing from the snapshot</source>
-        <translation>快照中缺失</translation>
-    </message>
-    <message>
         <source>Attached keys</source>
         <translation>绑定的键</translation>
     </message>
@@ -23612,10 +23607,6 @@ Not available: %2</source>
     <message>
         <source>Select a lease to see its keys and TTL.</source>
         <translation>选择租约以查看其键和 TTL。</translation>
-    </message>
-    <message>
-        <source>Copied the lease ID</source>
-        <translation>已复制租约 ID</translation>
     </message>
     <message>
         <source>R&amp;ecreate Keys…</source>
@@ -23680,6 +23671,14 @@ Not available: %2</source>
     <message>
         <source>Recreated %1.</source>
         <translation>已重新创建 %1。</translation>
+    </message>
+    <message>
+        <source>Lease ID copied</source>
+        <translation>已复制租约 ID</translation>
+    </message>
+    <message>
+        <source>Not in snapshot</source>
+        <translation>不在快照中</translation>
     </message>
 </context>
 <context>
@@ -23752,16 +23751,12 @@ Not available: %2</source>
         <source>The link has more than the limit of 65,536 characters.</source>
         <translation>链接超过了 65,536 个字符的上限。</translation>
     </message>
-    <message>
-        <source>Open Link</source>
-        <translation>打开链接</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::ListButtons</name>
     <message>
-        <source>More actions for the list</source>
-        <translation>更多列表操作</translation>
+        <source>List actions</source>
+        <translation>列表操作</translation>
     </message>
 </context>
 <context>
@@ -23771,8 +23766,8 @@ Not available: %2</source>
         <translation>查找(&amp;F)</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>更多列表操作</translation>
+        <source>List actions</source>
+        <translation>列表操作</translation>
     </message>
 </context>
 <context>
@@ -23837,10 +23832,6 @@ Not available: %2</source>
     <message>
         <source>%1 of %2 keys at %3, connection lost, retrying</source>
         <translation>%1 / %2 个键，%3，连接已断开，正在重试</translation>
-    </message>
-    <message>
-        <source>Loading the keys failed, retrying</source>
-        <translation>加载键失败，正在重试</translation>
     </message>
     <message>
         <source>%1 of %2 keys at %3</source>
@@ -23960,6 +23951,10 @@ Not available: %2</source>
         <source>Load All</source>
         <translation>全部加载</translation>
     </message>
+    <message>
+        <source>Loading failed, retrying</source>
+        <translation>加载失败，正在重试</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LockButton</name>
@@ -23985,8 +23980,8 @@ Not available: %2</source>
         <translation>本会话为只读。点击以允许写入。</translation>
     </message>
     <message>
-        <source>You can change the cluster. Click to make the session read-only.</source>
-        <translation>你可以修改集群。点击将会话设为只读。</translation>
+        <source>Writing is allowed. Click to make the session read-only.</source>
+        <translation>已允许写入。点击可将会话设为只读。</translation>
     </message>
 </context>
 <context>
@@ -24298,10 +24293,6 @@ Not available: %2</source>
         <translation>获取锁(&amp;Q)…</translation>
     </message>
     <message>
-        <source>Copied a condition for etcdctl txn</source>
-        <translation>已复制 etcdctl txn 的条件</translation>
-    </message>
-    <message>
         <source>Copy as T&amp;xn Condition</source>
         <translation>复制为事务条件(&amp;X)</translation>
     </message>
@@ -24369,6 +24360,10 @@ Not available: %2</source>
         <source>A snapshot has no active locks. Their keys are on the Keys page.</source>
         <translation>快照中没有活动的锁。它们的键在“键”页面中。</translation>
     </message>
+    <message>
+        <source>Txn condition copied</source>
+        <translation>已复制事务条件</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogBar</name>
@@ -24385,16 +24380,8 @@ Not available: %2</source>
         <translation>粘贴日志(&amp;P)</translation>
     </message>
     <message>
-        <source>Reading the logs</source>
-        <translation>正在读取日志</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
-    </message>
-    <message>
-        <source>Stop reading the logs</source>
-        <translation>停止读取日志</translation>
     </message>
     <message>
         <source>The clipboard has no text.</source>
@@ -24441,6 +24428,14 @@ Not available: %2</source>
     <message>
         <source>%1 was skipped, because another log contains all of it.</source>
         <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
+    </message>
+    <message>
+        <source>Reading logs</source>
+        <translation>正在读取日志</translation>
+    </message>
+    <message>
+        <source>Stop reading logs</source>
+        <translation>停止读取日志</translation>
     </message>
 </context>
 <context>
@@ -24639,10 +24634,6 @@ Not available: %2</source>
         <translation>它只存在于 WAL 中：数据库此后已被压缩。</translation>
     </message>
     <message>
-        <source>Reading the WAL…</source>
-        <translation>正在读取 WAL…</translation>
-    </message>
-    <message>
         <source>There is no readable WAL.</source>
         <translation>没有可读取的 WAL。</translation>
     </message>
@@ -24658,20 +24649,16 @@ Not available: %2</source>
         <source>The WAL has no timestamps.</source>
         <translation>WAL 没有时间戳。</translation>
     </message>
+    <message>
+        <source>Reading WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogLinesDialog</name>
     <message>
         <source>Log Lines</source>
         <translation>日志行</translation>
-    </message>
-    <message>
-        <source>Reading the logs…</source>
-        <translation>正在读取日志…</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>正在读取日志</translation>
     </message>
     <message>
         <source>Close</source>
@@ -24697,6 +24684,14 @@ Not available: %2</source>
         <source>Log lines can contain values, passwords and tokens.</source>
         <translation>日志行可能包含值、密码和令牌。</translation>
     </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>Reading logs</source>
+        <translation>正在读取日志</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogPanel</name>
@@ -24711,10 +24706,6 @@ Not available: %2</source>
     <message>
         <source>Show heartbeats</source>
         <translation>显示心跳</translation>
-    </message>
-    <message>
-        <source>Background requests that check the cluster every few seconds</source>
-        <translation>每隔几秒检查一次集群的后台请求</translation>
     </message>
     <message>
         <source>Request details</source>
@@ -24753,10 +24744,6 @@ Not available: %2</source>
         <translation>筛选请求(&amp;F)</translation>
     </message>
     <message>
-        <source>Removes finished requests from the log</source>
-        <translation>从日志中移除已完成的请求</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>请求</translation>
     </message>
@@ -24767,6 +24754,14 @@ Not available: %2</source>
     <message>
         <source>The log does not have all the data for this command.</source>
         <translation>日志未保留此命令所需的全部内容。</translation>
+    </message>
+    <message>
+        <source>Periodic background status checks</source>
+        <translation>后台定期状态检查</translation>
+    </message>
+    <message>
+        <source>Clears finished requests</source>
+        <translation>清除已完成的请求</translation>
     </message>
 </context>
 <context>
@@ -25006,10 +25001,6 @@ Not available: %2</source>
         <translation>正在保存快照。</translation>
     </message>
     <message>
-        <source>This needs the role root. Sign in as a user who has it.</source>
-        <translation>需要 root 角色。请以拥有该角色的用户登录。</translation>
-    </message>
-    <message>
         <source>A downgrade needs etcd 3.5 or newer.</source>
         <translation>降级需要 etcd 3.5 或更高版本。</translation>
     </message>
@@ -25024,14 +25015,6 @@ Not available: %2</source>
     <message>
         <source>Save a Snapshot of %1</source>
         <translation>保存 %1 的快照</translation>
-    </message>
-    <message>
-        <source>It comes from %1. That member has no leader, so it may lack the latest writes.</source>
-        <translation>快照来自 %1。该成员没有 Leader，因此可能缺少最新的写入。</translation>
-    </message>
-    <message>
-        <source>It comes from %1.</source>
-        <translation>快照来自 %1。</translation>
     </message>
     <message>
         <source>The alarms are in the snapshot too. Disarm them after a restore.</source>
@@ -25181,6 +25164,18 @@ Not available: %2</source>
         <source>Downgrade disabled</source>
         <translation>降级已停用</translation>
     </message>
+    <message>
+        <source>This requires the root role. Sign in as a user who has it.</source>
+        <translation>此操作需要 root 角色。请以拥有该角色的用户登录。</translation>
+    </message>
+    <message>
+        <source>Source: %1. That member has no leader, so it may lack the latest writes.</source>
+        <translation>来源：%1。该成员没有 Leader，可能缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>Source: %1.</source>
+        <translation>来源：%1。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestPreview</name>
@@ -25190,7 +25185,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>As Stored</source>
-        <translation>存储原样</translation>
+        <translation>原始内容</translation>
     </message>
     <message>
         <source>not in the file</source>
@@ -25256,10 +25251,6 @@ Not available: %2</source>
         <translation>保存清单(&amp;S)…</translation>
     </message>
     <message>
-        <source>Command that applies the file</source>
-        <translation>应用该文件的命令</translation>
-    </message>
-    <message>
         <source>The command was copied.</source>
         <translation>已复制命令。</translation>
     </message>
@@ -25286,10 +25277,6 @@ Not available: %2</source>
     <message>
         <source>Saving %1…</source>
         <translation>正在保存 %1…</translation>
-    </message>
-    <message>
-        <source>%1 was not written. %2</source>
-        <translation>未写入 %1。%2</translation>
     </message>
     <message numerus="yes">
         <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
@@ -25322,13 +25309,13 @@ Not available: %2</source>
         <source>No object is checked.</source>
         <translation>未勾选任何对象。</translation>
     </message>
+    <message>
+        <source>Apply command</source>
+        <translation>应用命令</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestView</name>
-    <message>
-        <source>Preview of the file</source>
-        <translation>文件预览</translation>
-    </message>
     <message>
         <source>&amp;Copy</source>
         <translation>复制(&amp;C)</translation>
@@ -25340,6 +25327,10 @@ Not available: %2</source>
     <message>
         <source>Secret values are masked.</source>
         <translation>Secret 的值已遮盖。</translation>
+    </message>
+    <message>
+        <source>File preview</source>
+        <translation>文件预览</translation>
     </message>
 </context>
 <context>
@@ -25357,8 +25348,8 @@ Not available: %2</source>
         <translation>章节</translation>
     </message>
     <message>
-        <source>No chapter has all of these words.</source>
-        <translation>没有同时包含这些词的章节。</translation>
+        <source>No matching chapters.</source>
+        <translation>没有匹配的章节。</translation>
     </message>
 </context>
 <context>
@@ -25413,10 +25404,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::MemberCards</name>
-    <message>
-        <source>r %1</source>
-        <translation>r %1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln request(s) applied</source>
         <translation>
@@ -25471,12 +25458,12 @@ Not available: %2</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>More data directory actions</source>
-        <translation>更多数据目录操作</translation>
-    </message>
-    <message>
         <source>How to Fix</source>
         <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>Data directory actions</source>
+        <translation>数据目录操作</translation>
     </message>
 </context>
 <context>
@@ -25571,14 +25558,6 @@ Not available: %2</source>
     <message>
         <source>&amp;New leader</source>
         <translation>新 Leader(&amp;N)</translation>
-    </message>
-    <message>
-        <source>The member stops and cannot come back with its data. It is the leader, so writes wait for an election. Better move the leader first.</source>
-        <translation>该成员将停止，且无法带着原有数据重新加入。它是 Leader，写入须等待选举完成。建议先转移 Leader。</translation>
-    </message>
-    <message>
-        <source>The member stops and cannot come back with its data.</source>
-        <translation>该成员将停止，且无法带着原有数据重新加入。</translation>
     </message>
     <message>
         <source>This tab has no other endpoint, so it loses its connection.</source>
@@ -25704,6 +25683,14 @@ Not available: %2</source>
         <source>Only the leader can transfer leadership, and it is unreachable from here.</source>
         <translation>只有 Leader 才能发起转移，但本机无法访问它。</translation>
     </message>
+    <message>
+        <source>The member stops and cannot rejoin with its data. It is the leader, so writes wait for an election. Consider moving the leader first.</source>
+        <translation>该成员将停止，且无法带着现有数据重新加入。它是 Leader，写入需等待选举完成。建议先转移 Leader。</translation>
+    </message>
+    <message>
+        <source>The member stops and cannot rejoin with its data.</source>
+        <translation>该成员将停止，且无法带着现有数据重新加入。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MessageBar</name>
@@ -25734,8 +25721,8 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Show the next message</source>
-        <translation>显示下一条消息</translation>
+        <source>Next message</source>
+        <translation>下一条消息</translation>
     </message>
 </context>
 <context>
@@ -25768,10 +25755,6 @@ Not available: %2</source>
     <message>
         <source>The cluster was at %1 then.</source>
         <translation>当时集群处于 %1。</translation>
-    </message>
-    <message>
-        <source>No event is selected</source>
-        <translation>未选择事件</translation>
     </message>
     <message>
         <source>began %1</source>
@@ -25808,6 +25791,10 @@ Not available: %2</source>
     <message>
         <source>Slow requests in this time range</source>
         <translation>整个时间范围的慢请求</translation>
+    </message>
+    <message>
+        <source>No event selected</source>
+        <translation>未选择事件</translation>
     </message>
 </context>
 <context>
@@ -25849,10 +25836,6 @@ Not available: %2</source>
         <source>&amp;Namespace</source>
         <translation>命名空间(&amp;N)</translation>
     </message>
-    <message>
-        <source>Choose one</source>
-        <translation>请选择</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %Ln object(s)</source>
         <translation>
@@ -25883,6 +25866,10 @@ Not available: %2</source>
         <source>terminating in %1</source>
         <translation>正在 %1 中被删除</translation>
     </message>
+    <message>
+        <source>Select…</source>
+        <translation>请选择…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NamespacePage</name>
@@ -25895,16 +25882,8 @@ Not available: %2</source>
         <translation>打开快照…</translation>
     </message>
     <message>
-        <source>No Kubernetes objects were found</source>
-        <translation>未找到 Kubernetes 对象</translation>
-    </message>
-    <message>
         <source>Looking for Kubernetes objects…</source>
         <translation>正在查找 Kubernetes 对象…</translation>
-    </message>
-    <message>
-        <source>Reading the namespaces…</source>
-        <translation>正在读取命名空间…</translation>
     </message>
     <message>
         <source>Reading %1…</source>
@@ -25919,10 +25898,6 @@ Not available: %2</source>
     <message>
         <source>Choose a revision or a snapshot from before its deletion.</source>
         <translation>请选择删除之前的修订版本或快照。</translation>
-    </message>
-    <message>
-        <source>Choose a namespace</source>
-        <translation>请选择命名空间</translation>
     </message>
     <message numerus="yes">
         <source>The history still has %Ln deleted namespace(s), at the top of the list. Save the file soon: an API server compacts the history every five minutes.</source>
@@ -25945,10 +25920,6 @@ Not available: %2</source>
     <message>
         <source>The objects could not be read</source>
         <translation>无法读取对象</translation>
-    </message>
-    <message>
-        <source>Open a Snapshot</source>
-        <translation>打开快照</translation>
     </message>
     <message>
         <source>Secret values were copied masked. Save the file to get them.</source>
@@ -25993,6 +25964,22 @@ Not available: %2</source>
     <message>
         <source>The oldest available revision is %1. Anything older needs a snapshot.</source>
         <translation>现存最早的是 %1。更早的内容需要快照。</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects found</source>
+        <translation>未找到 Kubernetes 对象</translation>
+    </message>
+    <message>
+        <source>Loading namespaces…</source>
+        <translation>正在加载命名空间…</translation>
+    </message>
+    <message>
+        <source>No namespace selected</source>
+        <translation>未选择命名空间</translation>
+    </message>
+    <message>
+        <source>Open Snapshot</source>
+        <translation>打开快照</translation>
     </message>
 </context>
 <context>
@@ -26133,16 +26120,8 @@ Not available: %2</source>
         <translation>任意文本。其他字节：\x00 到 \xff</translation>
     </message>
     <message>
-        <source>A path starting with “/”</source>
-        <translation>以“/”开头的路径</translation>
-    </message>
-    <message>
         <source>Type</source>
         <translation>类型</translation>
-    </message>
-    <message>
-        <source>In-order key (the server chooses the name)</source>
-        <translation>有序键（由服务器命名）</translation>
     </message>
     <message>
         <source>Directory</source>
@@ -26242,10 +26221,6 @@ Not available: %2</source>
         <translation>你有一个未完成的新键。要改名为“%1”吗？</translation>
     </message>
     <message>
-        <source>Use This Name</source>
-        <translation>使用该名称</translation>
-    </message>
-    <message>
         <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
         <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
     </message>
@@ -26280,6 +26255,22 @@ Not available: %2</source>
     <message>
         <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
         <translation>此键已有暂存的变更或未保存的编辑。你的文本已保留。</translation>
+    </message>
+    <message>
+        <source>Path starting with “/”</source>
+        <translation>以“/”开头的路径</translation>
+    </message>
+    <message>
+        <source>In-order key (server-assigned name)</source>
+        <translation>有序键（由服务器命名）</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>Keep Name</source>
+        <translation>保留名称</translation>
     </message>
 </context>
 <context>
@@ -26602,10 +26593,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ObjectReportView</name>
     <message>
-        <source>Copied the command</source>
-        <translation>已复制命令</translation>
-    </message>
-    <message>
         <source>Open Key</source>
         <translation>打开键</translation>
     </message>
@@ -26636,6 +26623,10 @@ Not available: %2</source>
     <message>
         <source>Terminating</source>
         <translation>Terminating</translation>
+    </message>
+    <message>
+        <source>Command copied</source>
+        <translation>已复制命令</translation>
     </message>
 </context>
 <context>
@@ -26686,10 +26677,6 @@ Not available: %2</source>
     <message>
         <source>cannot be stored</source>
         <translation>无法存储</translation>
-    </message>
-    <message>
-        <source>Keys that differ</source>
-        <translation>有差异的键</translation>
     </message>
     <message>
         <source>%1 · − destination, + source</source>
@@ -26783,6 +26770,10 @@ Not available: %2</source>
     <message>
         <source>skipped: lease expired</source>
         <translation>跳过：租约已过期</translation>
+    </message>
+    <message>
+        <source>Differing keys</source>
+        <translation>不一致的键</translation>
     </message>
 </context>
 <context>
@@ -27115,7 +27106,7 @@ Not available: %2</source>
         <translation>仅限你选中或筛选出的键。</translation>
     </message>
     <message>
-        <source>Use Whole Prefix</source>
+        <source>Use Entire Prefix</source>
         <translation>使用整个前缀</translation>
     </message>
 </context>
@@ -27123,11 +27114,11 @@ Not available: %2</source>
     <name>etcdscope::PlanModel</name>
     <message>
         <source>To restore</source>
-        <translation>要恢复的</translation>
+        <translation>待恢复</translation>
     </message>
     <message>
         <source>Not needed</source>
-        <translation>不需要的</translation>
+        <translation>无需恢复</translation>
     </message>
     <message>
         <source>Still in %1</source>
@@ -27227,10 +27218,6 @@ Not available: %2</source>
         <translation>显示用量</translation>
     </message>
     <message>
-        <source>Everything since a revision or time</source>
-        <translation>某个修订版本或时间起的全部</translation>
-    </message>
-    <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>历史已从修订版本 %1 开始，因此压缩到 %2 不会移除任何内容。</translation>
     </message>
@@ -27287,16 +27274,8 @@ Not available: %2</source>
         <translation>法定人数需要每个运行中的投票成员，因此每次碎片整理期间整个集群都可能暂停。</translation>
     </message>
     <message>
-        <source>Not waited for, because unreachable from here: %1.</source>
-        <translation>以下成员从这里无法访问，因此不等待：%1。</translation>
-    </message>
-    <message>
         <source>Copy as Commands includes all members. Run those on a node.</source>
         <translation>“复制为命令”包含所有成员。请在节点上运行这些命令。</translation>
-    </message>
-    <message>
-        <source>Skipped, because unreachable from here: %1.</source>
-        <translation>以下成员从这里无法访问，因此跳过：%1。</translation>
     </message>
     <message>
         <source>Unreachable from here: %1.</source>
@@ -27307,19 +27286,31 @@ Not available: %2</source>
         <translation>无法访问：%1。所有投票成员必须先处于健康状态。</translation>
     </message>
     <message>
-        <source>A number of revisions</source>
-        <translation>指定数量的修订版本</translation>
-    </message>
-    <message>
         <source>&amp;Revision or time</source>
         <translation>修订版本或时间(&amp;R)</translation>
+    </message>
+    <message>
+        <source>History since a revision or time</source>
+        <translation>自某个修订版本或时间起的历史</translation>
+    </message>
+    <message>
+        <source>Last N revisions</source>
+        <translation>最近 N 个修订版本</translation>
+    </message>
+    <message>
+        <source>Not waiting for unreachable members: %1.</source>
+        <translation>不等待无法访问的成员：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped (unreachable from here): %1.</source>
+        <translation>已跳过（从本机无法访问）：%1。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
     <message>
-        <source>Objects of the namespace</source>
-        <translation>命名空间的对象</translation>
+        <source>Namespace objects</source>
+        <translation>命名空间对象</translation>
     </message>
 </context>
 <context>
@@ -27353,10 +27344,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::PrefixRow</name>
     <message>
-        <source>Prefixes, separated by spaces</source>
-        <translation>前缀，以空格分隔</translation>
-    </message>
-    <message>
         <source>Add Prefix…</source>
         <translation>添加前缀…</translation>
     </message>
@@ -27367,6 +27354,10 @@ Not available: %2</source>
     <message>
         <source>Missing a lock?</source>
         <translation>缺少某个锁？</translation>
+    </message>
+    <message>
+        <source>Space-separated prefixes</source>
+        <translation>前缀，以空格分隔</translation>
     </message>
 </context>
 <context>
@@ -27382,10 +27373,6 @@ Not available: %2</source>
     <message>
         <source>The first %1 problems are shown.</source>
         <translation>仅显示前 %1 个问题。</translation>
-    </message>
-    <message>
-        <source>Ignore This Problem</source>
-        <translation>忽略此问题</translation>
     </message>
     <message>
         <source>Ignore for This Key</source>
@@ -27411,13 +27398,13 @@ Not available: %2</source>
         <source>Open Key</source>
         <translation>打开键</translation>
     </message>
+    <message>
+        <source>Ignore Problem</source>
+        <translation>忽略问题</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ProductionOffer</name>
-    <message>
-        <source>Treat as Production</source>
-        <translation>视为生产环境</translation>
-    </message>
     <message>
         <source>Not Production</source>
         <translation>不是生产环境</translation>
@@ -27429,6 +27416,10 @@ Not available: %2</source>
     <message>
         <source>The address will be saved as a connection.</source>
         <translation>该地址届时将保存为连接。</translation>
+    </message>
+    <message>
+        <source>Mark as Production</source>
+        <translation>标记为生产环境</translation>
     </message>
 </context>
 <context>
@@ -27492,10 +27483,6 @@ Not available: %2</source>
     <message>
         <source>Save</source>
         <translation>保存</translation>
-    </message>
-    <message>
-        <source>Unsaved changes</source>
-        <translation>未保存的更改</translation>
     </message>
     <message>
         <source>Discard this new connection?</source>
@@ -27608,10 +27595,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::QueryLine</name>
     <message>
-        <source>Search word by word</source>
-        <translation>逐词搜索</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <comment>a count as a sentence</comment>
         <translation>%1。</translation>
@@ -27622,16 +27605,20 @@ Not available: %2</source>
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>Understood as: %1.</source>
-        <translation>理解为：%1。</translation>
-    </message>
-    <message>
         <source>The unfinished last part is ignored.</source>
         <translation>未完成的最后一部分已忽略。</translation>
     </message>
     <message>
         <source>Keys searched: %1.</source>
         <translation>已搜索的键：%1。</translation>
+    </message>
+    <message>
+        <source>Search as separate words</source>
+        <translation>按单词搜索</translation>
+    </message>
+    <message>
+        <source>Interpreted as: %1.</source>
+        <translation>解析为：%1。</translation>
     </message>
 </context>
 <context>
@@ -27692,20 +27679,8 @@ Not available: %2</source>
         <translation>此文本是模糊匹配模式。</translation>
     </message>
     <message>
-        <source>Search Only Names</source>
-        <translation>仅搜索名称</translation>
-    </message>
-    <message>
-        <source>Search Values Too</source>
-        <translation>同时搜索值</translation>
-    </message>
-    <message>
         <source>Searched %1.</source>
         <translation>已搜索 %1。</translation>
-    </message>
-    <message>
-        <source>Search for this text</source>
-        <translation>按文本搜索</translation>
     </message>
     <message>
         <source>Key filter</source>
@@ -27718,6 +27693,18 @@ Not available: %2</source>
     <message>
         <source>Reset Options</source>
         <translation>重置选项</translation>
+    </message>
+    <message>
+        <source>Search Names Only</source>
+        <translation>仅搜索名称</translation>
+    </message>
+    <message>
+        <source>Include Values</source>
+        <translation>同时搜索值</translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>作为文本搜索</translation>
     </message>
 </context>
 <context>
@@ -27750,10 +27737,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Name</source>
         <translation>名称(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
     <message>
         <source>Replace</source>
@@ -27887,6 +27870,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::QuestionSheet</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click, or press Space. Enter does not confirm.</source>
+        <translation>请点击或按空格键。回车键不会确认。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::QuorumGuide</name>
     <message>
         <source>&amp;Back</source>
@@ -27907,14 +27901,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Save as Snapshot…</source>
         <translation>另存为快照(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Choose the Survivor&apos;s Data Directory</source>
-        <translation>选择幸存成员的数据目录</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>正在读取文件…</translation>
     </message>
     <message>
         <source>That is not a readable data directory of this member.</source>
@@ -27972,6 +27958,18 @@ Not available: %2</source>
         <source>Show &amp;Commands</source>
         <translation>显示命令(&amp;C)</translation>
     </message>
+    <message>
+        <source>Open Survivor&apos;s Data Directory</source>
+        <translation>打开幸存成员的数据目录</translation>
+    </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>Continue without v2 keys?</source>
+        <translation>不带 v2 键继续？</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReadOnlySwitch</name>
@@ -28004,10 +28002,6 @@ Not available: %2</source>
         <translation>
             <numerusform>%n 分钟后</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Allow Writing to Production</source>
-        <translation>允许写入生产环境</translation>
     </message>
     <message>
         <source>Allow writing to %1?</source>
@@ -28047,7 +28041,7 @@ Not available: %2</source>
         <translation>此生产会话处于空闲状态，将在 %1 转为只读。%2</translation>
     </message>
     <message>
-        <source>Keep Writing</source>
+        <source>Keep Writable</source>
         <translation>保持可写</translation>
     </message>
 </context>
@@ -28096,10 +28090,6 @@ Not available: %2</source>
     <message>
         <source>Save Value to File</source>
         <translation>将值保存到文件</translation>
-    </message>
-    <message>
-        <source>%1 was not written. %2</source>
-        <translation>未写入 %1。%2</translation>
     </message>
     <message numerus="yes">
         <source>Saved %Ln value(s) to %1.</source>
@@ -28228,20 +28218,12 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Reloading the files…</source>
+        <source>Reloading files…</source>
         <translation>正在重新加载文件…</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::RenameSheet</name>
-    <message>
-        <source>Keys checked</source>
-        <translation>已检查的键</translation>
-    </message>
-    <message>
-        <source>Keys and their new names</source>
-        <translation>键及其新名称</translation>
-    </message>
     <message>
         <source>&amp;New name:</source>
         <translation>新名称(&amp;N)：</translation>
@@ -28314,10 +28296,6 @@ Not available: %2</source>
         <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation>值太大，无法保留，因此不能撤销或暂存。</translation>
     </message>
-    <message>
-        <source>Checking the new names…</source>
-        <translation>正在检查新名称…</translation>
-    </message>
     <message numerus="yes">
         <source>Run in %n step(s). &amp;Other clients may see a partial result.</source>
         <translation>
@@ -28359,10 +28337,6 @@ Not available: %2</source>
     <message>
         <source>Another bulk operation is running.</source>
         <translation>另一个批量操作正在进行。</translation>
-    </message>
-    <message>
-        <source>Keys with a lease keep it.</source>
-        <translation>带租约的键仍绑定原租约。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln key(s) with a lease will keep it.</source>
@@ -28420,6 +28394,22 @@ Not available: %2</source>
         <source>Move Anyway</source>
         <translation>仍然移动</translation>
     </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>New key names</source>
+        <translation>新键名</translation>
+    </message>
+    <message>
+        <source>Keys keep their leases.</source>
+        <translation>键将保留其租约。</translation>
+    </message>
+    <message>
+        <source>Checking new names…</source>
+        <translation>正在检查新名称…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplaceDiff</name>
@@ -28467,10 +28457,6 @@ Not available: %2</source>
     <message>
         <source>Steps</source>
         <translation>步骤</translation>
-    </message>
-    <message>
-        <source>Flags of the new member</source>
-        <translation>新成员的参数</translation>
     </message>
     <message>
         <source>Close Guide</source>
@@ -28575,6 +28561,10 @@ Not available: %2</source>
     <message>
         <source>Stop the etcd service of %1 if its host is still up. Then add the new member, with the same or another peer URL.</source>
         <translation>如果 %1 的主机仍在运行，请停止其 etcd 服务。然后使用相同或不同的 Peer URL 添加新成员。</translation>
+    </message>
+    <message>
+        <source>New member flags</source>
+        <translation>新成员的参数</translation>
     </message>
 </context>
 <context>
@@ -29013,14 +29003,6 @@ Not available: %2</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>More actions for the selection</source>
-        <translation>对选中项的更多操作</translation>
-    </message>
-    <message>
-        <source>Keys of the request</source>
-        <translation>请求涉及的键</translation>
-    </message>
-    <message>
         <source>Written Value</source>
         <translation>写入的值</translation>
     </message>
@@ -29031,10 +29013,6 @@ Not available: %2</source>
     <message>
         <source>No request selected</source>
         <translation>未选择请求</translation>
-    </message>
-    <message>
-        <source>This entry cannot be read any more</source>
-        <translation>此条目已无法读取</translation>
     </message>
     <message>
         <source>Its file has changed since it was opened.</source>
@@ -29085,10 +29063,6 @@ Not available: %2</source>
         <translation>如何修复</translation>
     </message>
     <message>
-        <source>Reading the WAL and the database…</source>
-        <translation>正在读取 WAL 和数据库…</translation>
-    </message>
-    <message>
         <source>It may have deleted more keys that are no longer in the WAL or the database.</source>
         <translation>它可能还删除了 WAL 和数据库中都已没有的其他键。</translation>
     </message>
@@ -29101,6 +29075,22 @@ Not available: %2</source>
     <message>
         <source>These files contain no key that this request writes or deletes.</source>
         <translation>这些文件中没有此请求写入或删除的键。</translation>
+    </message>
+    <message>
+        <source>Selection actions</source>
+        <translation>所选项操作</translation>
+    </message>
+    <message>
+        <source>Affected keys</source>
+        <translation>涉及的键</translation>
+    </message>
+    <message>
+        <source>Entry no longer readable</source>
+        <translation>条目已无法读取</translation>
+    </message>
+    <message>
+        <source>Reading WAL and database…</source>
+        <translation>正在读取 WAL 和数据库…</translation>
     </message>
 </context>
 <context>
@@ -29151,10 +29141,6 @@ Not available: %2</source>
     <message>
         <source>Next</source>
         <translation>下一个</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>返回</translation>
     </message>
     <message>
         <source>Stage</source>
@@ -29224,6 +29210,10 @@ Not available: %2</source>
         <source>%1 Your edit is kept but not saved.</source>
         <translation>%1你的编辑已保留，但尚未保存。</translation>
     </message>
+    <message>
+        <source>Back to Value</source>
+        <translation>返回查看值</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoreCommandsView</name>
@@ -29245,16 +29235,16 @@ Not available: %2</source>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Copied the commands</source>
-        <translation>已复制命令</translation>
-    </message>
-    <message>
         <source>Members to Restore</source>
         <translation>要恢复的成员</translation>
     </message>
     <message>
         <source>Copy Step %1</source>
         <translation>复制第 %1 步</translation>
+    </message>
+    <message>
+        <source>Commands copied</source>
+        <translation>已复制命令</translation>
     </message>
 </context>
 <context>
@@ -29323,10 +29313,6 @@ Not available: %2</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>The keys and folders that are selected in the tree</source>
-        <translation>树中选中的键和文件夹</translation>
-    </message>
-    <message>
         <source>Not compared</source>
         <translation>未比较</translation>
     </message>
@@ -29337,10 +29323,6 @@ Not available: %2</source>
     <message>
         <source>No key selected</source>
         <translation>未选择键</translation>
-    </message>
-    <message>
-        <source>%1 · as it was then</source>
-        <translation>%1 · 当时的内容</translation>
     </message>
     <message>
         <source>This key did not exist then.</source>
@@ -29367,10 +29349,6 @@ Not available: %2</source>
     <message>
         <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
         <translation>变化的键太多，无法一次比较。请选择较晚的修订版本，或打开较小文件夹的历史。</translation>
-    </message>
-    <message>
-        <source>No key has changed since</source>
-        <translation>此后没有键发生变化</translation>
     </message>
     <message>
         <source>%1 · restoring attaches it to lease %2</source>
@@ -29406,6 +29384,18 @@ Not available: %2</source>
         <source>Staged %1.</source>
         <translation>已暂存 %1。</translation>
     </message>
+    <message>
+        <source>Keys and folders selected in the tree</source>
+        <translation>树中选中的键和文件夹</translation>
+    </message>
+    <message>
+        <source>No changes since this revision</source>
+        <translation>此修订版本之后没有变更</translation>
+    </message>
+    <message>
+        <source>%1 · past value</source>
+        <translation>%1 · 当时的值</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -29432,10 +29422,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::ResultBar</name>
-    <message>
-        <source>More actions for the results</source>
-        <translation>针对结果的更多操作</translation>
-    </message>
     <message>
         <source>Too many keys are selected for one watch.</source>
         <translation>所选的键过多，无法用一个监听跟踪。</translation>
@@ -29500,6 +29486,10 @@ Not available: %2</source>
     <message>
         <source>Restore from Snapshot…</source>
         <translation>从快照恢复…</translation>
+    </message>
+    <message>
+        <source>Result actions</source>
+        <translation>结果操作</translation>
     </message>
 </context>
 <context>
@@ -29631,8 +29621,8 @@ Not available: %2</source>
         <translation>当前</translation>
     </message>
     <message>
-        <source>Bars show the changes since you connected</source>
-        <translation>柱形表示连接以来的更改</translation>
+        <source>Bars: changes since connecting</source>
+        <translation>柱形：连接以来的变更</translation>
     </message>
 </context>
 <context>
@@ -29766,22 +29756,6 @@ Not available: %2</source>
         <translation>完成此步后停止</translation>
     </message>
     <message>
-        <source>Maintenance is running</source>
-        <translation>正在维护</translation>
-    </message>
-    <message>
-        <source>Maintenance stops after this step</source>
-        <translation>维护将在此步后停止</translation>
-    </message>
-    <message>
-        <source>Maintenance was stopped</source>
-        <translation>维护已停止</translation>
-    </message>
-    <message>
-        <source>Maintenance did not finish</source>
-        <translation>维护未完成</translation>
-    </message>
-    <message>
         <source>“%1” failed. %2</source>
         <translation>“%1”失败。%2</translation>
     </message>
@@ -29821,6 +29795,22 @@ Not available: %2</source>
         <source>“%1” got no response. It may have finished, or may still be running. %2</source>
         <translation>“%1”未收到响应。该成员可能已完成，也可能仍在执行。%2</translation>
     </message>
+    <message>
+        <source>Maintenance running</source>
+        <translation>正在维护</translation>
+    </message>
+    <message>
+        <source>Stopping after this step</source>
+        <translation>将在此步后停止</translation>
+    </message>
+    <message>
+        <source>Maintenance stopped</source>
+        <translation>维护已停止</translation>
+    </message>
+    <message>
+        <source>Maintenance incomplete</source>
+        <translation>维护未完成</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RunSheet</name>
@@ -29835,10 +29825,6 @@ Not available: %2</source>
     <message>
         <source>It may delete %1. They could not be counted. %2</source>
         <translation>可能删除：%1。无法统计数量。%2</translation>
-    </message>
-    <message>
-        <source>Counting the keys…</source>
-        <translation>正在统计键…</translation>
     </message>
     <message>
         <source>Run Anyway</source>
@@ -29859,6 +29845,10 @@ Not available: %2</source>
     <message>
         <source>This cannot be undone: previous values are not kept.</source>
         <translation>不会保留旧值，因此无法撤销。</translation>
+    </message>
+    <message>
+        <source>Counting keys…</source>
+        <translation>正在统计键…</translation>
     </message>
 </context>
 <context>
@@ -29889,10 +29879,6 @@ Not available: %2</source>
         <translation>读取所有键(&amp;R)</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>A report contains no values, passwords or tokens. It contains the names and addresses of members, and the addresses of slow clients.</source>
         <translation>报告不含值、密码或令牌，但包含成员的名称和地址，以及慢客户端的地址。</translation>
     </message>
@@ -29905,16 +29891,16 @@ Not available: %2</source>
         <translation>键名(&amp;K)</translation>
     </message>
     <message>
-        <source>Reading keys for the usage section…</source>
-        <translation>正在读取键以统计用量…</translation>
-    </message>
-    <message>
         <source>The usage in this report is stale. Updating it reads all keys.</source>
         <translation>此报告中的用量已过时。重新统计需要读取所有键。</translation>
     </message>
     <message>
         <source>The report has no usage yet. Adding it reads all keys.</source>
         <translation>报告中还没有用量。统计用量需要读取所有键。</translation>
+    </message>
+    <message>
+        <source>Analyzing usage…</source>
+        <translation>正在分析用量…</translation>
     </message>
 </context>
 <context>
@@ -29942,10 +29928,6 @@ Not available: %2</source>
     <message>
         <source>your edit</source>
         <translation>你的编辑</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>返回</translation>
     </message>
     <message>
         <source>Save Anyway</source>
@@ -30009,10 +29991,6 @@ Not available: %2</source>
     <message>
         <source>Entries after %1 cannot be applied, so later changes are missing.</source>
         <translation>%1 之后的条目无法应用，因此缺少之后的更改。</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>正在读取文件…</translation>
     </message>
     <message>
         <source>Writing the snapshot…</source>
@@ -30182,6 +30160,10 @@ Not available: %2</source>
         <source>Saves what --snapshot reads as a new snapshot, in place of the report. With --salvage=uncertain, it has the certain and the uncertain keys.</source>
         <translation>将 --snapshot 读取的内容保存为新快照，不输出报告。使用 --salvage=uncertain 时，快照包含确定的键和不确定的键。</translation>
     </message>
+    <message>
+        <source>Reading files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -30197,10 +30179,6 @@ Not available: %2</source>
     <message>
         <source>Match case</source>
         <translation>区分大小写</translation>
-    </message>
-    <message>
-        <source>Treats upper and lower case as different</source>
-        <translation>将大写和小写视为不同</translation>
     </message>
     <message>
         <source>.*</source>
@@ -30223,10 +30201,6 @@ Not available: %2</source>
     <message>
         <source>Fuzzy</source>
         <translation>模糊匹配</translation>
-    </message>
-    <message>
-        <source>Finds the letters in this order, even with others between them</source>
-        <translation>按此顺序查找字符，中间可以夹有其他字符</translation>
     </message>
     <message>
         <source>in values</source>
@@ -30285,6 +30259,14 @@ Not available: %2</source>
     <message>
         <source>Search Server for “%1…”</source>
         <translation>在服务器上搜索“%1…”</translation>
+    </message>
+    <message>
+        <source>Case-sensitive search</source>
+        <translation>区分大小写</translation>
+    </message>
+    <message>
+        <source>Matches characters in order, with gaps</source>
+        <translation>按顺序匹配字符，允许间隔</translation>
     </message>
 </context>
 <context>
@@ -30419,14 +30401,6 @@ Not available: %2</source>
         <translation>存入密钥环</translation>
     </message>
     <message>
-        <source>In memory until you quit</source>
-        <translation>存于内存，退出即清除</translation>
-    </message>
-    <message>
-        <source>Do not save, always ask</source>
-        <translation>不保存，每次询问</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve</source>
         <translation>保存(&amp;V)</translation>
     </message>
@@ -30510,6 +30484,14 @@ Not available: %2</source>
         <source>The Credential Manager is not available (%1).</source>
         <comment>why</comment>
         <translation>凭据管理器不可用（%1）。</translation>
+    </message>
+    <message>
+        <source>In memory only</source>
+        <translation>仅存于内存</translation>
+    </message>
+    <message>
+        <source>Never (always ask)</source>
+        <translation>从不（每次询问）</translation>
     </message>
 </context>
 <context>
@@ -30867,10 +30849,6 @@ Not available: %2</source>
         <translation>用于未单独设置代理的连接。本机地址直接访问。</translation>
     </message>
     <message>
-        <source>Clear Local Data</source>
-        <translation>清除本地数据</translation>
-    </message>
-    <message>
         <source>Delete unsaved edits, the change history and the key cache from this computer?</source>
         <translation>从本机删除未保存的编辑、变更历史和键缓存？</translation>
     </message>
@@ -30883,10 +30861,6 @@ Not available: %2</source>
         <translation>打开文件夹</translation>
     </message>
     <message>
-        <source>Open the folder of app definitions</source>
-        <translation>打开应用定义文件夹</translation>
-    </message>
-    <message>
         <source>App definitions:</source>
         <translation>应用定义：</translation>
     </message>
@@ -30897,6 +30871,10 @@ Not available: %2</source>
     <message>
         <source>%1 could not be opened.</source>
         <translation>无法打开 %1。</translation>
+    </message>
+    <message>
+        <source>Open app definitions folder</source>
+        <translation>打开应用定义文件夹</translation>
     </message>
 </context>
 <context>
@@ -30987,10 +30965,6 @@ Not available: %2</source>
         <translation>慢请求</translation>
     </message>
     <message>
-        <source>Reading the logs…</source>
-        <translation>正在读取日志…</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
     </message>
@@ -31043,6 +31017,10 @@ Not available: %2</source>
         <source>Unknown client</source>
         <translation>未知客户端</translation>
     </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SnapshotPage</name>
@@ -31051,20 +31029,12 @@ Not available: %2</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>No snapshot was saved</source>
-        <translation>未保存快照</translation>
-    </message>
-    <message>
         <source>Waiting for the member…</source>
         <translation>正在等待成员…</translation>
     </message>
     <message>
         <source>%1 of %2, at %3/s</source>
         <translation>%1 / %2，%3/s</translation>
-    </message>
-    <message>
-        <source>The file cannot be written: %1</source>
-        <translation>无法写入文件：%1</translation>
     </message>
     <message>
         <source>Nothing was written to %1.</source>
@@ -31131,6 +31101,14 @@ Not available: %2</source>
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.</source>
         <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。</translation>
+    </message>
+    <message>
+        <source>Snapshot not saved</source>
+        <translation>快照未保存</translation>
+    </message>
+    <message>
+        <source>The file cannot be written.</source>
+        <translation>无法写入该文件。</translation>
     </message>
 </context>
 <context>
@@ -31200,10 +31178,6 @@ Not available: %2</source>
         <translation>文件不带校验和。成员的数据库文件通常如此。</translation>
     </message>
     <message>
-        <source>The SHA-256 is being checked…</source>
-        <translation>正在校验 SHA-256…</translation>
-    </message>
-    <message>
         <source>The SHA-256 could not be checked.</source>
         <translation>无法校验 SHA-256。</translation>
     </message>
@@ -31240,10 +31214,6 @@ Not available: %2</source>
         <translation>SHA-256 不匹配。文件已损坏。</translation>
     </message>
     <message>
-        <source>File in the archive</source>
-        <translation>归档中的文件</translation>
-    </message>
-    <message>
         <source>Sho&amp;w Usage</source>
         <translation>显示用量(&amp;W)</translation>
     </message>
@@ -31260,20 +31230,12 @@ Not available: %2</source>
         <translation>另存为快照(&amp;S)…</translation>
     </message>
     <message>
-        <source>&amp;Commands to Replace This Member</source>
-        <translation>替换此成员的命令(&amp;C)</translation>
-    </message>
-    <message>
         <source>Restore &amp;Commands</source>
         <translation>恢复命令(&amp;C)</translation>
     </message>
     <message>
         <source>Back to the Data Directory</source>
         <translation>返回数据目录</translation>
-    </message>
-    <message>
-        <source>What to &amp;Do</source>
-        <translation>如何处理(&amp;D)</translation>
     </message>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
@@ -31348,6 +31310,22 @@ Not available: %2</source>
         <source>The SHA-256 is truncated, so it could not be checked.</source>
         <translation>SHA-256 被截断，因此无法检查。</translation>
     </message>
+    <message>
+        <source>Member Replacement &amp;Commands</source>
+        <translation>成员替换命令(&amp;C)</translation>
+    </message>
+    <message>
+        <source>How to Fi&amp;x</source>
+        <translation>如何修复(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Archive entry</source>
+        <translation>归档条目</translation>
+    </message>
+    <message>
+        <source>Verifying SHA-256…</source>
+        <translation>正在校验 SHA-256…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>
@@ -31372,8 +31350,8 @@ Not available: %2</source>
         <translation>全部时间</translation>
     </message>
     <message>
-        <source>Time range of the logs</source>
-        <translation>日志的时间范围</translation>
+        <source>Log time range</source>
+        <translation>日志时间范围</translation>
     </message>
 </context>
 <context>
@@ -31423,10 +31401,6 @@ Not available: %2</source>
         <translation>仅当服务器管理员提供的指纹与此相同时才接受该密钥。之后 ssh 会将其加入 known_hosts。</translation>
     </message>
     <message>
-        <source>Only ssh gets your answer.</source>
-        <translation>你的回答只会交给 ssh。</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve in the keychain</source>
         <translation>保存到密钥环(&amp;V)</translation>
     </message>
@@ -31453,6 +31427,10 @@ Not available: %2</source>
     <message>
         <source>The host key of %1 is unknown. Its fingerprint is:</source>
         <translation>%1 的主机密钥未知，其指纹为：</translation>
+    </message>
+    <message>
+        <source>Your answer is only passed to ssh.</source>
+        <translation>你的回答仅传递给 ssh。</translation>
     </message>
 </context>
 <context>
@@ -31512,10 +31490,6 @@ Not available: %2</source>
         <translation>
             <numerusform>%Ln 项暂存的变更</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Nothing is staged</source>
-        <translation>没有暂存的变更</translation>
     </message>
     <message>
         <source>conflict</source>
@@ -31646,6 +31620,10 @@ Not available: %2</source>
         <source>Accept Theirs</source>
         <translation>采用对方的</translation>
     </message>
+    <message>
+        <source>No staged changes</source>
+        <translation>没有暂存的变更</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartList</name>
@@ -31663,10 +31641,6 @@ Not available: %2</source>
         <translation>此工作已在某个标签页或另一个窗口中打开。请在那里放弃。</translation>
     </message>
     <message>
-        <source>The work could not be discarded: %1</source>
-        <translation>无法放弃该工作：%1</translation>
-    </message>
-    <message>
         <source>Listed while it has unsaved work</source>
         <translation>有未保存的工作时会保留在此</translation>
     </message>
@@ -31674,16 +31648,16 @@ Not available: %2</source>
         <source>Local data cannot be read</source>
         <translation>无法读取本地数据</translation>
     </message>
+    <message>
+        <source>The work could not be discarded.</source>
+        <translation>无法丢弃这些工作。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartPage</name>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Stops the playground from starting</source>
-        <translation>停止启动演练场</translation>
     </message>
     <message>
         <source>Starting the playground</source>
@@ -31718,10 +31692,6 @@ Not available: %2</source>
         <translation>演练场</translation>
     </message>
     <message>
-        <source>An etcd on this computer, with sample data. It is deleted when you close its tab.</source>
-        <translation>在本机运行的 etcd，带有示例数据。关闭其标签页时即被删除。</translation>
-    </message>
-    <message>
         <source>Start Playground</source>
         <translation>启动演练场</translation>
     </message>
@@ -31740,6 +31710,14 @@ Not available: %2</source>
     <message>
         <source>A snapshot, a data directory, keys to import, a recording or etcd logs. You can also drop it on this window.</source>
         <translation>快照、数据目录、要导入的键、录制文件或 etcd 日志。也可以拖放到此窗口。</translation>
+    </message>
+    <message>
+        <source>A local etcd with sample data. It is deleted when you close its tab.</source>
+        <translation>带示例数据的本地 etcd，关闭标签页后即删除。</translation>
+    </message>
+    <message>
+        <source>Cancels the start</source>
+        <translation>取消启动</translation>
     </message>
 </context>
 <context>
@@ -31869,20 +31847,8 @@ Not available: %2</source>
         <translation>幸存成员</translation>
     </message>
     <message>
-        <source>Keys that would lose a change</source>
-        <translation>会丢失更改的键</translation>
-    </message>
-    <message>
         <source>Progress</source>
         <translation>进度</translation>
-    </message>
-    <message>
-        <source>Add a Data Directory</source>
-        <translation>添加数据目录</translation>
-    </message>
-    <message>
-        <source>Add an Archive of a Data Directory</source>
-        <translation>添加数据目录的归档</translation>
     </message>
     <message>
         <source>No data directory is open</source>
@@ -31891,10 +31857,6 @@ Not available: %2</source>
     <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
-    </message>
-    <message>
-        <source>Comparing the members…</source>
-        <translation>正在比较成员…</translation>
     </message>
     <message>
         <source>Finding the keys reads all keys and values of each running member once.</source>
@@ -31923,6 +31885,22 @@ Not available: %2</source>
     <message>
         <source>As of its last response</source>
         <translation>根据它最后一次的响应</translation>
+    </message>
+    <message>
+        <source>Keys with lost changes</source>
+        <translation>丢失变更的键</translation>
+    </message>
+    <message>
+        <source>Add Data Directory</source>
+        <translation>添加数据目录</translation>
+    </message>
+    <message>
+        <source>Add Data Directory Archive</source>
+        <translation>添加数据目录归档</translation>
+    </message>
+    <message>
+        <source>Comparing members…</source>
+        <translation>正在比较成员…</translation>
     </message>
 </context>
 <context>
@@ -32050,10 +32028,6 @@ Not available: %2</source>
         <translation>未暂存任何内容。槽位 %1 的索引中，“%2”已指向另一行。</translation>
     </message>
     <message>
-        <source>Select a cell of a value first. To rename a key, use the tree.</source>
-        <translation>请先选择值的单元格。要重命名键，请使用树。</translation>
-    </message>
-    <message>
         <source>This cell cannot be edited here. Open the key instead.</source>
         <translation>无法在此编辑该单元格。请打开该键。</translation>
     </message>
@@ -32082,10 +32056,6 @@ Not available: %2</source>
         <translation>未暂存行 %1 的任何更改。%2</translation>
     </message>
     <message>
-        <source>Undid the last staging step</source>
-        <translation>已撤销上次暂存</translation>
-    </message>
-    <message>
         <source>The filter is invalid. %1</source>
         <translation>筛选条件有误。%1</translation>
     </message>
@@ -32110,16 +32080,24 @@ Not available: %2</source>
         <translation>复制值(&amp;A)</translation>
     </message>
     <message>
-        <source>Select a cell of a value first.</source>
-        <translation>请先选择值的单元格。</translation>
-    </message>
-    <message>
         <source>Nothing was copied. This row has no such field.</source>
         <translation>未复制任何内容。此行没有该字段。</translation>
     </message>
     <message>
         <source>Value copied</source>
         <translation>值已复制</translation>
+    </message>
+    <message>
+        <source>Staging undone</source>
+        <translation>已撤销暂存</translation>
+    </message>
+    <message>
+        <source>Select a value cell first.</source>
+        <translation>请先选择值单元格。</translation>
+    </message>
+    <message>
+        <source>Select a value cell first. To rename a key, use the tree.</source>
+        <translation>请先选择值单元格。要重命名键，请使用键树。</translation>
     </message>
 </context>
 <context>
@@ -32212,10 +32190,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::TablePanel</name>
     <message>
-        <source>Value of the row</source>
-        <translation>该行的值</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
@@ -32286,10 +32260,6 @@ Not available: %2</source>
         <translation>未导出任何内容。%1</translation>
     </message>
     <message>
-        <source>No row matches.</source>
-        <translation>没有匹配的行。</translation>
-    </message>
-    <message>
         <source>%1 of %2 loaded.</source>
         <translation>已加载 %1 / %2。</translation>
     </message>
@@ -32308,6 +32278,14 @@ Not available: %2</source>
     <message>
         <source>Go to Row</source>
         <translation>转到该行</translation>
+    </message>
+    <message>
+        <source>Row value</source>
+        <translation>行的值</translation>
+    </message>
+    <message>
+        <source>No matching rows.</source>
+        <translation>没有匹配的行。</translation>
     </message>
 </context>
 <context>
@@ -32435,10 +32413,6 @@ Not available: %2</source>
         <translation>已删除模板“%1”。</translation>
     </message>
     <message>
-        <source>&amp;Name:</source>
-        <translation>名称(&amp;N)：</translation>
-    </message>
-    <message>
         <source>Template %1</source>
         <translation>模板 %1</translation>
     </message>
@@ -32489,6 +32463,10 @@ Not available: %2</source>
     <message>
         <source>“%1” is saved with this connection.</source>
         <translation>“%1”已随此连接保存。</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -32646,10 +32624,6 @@ Not available: %2</source>
         <translation>若现在设置且不续约，将在 %1 后（%2）过期。</translation>
     </message>
     <message>
-        <source>If set now, it expires in %1, on %2 at %3, unless renewed.</source>
-        <translation>若现在设置且不续约，将在 %1 后（%2 %3）过期。</translation>
-    </message>
-    <message>
         <source>The maximum TTL is %1 seconds.</source>
         <translation>TTL 最多为 %1 秒。</translation>
     </message>
@@ -32740,10 +32714,6 @@ Not available: %2</source>
         <translation>请输入 %1 到 %2 之间的修订版本。</translation>
     </message>
     <message>
-        <source>Reading the history…</source>
-        <translation>正在读取历史…</translation>
-    </message>
-    <message>
         <source>Revision</source>
         <translation>修订版本</translation>
     </message>
@@ -32778,16 +32748,20 @@ Not available: %2</source>
         <translation>修订版本 %1 尚不存在。现在显示的是最新的 %2。</translation>
     </message>
     <message>
-        <source>All keys as they were at revision %1</source>
+        <source>“Now” is revision %1. Keys have changed since.</source>
+        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>正在加载历史…</translation>
+    </message>
+    <message>
+        <source>All keys at revision %1</source>
         <translation>修订版本 %1 时的所有键</translation>
     </message>
     <message>
-        <source>%1 as it was at revision %2</source>
-        <translation>修订版本 %2 时的 %1</translation>
-    </message>
-    <message>
-        <source>“Now” is revision %1. Keys have changed since.</source>
-        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
+        <source>%1 at revision %2</source>
+        <translation>%1（修订版本 %2）</translation>
     </message>
 </context>
 <context>
@@ -32795,10 +32769,6 @@ Not available: %2</source>
     <message>
         <source>Charts and events over time</source>
         <translation>随时间变化的图表和事件</translation>
-    </message>
-    <message>
-        <source>Choose another chart</source>
-        <translation>选择其他图表</translation>
     </message>
     <message>
         <source>highest</source>
@@ -32862,6 +32832,10 @@ Not available: %2</source>
         <source>logs only</source>
         <translation>仅有日志</translation>
     </message>
+    <message>
+        <source>Select chart</source>
+        <translation>选择图表</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>
@@ -32894,28 +32868,8 @@ Not available: %2</source>
         <translation>保存报告(&amp;R)…</translation>
     </message>
     <message>
-        <source>More actions for the timeline</source>
-        <translation>时间线的更多操作</translation>
-    </message>
-    <message>
         <source>recorded since %1</source>
         <translation>自 %1 起记录</translation>
-    </message>
-    <message>
-        <source>Reading the logs…</source>
-        <translation>正在读取日志…</translation>
-    </message>
-    <message>
-        <source>Nothing has happened since %1.</source>
-        <translation>自 %1 以来没有发生任何事件。</translation>
-    </message>
-    <message>
-        <source>No log has been added</source>
-        <translation>尚未添加日志</translation>
-    </message>
-    <message>
-        <source>&amp;Keys Before This</source>
-        <translation>此前的键(&amp;K)</translation>
     </message>
     <message>
         <source>Restore &amp;Namespace…</source>
@@ -32949,6 +32903,26 @@ Not available: %2</source>
         <source>This event&apos;s log may be from another cluster.</source>
         <translation>此事件的日志可能来自另一个集群。</translation>
     </message>
+    <message>
+        <source>Timeline actions</source>
+        <translation>时间线操作</translation>
+    </message>
+    <message>
+        <source>Reading logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>No events since %1.</source>
+        <translation>自 %1 以来没有事件。</translation>
+    </message>
+    <message>
+        <source>No logs added</source>
+        <translation>未添加日志</translation>
+    </message>
+    <message>
+        <source>&amp;Keys Before Event</source>
+        <translation>事件前的键(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -32977,16 +32951,8 @@ Not available: %2</source>
         <translation>移除</translation>
     </message>
     <message>
-        <source>No longer accept these certificates</source>
-        <translation>不再接受这些证书</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>Same as the endpoint&apos;s host</source>
-        <translation>与端点的主机名相同</translation>
     </message>
     <message>
         <source>TLS settings only apply to https:// endpoints.</source>
@@ -33055,6 +33021,14 @@ Not available: %2</source>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 的证书位于 %2，但你没有读取权限。请以 root 身份复制该文件夹，并选择副本中的 %3 作为 CA 证书。</translation>
     </message>
+    <message>
+        <source>Remove accepted certificates</source>
+        <translation>移除已接受的证书</translation>
+    </message>
+    <message>
+        <source>Same as endpoint host</source>
+        <translation>与端点主机名相同</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TouchedKeys</name>
@@ -33080,10 +33054,6 @@ Not available: %2</source>
     <message>
         <source>In limits.json, change refundDays to 60.</source>
         <translation>在 limits.json 中把 refundDays 改为 60。</translation>
-    </message>
-    <message>
-        <source>Save it, then undo</source>
-        <translation>保存，然后撤销</translation>
     </message>
     <message>
         <source>Save an edit with %1, then click Undo in the status bar.</source>
@@ -33120,6 +33090,10 @@ Not available: %2</source>
     <message>
         <source>Under Scenarios, choose Stop Leader.</source>
         <translation>在“演练场景”中选择“停止 Leader”。</translation>
+    </message>
+    <message>
+        <source>Save and undo</source>
+        <translation>保存并撤销</translation>
     </message>
 </context>
 <context>
@@ -33337,10 +33311,6 @@ Not available: %2</source>
         <translation>启动已停止的成员(&amp;S)</translation>
     </message>
     <message>
-        <source>Filling the database…</source>
-        <translation>正在写满数据库…</translation>
-    </message>
-    <message>
         <source>Old versions of %1 have filled the quota.</source>
         <translation>%1 的旧版本已写满配额。</translation>
     </message>
@@ -33359,10 +33329,6 @@ Not available: %2</source>
     <message>
         <source>Start the stopped members first.</source>
         <translation>请先启动已停止的成员。</translation>
-    </message>
-    <message>
-        <source>Looking for the leader…</source>
-        <translation>正在查找 Leader…</translation>
     </message>
     <message>
         <source>All members are running.</source>
@@ -33508,6 +33474,14 @@ Not available: %2</source>
         <source>The quota is already full.</source>
         <translation>配额已经写满。</translation>
     </message>
+    <message>
+        <source>Filling database…</source>
+        <translation>正在写满数据库…</translation>
+    </message>
+    <message>
+        <source>Finding leader…</source>
+        <translation>正在查找 Leader…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -33542,10 +33516,6 @@ Not available: %2</source>
     <message>
         <source>user@host:port, or a name in ~/.ssh/config</source>
         <translation>user@host:port，或 ~/.ssh/config 中的名称</translation>
-    </message>
-    <message>
-        <source>Optional, separated by commas</source>
-        <translation>可选，以逗号分隔</translation>
     </message>
     <message>
         <source>T&amp;unnel:</source>
@@ -33664,6 +33634,10 @@ Not available: %2</source>
         <source>Running kubectl…</source>
         <translation>正在运行 kubectl…</translation>
     </message>
+    <message>
+        <source>Optional, comma-separated</source>
+        <translation>可选，以逗号分隔</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TxnEditor</name>
@@ -33684,12 +33658,12 @@ Not available: %2</source>
         <translation>此事务太长，无法用表单显示。</translation>
     </message>
     <message>
-        <source>The form has no field for a part of this text.</source>
-        <translation>此文本的部分内容在表单中没有对应字段。</translation>
-    </message>
-    <message>
         <source>Only the transaction is taken from this command. It runs in this tab, whatever endpoints and user the command names.</source>
         <translation>只采用此命令中的事务。无论命令指定了哪些端点和用户，事务都在此标签页中运行。</translation>
+    </message>
+    <message>
+        <source>Part of this text cannot be shown in the form.</source>
+        <translation>部分文本无法在表单中显示。</translation>
     </message>
 </context>
 <context>
@@ -33764,14 +33738,6 @@ Not available: %2</source>
     <message>
         <source>keep lease</source>
         <translation>保留租约</translation>
-    </message>
-    <message>
-        <source>Choose one, or type the ID of a lease</source>
-        <translation>选择一项，或输入租约 ID</translation>
-    </message>
-    <message>
-        <source>Remove this row</source>
-        <translation>移除此行</translation>
     </message>
     <message>
         <source>value</source>
@@ -33849,6 +33815,14 @@ Not available: %2</source>
         <source>The range end must sort after the first key.</source>
         <translation>范围的终点必须在起始键之后。</translation>
     </message>
+    <message>
+        <source>Select a lease or enter its ID</source>
+        <translation>选择租约或输入 ID</translation>
+    </message>
+    <message>
+        <source>Remove row</source>
+        <translation>移除行</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::UndoNote</name>
@@ -33900,10 +33874,6 @@ Not available: %2</source>
         <translation>锁的键不会重新创建，因为没有客户端会释放它们。</translation>
     </message>
     <message>
-        <source>Checking what was written…</source>
-        <translation>正在检查已写入的内容…</translation>
-    </message>
-    <message>
         <source>This cannot be undone: the previous values are unknown.</source>
         <translation>旧值未知，无法撤销。</translation>
     </message>
@@ -33928,6 +33898,10 @@ Not available: %2</source>
         <translation>
             <numerusform>已跳过 %Ln 个旧值未知的键。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Verifying writes…</source>
+        <translation>正在验证写入…</translation>
     </message>
 </context>
 <context>
@@ -34021,10 +33995,6 @@ Not available: %2</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Back</source>
-        <translation>返回</translation>
-    </message>
-    <message>
         <source>&amp;Group By</source>
         <translation>分组依据(&amp;G)</translation>
     </message>
@@ -34040,10 +34010,6 @@ Not available: %2</source>
         <translation>碎片整理…</translation>
     </message>
     <message>
-        <source>Revision to compact to</source>
-        <translation>压缩到的修订版本</translation>
-    </message>
-    <message>
         <source>to revision</source>
         <translation>至修订版本</translation>
     </message>
@@ -34056,8 +34022,12 @@ Not available: %2</source>
         <translation>请先停止写入方，否则约 %1后会再次写满。</translation>
     </message>
     <message>
-        <source>What another compaction frees is unknown.</source>
-        <translation>再次压缩能释放多少空间尚不清楚。</translation>
+        <source>Compaction revision</source>
+        <translation>压缩目标修订版本</translation>
+    </message>
+    <message>
+        <source>The gain from another compaction is unknown.</source>
+        <translation>再次压缩可释放的空间未知。</translation>
     </message>
 </context>
 <context>
@@ -34071,10 +34041,6 @@ Not available: %2</source>
         <translation>第 %1 级，例如“%2”</translation>
     </message>
     <message>
-        <source>Field or metadata to group by</source>
-        <translation>用于分组的字段或元数据</translation>
-    </message>
-    <message>
         <source>etcd does not record writers, and no object here has managedFields.</source>
         <translation>etcd 不会说明写入者是谁，且此处没有对象带有 managedFields。</translation>
     </message>
@@ -34086,13 +34052,13 @@ Not available: %2</source>
         <source>Type a field such as metadata.name, or key metadata such as @lease.</source>
         <translation>请输入字段（如 metadata.name）或键的元数据（如 @lease）。</translation>
     </message>
+    <message>
+        <source>Group by field or metadata</source>
+        <translation>按字段或元数据分组</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::UsageHead</name>
-    <message>
-        <source>More actions for Usage</source>
-        <translation>用量的更多操作</translation>
-    </message>
     <message>
         <source>Read at %1.</source>
         <translation>读取于 %1。</translation>
@@ -34156,6 +34122,10 @@ Not available: %2</source>
     <message>
         <source>%1 · outdated</source>
         <translation>%1 · 已过时</translation>
+    </message>
+    <message>
+        <source>Usage actions</source>
+        <translation>用量操作</translation>
     </message>
 </context>
 <context>
@@ -34235,16 +34205,16 @@ Not available: %2</source>
 <context>
     <name>etcdscope::UsageTable</name>
     <message>
-        <source>Space and writes</source>
-        <translation>空间和写入</translation>
-    </message>
-    <message>
         <source>&amp;Sort By</source>
         <translation>排序方式(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Columns</source>
         <translation>列(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Size and write rate</source>
+        <translation>大小和写入速率</translation>
     </message>
 </context>
 <context>
@@ -34275,10 +34245,6 @@ Not available: %2</source>
     <message>
         <source>The database is being measured.</source>
         <translation>正在测量数据库。</translation>
-    </message>
-    <message>
-        <source>This needs the role root. Sign in as a user who has it.</source>
-        <translation>需要 root 角色。请以拥有该角色的用户登录。</translation>
     </message>
     <message>
         <source>Nothing is being read.</source>
@@ -34312,6 +34278,10 @@ Not available: %2</source>
         <source>Retry</source>
         <translation>重试</translation>
     </message>
+    <message>
+        <source>This requires the root role. Sign in as a user who has it.</source>
+        <translation>此操作需要 root 角色。请以拥有该角色的用户登录。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::V2Actions</name>
@@ -34326,10 +34296,6 @@ Not available: %2</source>
     <message>
         <source>Allow &amp;v2 Writes…</source>
         <translation>允许 v2 写入(&amp;V)…</translation>
-    </message>
-    <message>
-        <source>v2 Quorum Reads</source>
-        <translation>v2 法定人数读取</translation>
     </message>
     <message>
         <source>Read v2 keys through the quorum in this tab?</source>
@@ -34375,16 +34341,16 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ValueBar</name>
     <message>
-        <source>More actions for the value</source>
-        <translation>更多值操作</translation>
-    </message>
-    <message>
         <source>Shows the value in another format without changing it.</source>
         <translation>以其他格式显示该值，不会改动它。</translation>
     </message>
     <message>
         <source>Format: %1</source>
         <translation>格式：%1</translation>
+    </message>
+    <message>
+        <source>Value actions</source>
+        <translation>值操作</translation>
     </message>
 </context>
 <context>
@@ -34486,10 +34452,6 @@ Not available: %2</source>
     <message>
         <source>Saved to %1: %2.</source>
         <translation>已保存到 %1：%2。</translation>
-    </message>
-    <message>
-        <source>The value could not be saved to %1. %2</source>
-        <translation>无法将值保存到 %1。%2</translation>
     </message>
     <message>
         <source>Loading %1…</source>
@@ -34594,10 +34556,6 @@ Not available: %2</source>
         <translation>字节 %1 处是特殊字符，因此该值无法作为文本编辑。</translation>
     </message>
     <message>
-        <source>The line endings of the pasted text were changed to match the value.</source>
-        <translation>已将粘贴文本的换行符改为与该值一致。</translation>
-    </message>
-    <message>
         <source>This value is not UTF-8. It may be text in %1.</source>
         <translation>此值不是 UTF-8，可能是 %1 文本。</translation>
     </message>
@@ -34648,6 +34606,10 @@ Not available: %2</source>
     <message>
         <source>Read-only: an edit here bypasses the Kubernetes API server.</source>
         <translation>只读：在此编辑会绕过 Kubernetes API 服务器。</translation>
+    </message>
+    <message>
+        <source>Pasted line endings were converted to match the value.</source>
+        <translation>已转换粘贴文本的换行符，使其与值一致。</translation>
     </message>
 </context>
 <context>
@@ -35098,14 +35060,6 @@ Not available: %2</source>
         <translation>查找(&amp;F)</translation>
     </message>
     <message>
-        <source>More actions for the list</source>
-        <translation>更多列表操作</translation>
-    </message>
-    <message>
-        <source>More actions for the event</source>
-        <translation>更多事件操作</translation>
-    </message>
-    <message>
         <source>Open Recording</source>
         <translation>打开录制文件</translation>
     </message>
@@ -35182,6 +35136,14 @@ Not available: %2</source>
     <message>
         <source>Recording all watches in %1</source>
         <translation>正在将所有监听录制到 %1</translation>
+    </message>
+    <message>
+        <source>List actions</source>
+        <translation>列表操作</translation>
+    </message>
+    <message>
+        <source>Event actions</source>
+        <translation>事件操作</translation>
     </message>
 </context>
 <context>
@@ -35362,10 +35324,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::WriteQuestion</name>
     <message>
-        <source>Review</source>
-        <translation>检查</translation>
-    </message>
-    <message>
         <source>Write Anyway</source>
         <translation>仍然写入</translation>
     </message>
@@ -35388,14 +35346,6 @@ Not available: %2</source>
     <message>
         <source>Write to %1?</source>
         <translation>要写入 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Click, or press Space. Enter does not confirm.</source>
-        <translation>请点击或按空格键。回车键不会确认。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
     </message>
 </context>
 <context>
