@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The frame that all pages share: where the content begins, and how a sheet covers a page.
+#include "core/base/heartbeat.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/kubernetesobjects.h"
+#include "tests/support/timing.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
@@ -158,18 +160,23 @@ private slots:
         selectKey(*w.view, key);
         if (state == u"dead member")
             cluster.killMember(2);
-        QVERIFY(w.view->showWorkspace("cluster"));
-        if (state == u"NOSPACE" || state == u"dead member")
+        if (state == u"NOSPACE" || state == u"dead member") {
+            QVERIFY(w.view->showWorkspace("cluster"));
             QTRY_VERIFY_WITH_TIMEOUT(bool(w.view->summary().alert), 60'000);
+        }
 
         QStringList tops;
         QStringList strays;
         for (const char *page : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
                                  "transfer", "log"}) {
+            Heartbeat gaps;
+            gaps.start();
             QVERIFY(w.view->showWorkspace(page));
             QTest::qWait(QByteArray(page) == "usage" || QByteArray(page) == "access"
                              ? 1'500
                              : 200); // what they read may add a notice
+            reportTime(QByteArray("longest UI stall on opening "_ba + page).constData(),
+                       gaps.longestGap() / 1'000, 50);
             int top = 0;
             QTRY_VERIFY2(faultOf(*w.view, &top).isEmpty(),
                          qPrintable(QLatin1String(page) + u": "_s + faultOf(*w.view, &top)));
