@@ -51,7 +51,7 @@ RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
     using Verdict = KnownHealth::Verdict;
     // A time in the future means that the clock was set, so the age is not known.
     const qint64 age = health.seen.secsTo(now);
-    const bool isFresh = age > -secondsPerMinute && age < secondsPerHour;
+    const bool isFresh = age > -60 && age < 3'600;
     const auto status = [&](Mark mark, const QString &words) {
         return RowStatus{.mark = mark,
                          .health = words,

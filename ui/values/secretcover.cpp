@@ -50,7 +50,7 @@ SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
     m_button->show();
     m_stack->addWidget(editor);
     m_stack->addWidget(m_rows);
-    framePage(*this, {.header = m_tools, .content = m_stack});
+    framePage(*this, {.header = static_cast<FrameRow *>(m_tools), .content = m_stack});
     connect(m_button, &SecretButton::switched, this, &SecretCover::arrange);
     arrange();
 }
