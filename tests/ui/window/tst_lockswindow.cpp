@@ -12,6 +12,7 @@
 #include "ui/window/sessionview.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
