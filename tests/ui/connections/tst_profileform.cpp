@@ -296,11 +296,11 @@ void TestProfileForm::escapeAsksOnlyWhenSomethingChanged()
     QTest::keyClick(form, Qt::Key_Escape);
     QVERIFY(form->isVisible());
     QVERIFY(askedQuestion(*form, "form.unsaved"));
-    click("form.keepEditing");
+    QVERIFY(answerQuestion(*form, "form.keepEditing"));
     QVERIFY(form->isVisible());
     QTRY_VERIFY(!askedQuestion(*form, "form.unsaved"));
     form->reject();
-    click("form.discard");
+    QVERIFY(answerQuestion(*form, "form.discard"));
     QTRY_VERIFY(!form);
     QVERIFY(m_data->store.profiles().isEmpty());
 }
