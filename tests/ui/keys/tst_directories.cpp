@@ -249,7 +249,7 @@ void TestDirectories::anEditOfAKeyThatExpiresIsKept()
     f->store->expire("/app/a");
     QTRY_VERIFY(f->find<MessageBar>("keyMessage")->isVisible());
     const QString said = f->find<MessageBar>("keyMessage")->text();
-    QVERIFY2(said.startsWith(QLatin1String("Key expired")), qPrintable(said));
+    QVERIFY2(said.startsWith(QLatin1String("This key expired")), qPrintable(said));
     QCOMPARE(f->workspace->current().value(), QByteArray("mine"));
 }
 
