@@ -44,6 +44,11 @@ qsizetype changedLinesOf(const QByteArray &base, const QByteArray &value, const 
     return before && after ? countChangedLines(*before, *after).value_or(0) : 0;
 }
 
+bool isNarrow(const QWidget &footer)
+{
+    return footer.width() < 40 * footer.fontMetrics().height();
+}
+
 } // namespace
 
 KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlaces &actions, QWidget *parent)
@@ -124,7 +129,9 @@ void KeyFooter::updateStatus()
     }
     // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
     const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? 2 : facts.size();
-    const QString gap(4, u' ');
+    const QString gap(isNarrow(*this) ? 2 : 4, u' ');
+    if (isNarrow(*this) && facts.size() > 2)
+        facts.swapItemsAt(1, 2); // the two longest get a line each
     m_status->setText(facts.first(inFirstLine).join(gap));
     m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));
     m_secondStatus->setVisible(inFirstLine < facts.size());
@@ -164,8 +171,7 @@ void KeyFooter::updateNote()
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
     // The format yields to the note and to a narrow pane, and the status does not.
-    const bool isNarrow = width() < 36 * fontMetrics().height();
-    parts().setStretch(1, isNarrow ? 4 : m_note->text().isEmpty() ? 1 : 2);
+    parts().setStretch(1, isNarrow(*this) ? 4 : m_note->text().isEmpty() ? 1 : 2);
     update();
 }
 
