@@ -24,6 +24,14 @@ namespace etcdscope {
 
 namespace {
 
+/// Oldest first. findChildren() would not do: a question can be cancelled while its window is being
+/// destroyed.
+QList<QuestionSheet *> &allSheets()
+{
+    static QList<QuestionSheet *> sheets;
+    return sheets;
+}
+
 /// A word that is too long for the card, such as a fingerprint, widens it and is never cut.
 QLabel *addLabel(Card &card, const QString &text, const QString &name)
 {
@@ -46,6 +54,7 @@ QuestionSheet::QuestionSheet(QWidget &owner, Question question)
     , m_question(std::move(question))
     , m_layer(new SheetLayer(owner, &m_window))
 {
+    allSheets() += this;
     setParent(m_layer);
     setObjectName(QLatin1String(m_question.name));
     auto *const card = new Card(this);
@@ -92,6 +101,7 @@ QuestionSheet::QuestionSheet(QWidget &owner, Question question)
 
 QuestionSheet::~QuestionSheet()
 {
+    allSheets().removeOne(this);
     if (m_isInFront) // its owner is being destroyed
         QMetaObject::invokeMethod(
             &m_window, [window = &m_window] { showNext(*window); }, Qt::QueuedConnection);
@@ -119,7 +129,7 @@ void QuestionSheet::cancel()
 
 QList<QuestionSheet *> QuestionSheet::waitingIn(const QWidget &window)
 {
-    QList<QuestionSheet *> sheets = window.findChildren<QuestionSheet *>();
+    QList<QuestionSheet *> sheets = allSheets();
     sheets.removeIf([&](const QuestionSheet *one) { return one->m_isAnswered || &one->m_window != &window; });
     return sheets;
 }
