@@ -118,7 +118,7 @@ void KeysFixture::select(const QByteArray &key)
 
 void KeysFixture::click(const char *button)
 {
-    auto *const widget = find<QPushButton>(button);
+    auto *const widget = find<QAbstractButton>(button);
     QVERIFY2(widget, button);
     QVERIFY2(widget->isVisible() && widget->isEnabled(), button);
     QTest::mouseClick(widget, Qt::LeftButton);

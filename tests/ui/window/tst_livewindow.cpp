@@ -245,7 +245,7 @@ void TestLiveWindow::closingAsksForAnOperationUnderWay()
     auto *closeTab = m_window->findChild<QAction *>(QStringLiteral("file.closeTab"));
     closeTab->trigger();
     QVERIFY(question());
-    QCOMPARE(question()->windowTitle(), QStringLiteral("Operations still running"));
+    QCOMPARE(question()->title(), QStringLiteral("Operations still running"));
     QTest::keyClick(question(), Qt::Key_Return); // to go on with it is the default
     QTRY_VERIFY(!question());
     m_server.thaw();
