@@ -144,12 +144,12 @@ private:
         return (view ? view : w->view)->readOnly().relock();
     }
 
-    /// Tries to close the tab in front, and keeps it open. Returns what the question said.
+    /// Tries to close the tab in front, and keeps it open. Returns what the question listed.
     [[nodiscard]] QByteArray closingQuestion() const
     {
         w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
         const QuestionSheet *const box = askedQuestion(w->window, "unsaved");
-        const QByteArray text = box ? box->text().toUtf8() : QByteArray();
+        const QByteArray text = box ? box->text().section(u"\n\n"_s, 0, 0).toUtf8() : QByteArray();
         return box && w->click("unsaved.keep") ? text : QByteArray();
     }
 
