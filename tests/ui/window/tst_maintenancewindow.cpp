@@ -221,7 +221,8 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"it's here.db"_s);
         saveSnapshot(path);
-        ETCDSCOPE_SOON(w->part("snapshotOpen"));
+        // The gateway sends JSON, which a busy machine converts at some 300 KiB/s.
+        QTRY_VERIFY_WITH_TIMEOUT(w->part("snapshotOpen"), 120'000);
         QVERIFY(!w->part("restoreSteps") && w->click("snapshotRestore") && w->part("restoreSteps"));
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
