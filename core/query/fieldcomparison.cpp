@@ -42,8 +42,14 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
 {
     if (m_kind == QueryNode::Kind::Has)
         return QueryVerdict::Yes;
-    if (tree[at].kind == FieldTree::Node::Kind::Scalar)
-        return ofText(tree[at].text, tree[at].isString);
+    if (tree[at].kind == FieldTree::Node::Kind::Scalar) {
+        QueryVerdict verdict = ofText(tree[at].text, tree[at].isString);
+        if (tree[at].isString && tree[at].datum != nullptr && !m_node->isOrder()) {
+            for (const Datum &name : tree[at].datum->items) // the further names of an enum value
+                verdict = (isNegative() ? bothVerdicts : eitherVerdict)(verdict, ofText(name.text, true));
+        }
+        return verdict;
+    }
     if (!m_pattern) {
         if (tree[at].kind == FieldTree::Node::Kind::Alias)
             return QueryVerdict::Undecodable;

@@ -2,6 +2,7 @@
 #include "core/query/valuefields.h"
 
 #include "core/values/configfields.h"
+#include "core/values/formats/protobufdefaults.h"
 #include "core/values/notation.h"
 
 #include <QByteArray>
@@ -27,10 +28,20 @@ bool mayHaveAliases(const DecodedValue &value)
            (value.layers.last().contains('*') || value.layers.last().contains("<<"));
 }
 
+/// A message beyond the limits becomes an alias that was not followed, so that a query counts it as skipped.
+DecodedValue withDefaultFields(const DecodedValue &value, const DecodingLimits &limits)
+{
+    std::optional<Datum> fields = withProtobufDefaults(value.datum, value.encoding, limits.items);
+    return {value.encoding, value.layers, fields ? std::move(*fields) : Datum::tagged("alias", {})};
+}
+
 } // namespace
 
 std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected, DecodingLimits limits)
 {
+    if (!value.encoding.schemaFile.isEmpty() && value.encoding.format == "protobuf" &&
+        value.datum.kind == Datum::Kind::Map)
+        return withDefaultFields(value, limits);
     std::optional<DecodedValue> config = asConfigFile(value, isDetected, limits);
     const DecodedValue &parsed = config ? *config : value;
     if (!mayHaveAliases(parsed))

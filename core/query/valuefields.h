@@ -7,8 +7,8 @@
 #include <optional>
 
 // The fields that queries, completion and tables see. They go beyond decodeValue(): TOML, XML, INI,
-// properties and .env are parsed, and YAML aliases are followed. `isDetected` is false if the user has chosen
-// the format of the value.
+// properties and .env are parsed, YAML aliases are followed, and protobuf fields have their defaults.
+// `isDetected` is false if the user has chosen the format of the value.
 
 namespace etcdscope {
 

@@ -61,6 +61,8 @@ etcdscope_room(
   formats/picklereader.h
   formats/protobuf.cpp
   formats/protobuf.h
+  formats/protobufdefaults.cpp
+  formats/protobufdefaults.h
   formats/protobufsalvage.cpp
   formats/protobufsalvage.h
   formats/protobufwriter.cpp

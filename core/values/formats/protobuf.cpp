@@ -39,36 +39,6 @@ bool readBits(CodedInputStream &stream, WireType type, quint64 &bits)
     return isRead;
 }
 
-Datum wireNumber(const MessageField &field, quint64 bits)
-{
-    using enum MessageField::Type;
-    for (const auto &[name, number] : field.enumerators) {
-        if (number == qint32(bits))
-            return {Datum::Kind::Text, name};
-    }
-    switch (field.type) {
-    case Double:
-        return Datum::ofDouble(std::bit_cast<double>(bits));
-    case Float:
-        return Datum::ofFloat(std::bit_cast<float>(quint32(bits)));
-    case Bool:
-        return Datum::ofBoolean(bits != 0);
-    case Int32:
-    case Sfixed32:
-    case Enum:
-        return Datum::ofSigned(bits, 4);
-    case Unknown:
-    case Int64:
-    case Sfixed64:
-        return Datum::ofSigned(bits);
-    case Sint32:
-    case Sint64:
-        return Datum::ofSigned(bits >> 1 ^ (0 - (bits & 1)));
-    default:
-        return Datum::ofUnsigned(bits);
-    }
-}
-
 class MessageReader
 {
 public:
@@ -195,6 +165,20 @@ std::shared_ptr<const MessageType> chosenMessage(Coding &coding)
     return {schema, schema ? &schema->messages.at(coding.encoding.message.toStdString()) : nullptr};
 }
 
+/// Eight bytes are more often a number, such as a time in nanoseconds. A message has a text, or several
+/// fields that ascend from 1. It does not end with a zero, as a small little-endian number does.
+bool isMoreThanNumber(const QByteArray &bytes, const std::vector<WireRecord> &records)
+{
+    const auto isText = [&bytes](const WireRecord &record) {
+        return record.type == WireType::Counted && record.bits >= 3 &&
+               std::all_of(bytes.begin() + record.content, bytes.begin() + record.end,
+                           [](char c) { return c >= ' ' && c < 0x7f; });
+    };
+    return std::ranges::any_of(records, isText) ||
+           (records.size() > 1 && records.front().number == 1 && records.back().number < 16 &&
+            std::ranges::is_sorted(records, {}, &WireRecord::number) && bytes.back() != 0);
+}
+
 /// Many random bytes are a valid message. Real ones have low field numbers.
 ValueDecoder::Guess recogniseProtobuf(const QByteArray &bytes, bool isText)
 {
@@ -205,6 +189,8 @@ ValueDecoder::Guess recogniseProtobuf(const QByteArray &bytes, bool isText)
         return ValueDecoder::Guess::No;
     std::vector<WireRecord> records;
     splitRecords(Coding(bytes, {}, {.items = 16}), 0, bytes.size(), records);
+    if (bytes.size() == 8 && !isMoreThanNumber(bytes, records))
+        return ValueDecoder::Guess::No;
     return maybeIf(
         std::ranges::all_of(records, [](const WireRecord &record) { return record.number <= 2'000; }));
 }
@@ -240,6 +226,36 @@ WireType wireTypeOf(MessageField::Type type)
     if (type == Float || type == Fixed32 || type == Sfixed32)
         return WireType::Fixed32;
     return type >= String && type <= Bytes ? WireType::Counted : WireType::Varint;
+}
+
+Datum wireNumber(const MessageField &field, quint64 bits)
+{
+    using enum MessageField::Type;
+    for (const auto &[name, number] : field.enumerators) {
+        if (number == qint32(bits))
+            return {Datum::Kind::Text, name};
+    }
+    switch (field.type) {
+    case Double:
+        return Datum::ofDouble(std::bit_cast<double>(bits));
+    case Float:
+        return Datum::ofFloat(std::bit_cast<float>(quint32(bits)));
+    case Bool:
+        return Datum::ofBoolean(bits != 0);
+    case Int32:
+    case Sfixed32:
+    case Enum:
+        return Datum::ofSigned(bits, 4);
+    case Unknown:
+    case Int64:
+    case Sfixed64:
+        return Datum::ofSigned(bits);
+    case Sint32:
+    case Sint64:
+        return Datum::ofSigned(bits >> 1 ^ (0 - (bits & 1)));
+    default:
+        return Datum::ofUnsigned(bits);
+    }
 }
 
 const MessageField &fieldOf(const MessageType *type, quint32 number)

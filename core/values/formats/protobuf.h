@@ -33,6 +33,8 @@ struct WireRecord
 qsizetype splitRecords(const Coding &coding, qsizetype begin, qsizetype end,
                        std::vector<WireRecord> &records);
 [[nodiscard]] WireType wireTypeOf(MessageField::Type type);
+/// The number, boolean or enum value that `bits` stand for. Of several names, it gives the first.
+[[nodiscard]] Datum wireNumber(const MessageField &field, quint64 bits);
 /// A field of type Unknown if `type` is null or does not have it.
 [[nodiscard]] const MessageField &fieldOf(const MessageType *type, quint32 number);
 

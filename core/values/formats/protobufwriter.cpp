@@ -90,8 +90,9 @@ QByteArray wireContent(Coding &coding, const MessageField &field, const Datum &w
                        (wanted.kind == Datum::Kind::Bytes && type == MessageField::Type::Bytes)
                    ? wanted.bytes()
                    : coding.refuse(wanted);
-    if (wanted.kind == Datum::Kind::Text && field.enumerators.contains(wanted.text))
-        return varint(quint64(field.enumerators.at(wanted.text)));
+    if (const auto named = std::ranges::find(field.enumerators, wanted.text, &Enumerator::name);
+        wanted.kind == Datum::Kind::Text && named != field.enumerators.end())
+        return varint(quint64(named->number));
     const auto bits =
         wireBits(type, type != field.type && wire != WireType::Varint ? wanted.items[0] : wanted);
     if (!bits)

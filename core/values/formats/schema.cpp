@@ -151,10 +151,11 @@ const MessageType *addMessage(Schema &schema, const pb::Descriptor &descriptor)
                            .oneOf = source.containing_oneof() ? source.containing_oneof()->index() : -1,
                            .isRepeated = source.is_repeated(),
                            .isPacked = source.is_packed(),
+                           .hasPresence = source.has_presence(),
                            .isMap = source.is_map()};
         for (int n = 0; source.enum_type() && n < source.enum_type()->value_count(); ++n)
-            field.enumerators.emplace(source.enum_type()->value(n)->name(),
-                                      source.enum_type()->value(n)->number());
+            field.enumerators.push_back(
+                {std::string(source.enum_type()->value(n)->name()), source.enum_type()->value(n)->number()});
         message.fields.emplace(source.number(), std::move(field));
     }
     for (int i = 0; i < descriptor.nested_type_count(); ++i)

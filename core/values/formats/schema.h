@@ -8,10 +8,17 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace etcdscope {
 
 struct MessageType;
+
+struct Enumerator
+{
+    std::string name;
+    qint32 number = 0;
+};
 
 /// A field of a protobuf message.
 struct MessageField
@@ -41,11 +48,12 @@ struct MessageField
 
     std::string name = {};
     Type type = Type::Unknown;
-    const MessageType *message = nullptr; ///< in the same Schema
-    std::map<std::string, qint32> enumerators = {};
-    int oneOf = -1; ///< fields with the same number exclude each other; -1 = none
+    const MessageType *message = nullptr;     ///< in the same Schema
+    std::vector<Enumerator> enumerators = {}; ///< in the order of the schema
+    int oneOf = -1;                           ///< fields with the same number exclude each other; -1 = none
     bool isRepeated = false;
     bool isPacked = false;
+    bool hasPresence = true; ///< false = a missing field has its default value
     bool isMap = false;      ///< `message` has the name as field 1 and the value as field 2
     bool isInline = false;   ///< Kubernetes shows its fields as those of the parent
     bool omitsEmpty = false; ///< Kubernetes does not show 0, false and ""

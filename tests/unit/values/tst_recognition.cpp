@@ -75,6 +75,22 @@ private slots:
         QVERIFY(ruledOut > 256 * 500);
     }
 
+    void eightBytesAreANumber()
+    {
+        QRandomGenerator random(80);
+        int detected = 0;
+        for (int round = 0; round < 50'000; ++round) {
+            const quint64 nanoseconds =
+                1'700'000'000'000'000'000 + random.generate64() % 100'000'000'000'000'000;
+            for (const QByteArray &number :
+                 {bigEndian(nanoseconds, 8), littleEndian(nanoseconds, 8), littleEndian(round, 8)})
+                detected += decodeValue(number).encoding.format == "protobuf" ? 1 : 0;
+        }
+        QVERIFY2(detected < 3, qPrintable(QString::number(detected)));
+        for (const char *const message : {"0801120464622d61", "12066f7264657273", "08ac0210ac021801"})
+            QCOMPARE(decodeValue(QByteArray::fromHex(message)).encoding.format, "protobuf");
+    }
+
     void base64OfAFormatIsNoChance()
     {
         const Datum datum = datumOf(R"({"name": "ada", "sizes": [1, 2, 300, 70000, 1.5], "paid": true})");
