@@ -58,6 +58,8 @@ FormatDialog::FormatDialog(Preferences &preferences, const QByteArray &key, cons
     const QList<FormatRule> rules = preferences.rules().all();
     for (const FormatRule &rule : rules)
         m_pattern->addItem(rule.pattern);
+    // If the text is that of another item, the box activates that item when it loses the focus.
+    m_pattern->setCurrentIndex(m_pattern->findText(proposed.pattern));
     m_pattern->setEditText(proposed.pattern);
     buildLayout();
     connect(m_pattern, &QComboBox::activated, this, [this, rules](int row) {
@@ -94,6 +96,7 @@ void FormatDialog::buildLayout()
     auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_remove = buttons->addButton(tr("Remove Rule"), QDialogButtonBox::ResetRole);
     m_remove->setObjectName(QStringLiteral("ruleRemove"));
+    m_remove->setAutoDefault(false);
     m_save = buttons->addButton(tr("Save Rule"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(QStringLiteral("ruleKeep"));
     m_save->setDefault(true);
@@ -123,7 +126,8 @@ void FormatDialog::readSchema()
     m_reading.cancel();
     m_encoding.schemaFile =
         m_schema->path().isEmpty() ? QString() : QFileInfo(m_schema->path()).absoluteFilePath();
-    m_message->clear();
+    if (m_encoding.schemaFile.isEmpty()) // otherwise the list stays usable while the schema is read
+        m_message->clear();
     m_schemaProblem = m_encoding.schemaFile.isEmpty() ? QString() : tr("Loading schema…");
     check();
     if (m_encoding.schemaFile.isEmpty())

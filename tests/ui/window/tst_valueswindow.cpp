@@ -5,8 +5,10 @@
 #include "tests/ui/window/changesfixture.h"
 #include "ui/widgets/codeeditor.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDir>
 #include <QGuiApplication>
 #include <QMenu>
@@ -180,6 +182,23 @@ private slots:
         ETCDSCOPE_SOON(textOf("valueReader").contains("\"n\": -2"));
         QVERIFY(goTo("/p/2") && retype("-2", "2") && saved());
         QCOMPARE(entry("/p/2").value, "\x0a\x03tea\x10\x04");
+
+        // The rule is not the first of the dialog's list.
+        keys().preferences().setRule({u"/p/other/*"_s, {"json"}});
+        QVERIFY(w->click("valueFormat") && w->pick("Schema and Key Pattern…"));
+        ETCDSCOPE_SOON(w->choose("ruleMessage", "A"));
+        auto *const messages = w->part<QComboBox>("ruleMessage");
+        messages->activateWindow();
+        w->part("rulePattern")->setFocus();
+        ETCDSCOPE_SOON(w->part("rulePattern")->hasFocus());
+        messages->setFocus(Qt::MouseFocusReason);
+        QVERIFY(messages->hasFocus() && w->part("ruleKeep")->isEnabled());
+        messages->showPopup();
+        QVERIFY(messages->view()->isVisible());
+        messages->hidePopup();
+        w->part("ruleRemove")->setFocus();
+        QTest::keyClick(w->part("ruleRemove"), Qt::Key_Return);
+        QCOMPARE(keys().preferences().rules().ruleOf("/p/2").encoding.message, u"A"_s);
     }
 
     void kubernetesIsReadOnlyUnlessAskedFor()
