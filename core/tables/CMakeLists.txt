@@ -11,6 +11,8 @@ etcdscope_room(
   rowstager.h
   slots.cpp
   slots.h
+  subfolderrows.cpp
+  subfolderrows.h
   tablecontents.cpp
   tablecontents.h
   tableexpiries.cpp

@@ -3,6 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/store/readsteps.h"
+#include "core/tables/subfolderrows.h"
 
 #include <algorithm>
 #include <utility>
@@ -120,6 +121,10 @@ void FolderReader::step()
         return;
     if (m_keys.store().features().explicitDirectories && !m_scope.isDeep)
         lookForDirectories();
+    if (!m_readsSubfolders && !m_scope.isDeep && hasLikeSubfolders(m_keys.index(), m_scope.prefix)) {
+        m_readsSubfolders = true;
+        m_needsPass |= m_read.rows > 0;
+    }
     if (!m_isInPass && std::exchange(m_needsPass, false)) {
         m_changed.clear();
         m_next = m_scope.prefix;
@@ -151,24 +156,25 @@ void FolderReader::step()
 /// subfolders are read one by one.
 void FolderReader::readPart(const KeyRange &rest)
 {
-    if (!m_keys.store().features().pages || rest.extent == KeyRange::Extent::Single)
+    if ((!m_keys.store().features().pages && !m_readsSubfolders) || rest.extent == KeyRange::Extent::Single)
         return list(rest);
     const KeyIndex &index = m_keys.index();
     m_partRows = std::min(m_partRows, m_limit.rows - m_read.rows);
     std::vector<QByteArray> rows;
     QByteArray end = rest.end;
     bool hasFolders = false;
+    qint64 count = 0; // of the rows, and of the keys in subfolders that are read with them
     const auto add = [&](QByteArrayView key) {
         if (!rest.end.isEmpty() && key >= rest.end)
             return false;
         const bool isFolder = m_scope.isBelow(key, index.separator());
-        if (qint64(rows.size()) >= m_partRows ||
-            ((hasFolders || isFolder) && rows.size() >= mostSingleKeys)) {
+        if (count >= m_partRows || ((hasFolders || isFolder) && rows.size() >= mostSingleKeys)) {
             end = key.toByteArray();
             return false;
         }
         hasFolders |= isFolder;
         rows.push_back(key.toByteArray());
+        count += 1 + (isFolder && m_readsSubfolders ? qint64(keysOfSubfolder(index, rows.back()).size()) : 0);
         return true;
     };
     if (m_scope.isDeep) {
@@ -178,7 +184,8 @@ void FolderReader::readPart(const KeyRange &rest)
         while (row < index.rowCount(*folder) && add(index.key({*folder, row})))
             ++row;
     }
-    if (!hasFolders)
+    // Without pages, a store cannot list a part of a folder.
+    if (!hasFolders && (m_keys.store().features().pages || rows.empty()))
         return list(end == rest.end ? rest : KeyRange::span(rest.begin, end));
     readRows(rows, [this, end](std::vector<Entry> entries) { advance(std::move(entries), end); });
 }
@@ -258,6 +265,8 @@ void FolderReader::readRows(const std::vector<QByteArray> &rows,
                  (index.keyCount(*folder) > 0 || index.row(index.rowOf(*folder)).isExplicit))
             folders.push_back({.key = row, .kind = Entry::Kind::Directory});
     }
+    for (size_t i = 0; m_readsSubfolders && i < folders.size(); ++i)
+        std::ranges::move(keysOfSubfolder(index, folders[i].key), std::back_inserter(keys));
     m_isBusy = true;
     m_reading = readKeys(m_keys.store(), keys);
     m_reading.then(this, [this, folders, then](Result<std::vector<Entry>> entries) {
@@ -290,6 +299,11 @@ void FolderReader::readChanged()
             if (next != entries.end() && next->key == row) {
                 m_added = {m_added.rows + (next->kind == Entry::Kind::Value && next->version <= 1),
                            m_added.bytes + next->value.size()};
+                contents.entries.push_back(std::move(*next++));
+            }
+            const bool isFolder = m_scope.isBelow(row, m_keys.index().separator());
+            while (isFolder && next != entries.end() && next->key.startsWith(row)) {
+                m_added.bytes += next->value.size();
                 contents.entries.push_back(std::move(*next++));
             }
             emit received(contents);

@@ -37,7 +37,8 @@ struct TableScope
     bool operator==(const TableScope &) const = default;
 };
 
-/// What a range of a table holds now. A subfolder is an entry of the kind Directory.
+/// What a range of a table holds now. A subfolder is an entry of the kind Directory. Its keys follow it if
+/// the folder hasLikeSubfolders().
 struct RangeContents
 {
     KeyRange range;
@@ -106,6 +107,7 @@ private:
     std::vector<QByteArray> m_directories; // the explicit ones among the rows
     qint64 m_partRows = 16;
     bool m_needsPass = false; // too much has changed to read it key by key
+    bool m_readsSubfolders = false;
     bool m_isInPass = true;
     bool m_isBusy = false;
     bool m_isPaused = false;

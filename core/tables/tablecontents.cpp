@@ -2,6 +2,7 @@
 #include "core/tables/tablecontents.h"
 
 #include "core/query/kubectlcolumns.h"
+#include "core/tables/subfolderrows.h"
 #include "core/tables/tablefilter.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
@@ -23,6 +24,15 @@ const QByteArray &keyOfRow(const SharedRow &row)
     return row->entry.key;
 }
 
+/// The keys of a subfolder are its fields. It has no size, revision or lease.
+bool isJudgedByName(const TableRow &row, const Query &query)
+{
+    const auto isFact = [](const QuerySubject &subject) {
+        return subject.kind != QuerySubject::Kind::Field && subject.kind != QuerySubject::Kind::Key;
+    };
+    return row.isFolder() && (row.subfolderKeys.empty() || std::ranges::any_of(query.subjects(), isFact));
+}
+
 FilterVerdict verdictOfRow(const TableRow &row, const DecodedValue &value, const TableContents &table,
                            FilterMatcher &matcher)
 {
@@ -30,7 +40,7 @@ FilterVerdict verdictOfRow(const TableRow &row, const DecodedValue &value, const
     key.shownName = table.layout.nameOf(row.entry.key);
     if (key.shownName.isNull())
         key.shownName = QLatin1String("");
-    if (row.isFolder())
+    if (isJudgedByName(row, table.outcome.query))
         return matcher.matchFolder(key);
     key.value = QByteArrayView(row.value());
     key.decoded = &value;
@@ -134,7 +144,8 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
 {
     const TableLayout &layout = table.layout;
     const QByteArray &key = row.entry.key;
-    const DecodedValue value = row.isFolder() ? DecodedValue() : layout.decode(key, row.value());
+    const DecodedValue value =
+        row.isFolder() ? subfolderRecord(row, layout) : layout.decode(key, row.value());
     if (table.outcome.query.kind() != Query::Kind::Empty)
         row.verdict = verdictOfRow(row, value, table, matcher);
     if (value.error) {
@@ -150,6 +161,12 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
         if (secret)
             coverCells(row, layout, value.datum, *secret);
         addKubectlCells(row, layout, secret ? *secret : value.datum, saved.datum);
+    } else if (!row.subfolderKeys.empty()) {
+        addFieldCells(row, layout, value, {});
+        for (TableCell &cell : row.cells)
+            cell.isString = false; // plain text has no types, so 5432 needs no quotes
+        if (std::ranges::none_of(row.cells, [](const TableCell &cell) { return cell.kind.has_value(); }))
+            row.cells.clear();
     }
     return std::make_shared<TableRow>(std::move(row));
 }
@@ -161,8 +178,12 @@ void replaceRange(Rows &rows, const RangeContents &contents)
         return contents.range.contains(row->entry.key);
     });
     Rows fresh;
-    for (const Entry &entry : contents.entries)
-        fresh.push_back(std::make_shared<TableRow>(TableRow{entry}));
+    for (auto next = contents.entries.begin(); next != contents.entries.end();) {
+        TableRow row{*next++};
+        while (row.isFolder() && next != contents.entries.end() && next->key.startsWith(row.entry.key))
+            row.subfolderKeys.push_back(*next++);
+        fresh.push_back(std::make_shared<TableRow>(std::move(row)));
+    }
     if (last - first == qsizetype(fresh.size()))
         std::ranges::move(fresh, first);
     else
@@ -203,6 +224,7 @@ void proposeLayout(TableContents &table, const StagedChanges &staged, const std:
     table.catalog = {};
     for (size_t i = 0; i < samples.size() && !isCancelled; ++i)
         addCoveredValue(table.catalog, table.layout.decode(samples[i].key, samples[i].value));
+    addSubfolderColumns(table, !samples.empty());
 }
 
 /// Subfolders, numbers, texts, and last the rows without the field.
@@ -216,7 +238,7 @@ struct SortKey
 SortKey sortKey(const TableRow &row, TableColumn::Kind kind, qsizetype field, int index)
 {
     using enum TableColumn::Kind;
-    if (row.isFolder() || kind != Field)
+    if ((row.isFolder() && row.cells.empty()) || kind != Field)
         return {!row.isFolder(), double(kind == Size       ? row.value().size()
                                         : kind == Revision ? row.entry.modRevision
                                                            : index)};
@@ -251,6 +273,12 @@ void sortRows(TableContents &table)
 }
 
 } // namespace
+
+const Entry *TableRow::keyOfColumn(const FieldPath &path) const
+{
+    const auto found = std::ranges::find(subfolderKeys, QByteArray(entry.key + path.value(0)), &Entry::key);
+    return found != subfolderKeys.end() && path.size() == 1 ? &*found : nullptr;
+}
 
 QString cellMeaning(const TableCell &cell)
 {
@@ -305,10 +333,12 @@ TableContents TableContents::updated(const Update &update,
         SharedRow &row = next.rows[i];
         const SharedChange staged = changeOf(update.staged, row->entry.key);
         if (isAllNew || staged != row->staged || (row->cells.empty() && !row->problem) || hasAged(row->entry))
-            row = decodedRow({row->entry, staged}, next, matcher);
+            row = decodedRow({.entry = row->entry, .staged = staged, .subfolderKeys = row->subfolderKeys},
+                             next, matcher);
         next.outcome.count(row->verdict);
         next.keys += row->entry.modRevision > 0;
         next.folders += row->isFolder();
+        next.unsearchedFolders += isJudgedByName(*row, filter);
         next.bytes += row->entry.value.size();
         next.leased += row->entry.lease != 0;
         next.newest = std::max(next.newest, row->entry.modRevision);

@@ -47,11 +47,15 @@ struct TableRow
 {
     Entry entry; ///< as the cluster has it; modRevision is 0 for a key that is only staged
     SharedChange staged = {};
-    std::vector<TableCell> cells = {}; ///< for TableLayout::fields; none for a folder, or after a problem
+    std::vector<TableCell> cells =
+        {}; ///< for TableLayout::fields; none after a problem, or for a folder without them
     std::optional<DecodingProblem> problem = {};
     QString problemDetail = {}; ///< as DecodingError::step; for Encrypted as DecodingError::detail
     FilterVerdict verdict = {QueryVerdict::Yes};
+    std::vector<Entry> subfolderKeys = {}; ///< the cells of a folder, see subfolderrows.h
 
+    /// The one of `subfolderKeys` that this column shows; null if there is none.
+    [[nodiscard]] const Entry *keyOfColumn(const FieldPath &path) const;
     [[nodiscard]] bool isFolder() const { return entry.kind == Entry::Kind::Directory; }
     [[nodiscard]] bool isDeleted() const { return staged && staged->write.wanted == Write::Wanted::Gone; }
     /// The staged value, or else that of the cluster.
@@ -107,6 +111,7 @@ struct TableContents
     qint64 leased = 0;
     qint64 newest = 0; ///< revision
     qint64 folders = 0;
+    qint64 unsearchedFolders = 0; ///< the filter has seen only their names
     qint64 stagedRows = 0;
 
     /// Decodes only the rows that have changed, unless layout or filter have. The result is useless once

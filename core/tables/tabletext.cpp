@@ -2,6 +2,7 @@
 #include "core/tables/tabletext.h"
 
 #include "core/query/kubectlcolumns.h"
+#include "core/tables/subfolderrows.h"
 #include "core/values/notation.h"
 
 #include <QByteArrayList>
@@ -63,10 +64,12 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
     qsizetype room = 64 * 1024 * 1024;
     for (const int place : places) {
         const TableRow &row = *table.rows[table.shown[place]];
-        if (row.isFolder())
+        if (row.isFolder() && row.cells.empty())
             continue;
-        DecodedValue decoded = decodedForCopy(layout, row);
-        written.exit.pass(decoded, row.value(), layout.encodingOf(row.entry.key));
+        DecodedValue decoded =
+            row.isFolder() ? subfolderRecord(row, layout, &written.exit) : decodedForCopy(layout, row);
+        if (!row.isFolder())
+            written.exit.pass(decoded, row.value(), layout.encodingOf(row.entry.key));
         const std::optional<DecodedValue> expanded = layout.expand(decoded);
         QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
         Datum object{Datum::Kind::Map};
@@ -94,6 +97,13 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
 TableText cellText(const TableContents &table, int place, const FieldPath &path)
 {
     const TableRow &row = *table.rows[table.shown[place]];
+    if (const Entry *const entry = row.keyOfColumn(path)) {
+        ValueExit unmasked;
+        const Datum record = subfolderRecord(row, table.layout, &unmasked).datum;
+        TableText copied{.text = fieldText(*findField(record, path)), .rows = 1};
+        copied.exit.passExact(entry->value, table.layout.rules.ruleOf(entry->key).encoding);
+        return copied;
+    }
     const DecodedValue decoded = decodedForCopy(table.layout, row);
     const std::optional<DecodedValue> expanded = table.layout.expand(decoded);
     const Datum *const field = findField(expanded && !path.isEmpty() ? expanded->datum : decoded.datum, path);

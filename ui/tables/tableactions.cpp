@@ -143,6 +143,7 @@ void TableActions::refresh()
                              ? hidden
                              : tr("Select a row first.");
     const bool isField = m_parts.model.columns().value(current.column()).kind == TableColumn::Kind::Field;
+    const bool isKeyOfFolder = row && row->keyOfColumn(m_parts.model.columns().value(current.column()).path);
     const Stage &staged = m_parts.keys.stage();
     for (QAction *const action : std::as_const(m_all)) {
         const bool edits = action == m_edit || action == m_remove;
@@ -153,9 +154,10 @@ void TableActions::refresh()
              {changes && !m_parts.keys.store().features().changes, unchangeableText()},
              {edits && m_parts.table.filtering() > FolderTable::Filtering::Begun, whyRowsAreUnknown()},
              {(edits || action == open || action == m_copyCell) && !none.isEmpty(), none},
-             {action == m_copyCell && (!isField || (row && row->isFolder())),
+             {action == m_copyCell && (!isField || (row && row->isFolder() && !isKeyOfFolder)),
               tr("Select a value cell first.")},
-             {edits && row && row->isFolder(), tr("Rename or delete a folder in the tree.")},
+             {edits && row && row->isFolder() && (action == m_remove || !isKeyOfFolder),
+              tr("Rename or delete a folder in the tree.")},
              {action == m_edit && !isField, tr("Select a value cell first. To rename a key, use the tree.")},
              {action == m_edit && !(current.flags() & Qt::ItemIsEditable),
               tr("This cell cannot be edited here. Open the key instead.")},
@@ -225,7 +227,8 @@ void TableActions::startRow()
     if (!row && !layout.encoding.isAutomatic())
         row = m_parts.model.rowAt(m_parts.model.index(m_parts.model.rowCount() - 1, 0));
     const Entry example = row ? Entry{row->entry.key, row->value()} : Entry();
-    const bool isExample = row && !row->cells.empty() && !isAnySecret(example.key, example.value);
+    const bool isExample =
+        row && !row->isFolder() && !row->cells.empty() && !isAnySecret(example.key, example.value);
     auto *const sheet =
         new RowSheet(m_parts.target, m_parts.keys.store().features(), layout, isExample ? &example : nullptr);
     connect(sheet, &RowSheet::accepted, this, [this, layout](const Entry &made) {

@@ -210,9 +210,9 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
 Qt::ItemFlags TableModel::flags(const QModelIndex &index) const
 {
     const TableCell *const cell = cellAt(index);
-    return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsEditable,
-                                                     cell && cell->isWhole && !rowAt(index)->isDeleted() &&
-                                                         m_keys.store().features().changes);
+    return QAbstractTableModel::flags(index).setFlag(
+        Qt::ItemIsEditable, cell && cell->isWhole && !rowAt(index)->isDeleted() &&
+                                !rowAt(index)->isFolder() && m_keys.store().features().changes);
 }
 
 } // namespace etcdscope

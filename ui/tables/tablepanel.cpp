@@ -167,7 +167,9 @@ void TablePanel::connectParts()
             [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
     connect(m_actions->subfolders, &QAction::triggered, this, &TablePanel::includeSubfolders);
     connect(m_actions->open, &QAction::triggered, this, [this] {
-        const Entry entry = m_model->rowAt(m_view->currentIndex())->entry;
+        const TableRow &row = *m_model->rowAt(m_view->currentIndex());
+        const Entry *const ofCell = row.keyOfColumn(m_model->columns()[m_view->currentIndex().column()].path);
+        const Entry entry = ofCell ? *ofCell : row.entry;
         emit entry.kind == Entry::Kind::Directory ? folderRequested(entry.key) : keyRequested(entry.key);
     });
 }
@@ -302,7 +304,7 @@ void TablePanel::sayProgress()
     else if (!m_table.isComplete() && !m_table.canReadMore())
         say(tr("%1 A table holds at most %2 rows and %3. Search and sorting cover only these rows.")
                 .arg(read, formatNumber(FolderTable::most.rows), formatSize(FolderTable::most.bytes)));
-    else if (!contents.query.filter.isEmpty() && contents.folders > 0)
+    else if (!contents.query.filter.isEmpty() && contents.unsearchedFolders > 0)
         say(tr("The keys in subfolders were not searched."), tr("Include Subfolders"),
             [this] { includeSubfolders(true); });
     else if (m_table.scope().isDeep && !m_table.scope().isSlot)

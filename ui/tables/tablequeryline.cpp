@@ -106,7 +106,7 @@ void TableQueryLine::showOutcome()
                      .arg(shortName(m_table.scope().prefix));
     QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope.join(u' '), m_table.isComplete());
     if (facts.tally)
-        facts.tally->searched -= contents.folders;
+        facts.tally->searched -= contents.unsearchedFolders;
     m_line->setFacts(facts);
     m_readAll->setVisible(isPart && !m_table.isReading() && m_table.canReadMore());
     m_allKeys->setVisible(isPart && !m_table.isReading() && !query.mistake());

@@ -155,6 +155,43 @@ private slots:
         ETCDSCOPE_SOON(w->says("tableRowName", "sub/d"));
     }
 
+    void likeSubfoldersAreRows_data()
+    {
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("v3") << false;
+        QTest::newRow("v2") << true;
+    }
+
+    void likeSubfoldersAreRows()
+    {
+        QFETCH(const bool, isV2);
+        if (isV2 && (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd")))
+            QSKIP("no v2 API, or no python-etcd");
+        if (isV2) {
+            begin(v2Options().arguments);
+            settings.api = Profile::ApiChoice::V2;
+        }
+        const auto put = [&](const QByteArray &pairs) {
+            return python(
+                (isV2 ? "import etcd as v2; put = v2.Client('127.0.0.1', port).write" : "put = etcd.put") +
+                "\nfor pair in '"_ba + pairs + "'.split(): put(*('/pools/' + pair).split('='))");
+        };
+        QVERIFY(put("n1/DRIVER=thin n1/ID=10 n2/DRIVER=zfs n3/DRIVER=thin n3/ID=9 odd/x=1 odd/ID=11"));
+        open();
+        QVERIFY(goTo("/pools/"));
+        ETCDSCOPE_SOON(has("n1/|thin|10|") && has("n2/|zfs||") && has("n3/|thin|9|"));
+        new QAbstractItemModelTester(rows()->model(), rows()->model());
+        QVERIFY(put("n2/ID=12 n4/DRIVER=lvm"));
+        ETCDSCOPE_SOON(has("n2/|zfs|12|") && has("n4/|lvm||"));
+        QVERIFY(w->type("tableFilter", "DRIVER = thin"));
+        ETCDSCOPE_SOON(names() == "n1/ n3/" && !w->part("tableProgress"));
+        rows()->setCurrentIndex(rows()->model()->index(0, 2));
+        QVERIFY(!rows()->currentIndex().flags().testFlag(Qt::ItemIsEditable) && w->trigger("table.sort"));
+        ETCDSCOPE_SOON(names() == "n3/ n1/");
+        QTest::keyClick(rows(), Qt::Key_Return);
+        ETCDSCOPE_SOON(textOf("valueText") == "10");
+    }
+
     void aRowAndItsIndexAreLeftOutTogether()
     {
         QVERIFY(python("for i, name in enumerate(['ada', 'bob']):\n etcd.put(struct.pack('>HQ', 1, 300 + i), "

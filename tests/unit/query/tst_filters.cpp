@@ -87,6 +87,37 @@ private slots:
         QCOMPARE(table.outcome.byQuery.searched, 5);
     }
 
+    void keysOfSubfoldersAreMaskedByTheirOwnNames()
+    {
+        std::vector<Entry> entries{{.key = "/t/README", .value = "pools", .modRevision = 2}};
+        for (const QByteArray &folder : {"/t/a/"_ba, "/t/b/"_ba}) {
+            entries.push_back({.key = folder, .kind = Entry::Kind::Directory});
+            entries.push_back({.key = folder + "db", .value = "{\"port\":1}", .modRevision = 2});
+            entries.push_back({.key = folder + "pin", .value = "LEAK", .modRevision = 2});
+        }
+        FormatRules rules;
+        rules.setSecrets(std::make_shared<SecretRules>(SecretPatterns{.keys = {u"/t/*/pin"_s}}));
+        const auto matching = [&](const QString &typed) {
+            return TableContents{.layout = {.scope = {"/t/"}}}.updated(
+                {.read = {{KeyRange::prefix("/t/"), entries}},
+                 .choices = {rules},
+                 .query = {.filter = {{typed}}}},
+                m_isCancelled);
+        };
+        const TableContents table = matching(u"db.port = 1"_s);
+        QCOMPARE(namesOf(table), "a/ b/");
+        QCOMPARE(table.layout.fields, (QList<FieldPath>{{"db"}, {"pin"}, {}}));
+        for (const TableCell &cell : table.rows[1]->cells)
+            QVERIFY(cell.text.find("LEAK") == std::string::npos);
+        QVERIFY(!table.catalog.find({"pin"}).values.contains(u"LEAK"_s));
+        QVERIFY(!tableText(table, {0}, TableFormat::Markdown)->text.contains("LEAK"));
+        QCOMPARE(tableText(table, {0}, TableFormat::Csv)->exit.exposed(), 1);
+        const TableText copied = cellText(table, 0, {"pin"});
+        QVERIFY(copied.text == "LEAK" && copied.exit.exposed() == 1);
+        QCOMPARE(table.unsearchedFolders, 0);
+        QCOMPARE(matching(u"@size < 9"_s).unsearchedFolders, 2);
+    }
+
     void cellsOfTextFormatsAreEdited_data()
     {
         QTest::addColumn<QByteArray>("value");

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/tables/tablecontents.h"
+
+#include <vector>
+
+// Many applications store a record as a folder with one key for each field, such as /pools/n1/DRIVER and
+// /pools/n1/ID. If the subfolders of a table are alike, each is a row with its keys as cells.
+
+namespace etcdscope {
+
+class ValueExit;
+
+/// Returns the keys below a subfolder, at any depth. Empty if they are too many for a row, or if the index
+/// does not have all of them.
+[[nodiscard]] std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray &subfolder);
+/// Whether at least half of the keys in the first subfolders have a name that most of these subfolders share.
+[[nodiscard]] bool hasLikeSubfolders(const KeyIndex &index, const QByteArray &folder);
+
+/// Returns the keys of a subfolder's row as a map from their names to their decoded values. Each value passes
+/// `exit`, or without one gets the masks of the screen. Call it on a worker.
+[[nodiscard]] DecodedValue subfolderRecord(const TableRow &row, const TableLayout &layout,
+                                           ValueExit *exit = nullptr);
+/// Adds the keys of the first subfolders to the layout and the catalog of `table`. `hasKeys` tells whether
+/// the layout was proposed from rows that are keys, whose columns then stay.
+void addSubfolderColumns(TableContents &table, bool hasKeys);
+
+} // namespace etcdscope
