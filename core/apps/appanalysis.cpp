@@ -4,6 +4,7 @@
 #include "core/apps/appfieldchecks.h"
 #include "core/apps/appvalues.h"
 #include "core/query/querymatcher.h"
+#include "core/validation/opposites.h"
 #include "core/validation/shape.h"
 
 #include <QCoreApplication>
@@ -27,7 +28,8 @@ bool isSimilarName(const QByteArray &typed, const QByteArray &known)
     const qsizetype head = std::ranges::mismatch(typed, known).in1 - typed.begin();
     const qsizetype tail =
         std::mismatch(typed.rbegin(), typed.rend(), known.rbegin(), known.rend()).first - typed.rbegin();
-    return (shorter >= 3 && std::min(head + tail, shorter) + 1 >= std::max(typed.size(), known.size())) ||
+    return (shorter >= 3 && std::min(head + tail, shorter) + 1 >= std::max(typed.size(), known.size()) &&
+            !areOpposites(typed, known)) ||
            isNearMiss(typed.toStdString(), known.toStdString());
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/query/fieldtree.h"
 #include "core/query/textpattern.h"
+#include "core/validation/opposites.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
 
@@ -256,7 +257,8 @@ QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
     for (const Counted &one : m_fields) {
         if (one.folded == wanted && names == path)
             continue;
-        if (const qsizetype typos = typosBetween(wanted, one.folded, limit); typos <= limit)
+        if (const qsizetype typos = typosBetween(wanted, one.folded, limit);
+            typos <= limit && !areOpposites(wanted, one.folded))
             ranked.emplace_back(2 * typos, &one);
         else if (one.folded.endsWith(ending)) // the first names were left out
             ranked.emplace_back(3, &one);

@@ -7,6 +7,8 @@ etcdscope_room(
   document.h
   fieldchecks.cpp
   fieldchecks.h
+  opposites.cpp
+  opposites.h
   problem.cpp
   problem.h
   shape.cpp

@@ -2,6 +2,7 @@
 #include "core/validation/shape.h"
 
 #include "core/validation/document.h"
+#include "core/validation/opposites.h"
 
 #include <bit>
 
@@ -69,7 +70,15 @@ bool isNearMiss(std::string_view typed, std::string_view known)
     // In a short name, another first letter makes another word: "host" and "cost".
     const bool isOtherWord =
         typed.size() == known.size() && known.size() < 6 && typed.substr(1) == known.substr(1);
-    return !isOtherWord && withoutCounters(typed) != withoutCounters(known);
+    // So do two wrong letters side by side: "memBodyBytes" and "maxBodyBytes".
+    const auto isSame = [](char a, char b) { return lowerAscii(a) == lowerAscii(b); };
+    const auto head = std::ranges::mismatch(typed, known, isSame).in1 - typed.begin();
+    const auto tail =
+        std::mismatch(typed.rbegin(), typed.rend(), known.rbegin(), known.rend(), isSame).first -
+        typed.rbegin();
+    const bool hasOtherPart = distance == 2 && size_t(head + tail) + 2 >= longer;
+    return !isOtherWord && !hasOtherPart && withoutCounters(typed) != withoutCounters(known) &&
+           !areOpposites(QByteArrayView(typed).toByteArray(), QByteArrayView(known).toByteArray());
 }
 
 bool isRepetition(const Document &document, const Datum &part)

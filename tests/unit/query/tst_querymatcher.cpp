@@ -445,6 +445,14 @@ private slots:
         QCOMPARE(tally.found.find({"A"}).values, (QStringList{QStringLiteral("1"), QStringLiteral("2")}));
     }
 
+    void theOppositeOfAFieldIsNotProposed()
+    {
+        FieldCatalog catalog;
+        catalog.add(decodeValue(json("{'maxReplicas': 1, 'disableLogging': 1}")).datum, {});
+        QVERIFY(catalog.nearest({"minReplicas"}).isEmpty() && catalog.nearest({"enableLogging"}).isEmpty());
+        QCOMPARE(catalog.nearest({"maxReplcas"}).size(), 1);
+    }
+
     void theCatalogLooksThroughListsAndStaysSmall()
     {
         FieldCatalog catalog;
