@@ -45,7 +45,7 @@ public:
         case Kind::Max:
             return calculated(expression);
         case Kind::Other:
-            return other(expression);
+            return withoutParts(other(expression));
         case Kind::Children:
             return count(m_object.type->path.isFolder ? m_object.path : m_object.path + '/');
         case Kind::Siblings:
@@ -153,8 +153,16 @@ private:
 
     [[nodiscard]] AppValues other(const AppExpression &expression) const
     {
-        const AppObject *const object = m_analysis.objectOf(m_analysis.installation.root + expression.text);
-        AppValues values = object ? Evaluator(m_analysis, *object).field(expression.path) : AppValues();
+        const AppObject *object = m_analysis.objectOf(m_analysis.installation.root + expression.text);
+        for (const AppReference &reference : m_object.references) {
+            if (!object && reference.field->name == expression.text && !reference.targets.empty())
+                object = &m_analysis.objects[reference.targets.front()];
+        }
+        return object ? Evaluator(m_analysis, *object).field(expression.path) : AppValues();
+    }
+
+    [[nodiscard]] static AppValues withoutParts(AppValues values)
+    {
         for (AppValue &value : values)
             value.part = nullptr;
         return values;
@@ -168,7 +176,8 @@ private:
         for (const AppValue &other :
              expression.kind == Kind::Same ? of(expression.arguments.back()) : AppValues())
             others += other.text;
-        for (const AppValue &value : of(expression.arguments.front())) {
+        const AppExpression &argument = expression.arguments.front();
+        for (const AppValue &value : argument.kind == Kind::Other ? other(argument) : of(argument)) {
             if (expression.kind == Kind::Same) {
                 if (!others.isEmpty())
                     results.push_back({others.contains(value.text) ? "true" : "false"});

@@ -23,7 +23,7 @@ objects:
       Plugins: names(plugins)
     closed: true
     known: [id, name, desc, labels, create_time, update_time, methods, host, hosts, remote_addr, remote_addrs, timeout, vars,
-            filter_func, script, script_id, plugins, upstream, enable_websocket]
+            filter_func, script, script_id, plugins, enable_websocket]
     fields:
       uri: string
       uris: list
@@ -32,9 +32,32 @@ objects:
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
       service_id: {type: [string, integer], refers: services, effect: APISIX answers 404 for the route.}
       plugin_config_id: {type: [string, integer], refers: pluginConfigs, effect: APISIX answers 503 for the route.}
+      upstream:
+        type: object
+        closed: true
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+    compute:
+      firstPlugin: names(plugins)
+      serviceField: names(other(service_id, @value))
+      serviceHandler: first(other(service_id, upstream_id), names(other(service_id, upstream)),
+                            names(other(service_id, plugins)), other(service_id, script))
     rules:
       - when: (has uri and has uris) or (not has uri and not has uris)
         message: A route needs either uri or uris.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - when: not (has upstream or has upstream_id or has service_id or has plugins or has script)
+        message: A route needs upstream, upstream_id, service_id, plugins or script.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      # Any plugin may answer by itself or choose an upstream.
+      - when: >
+          not (has upstream or has upstream_id or has script or has firstPlugin or has plugin_config_id or status = 0)
+          and ((has plugins and not has service_id) or (has serviceField and not has serviceHandler))
+        message: The route has no upstream and no plugin, also not through a service.
+        effect: APISIX answers 503 for the route, unless a global rule handles it.
+      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
+        field: upstream
+        message: An upstream needs nodes, or service_name with discovery_type.
         effect: APISIX keeps the old value until it restarts, and then drops it.
     secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
   upstreams:
@@ -72,9 +95,19 @@ objects:
       Plugins: names(plugins)
       Used By: users()
     closed: true
-    known: [id, name, desc, labels, create_time, update_time, plugins, upstream, script, enable_websocket, hosts]
+    known: [id, name, desc, labels, create_time, update_time, plugins, script, enable_websocket, hosts]
     fields:
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
+      upstream:
+        type: object
+        closed: true
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+    rules:
+      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
+        field: upstream
+        message: An upstream needs nodes, or service_name with discovery_type.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
     secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
   consumers:
     path: consumers/*
@@ -129,3 +162,14 @@ objects:
     fields:
       upstream_id: {refers: upstreams}
       service_id: {refers: services}
+      upstream:
+        type: object
+        closed: true
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+    rules:
+      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
+        field: upstream
+        message: An upstream needs nodes, or service_name with discovery_type.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+    secrets: upstream.tls.client_key

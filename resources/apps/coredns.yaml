@@ -60,6 +60,7 @@ objects:
       - when: keysBelow > 0
         message: Keys below this record hide it.
         effect: CoreDNS answers with those records instead.
-      - when: '@key matches "(?-i)[A-Z]"'
-        message: The key has a capital letter.
-        effect: CoreDNS does not find the record.
+      # CoreDNS reads all keys below a name, so the last part of a key may be any ID.
+      - when: '@key matches "(?-i)[A-Z].*/"'
+        message: A folder of the key has a capital letter.
+        effect: CoreDNS serves the record only for the names above that folder.

@@ -14,7 +14,7 @@ objects:
     pattern: '^[\w.:\[\]-]+:\d+$'
     message: An address has the form host:port.
     effect: Clients cannot reach the instance.
-    on-delete: A running instance registers again at once.
+    on-delete: Since go-zero 1.9.0, a running instance registers again at once. Older versions do not.
     columns:
       Service: "@folder"
       Instance: "@name"

@@ -33,7 +33,8 @@ objects:
     compute:
       isOfService: same(name, @folder)
     rules:
-      - when: isOfService = false
+      # A name or an ID with a slash spans several folders.
+      - when: isOfService = false and not name ~ "/" and not id ~ "/"
         field: name
         message: The name differs from the service's folder.
         effect: Clients leave the instance out.

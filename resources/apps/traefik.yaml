@@ -120,21 +120,27 @@ objects:
     fields:
       addPrefix: {closed: true, known: prefix}
       basicAuth: {closed: true, known: [users, usersFile, realm, headerField], fields: {removeHeader: boolean}}
-      buffering.maxRequestBodyBytes: integer
+      buffering:
+        known: retryExpression
+        fields: {maxRequestBodyBytes: integer, memRequestBodyBytes: integer, maxResponseBodyBytes: integer,
+                 memResponseBodyBytes: integer}
       chain: {closed: true}
       chain.middlewares:
         refers: {to: middlewares, extract: '(?:^|,)\s*([^@,]*[^@,\s])(?:@etcd)?\s*(?=,|\z)'}
         effect: The routers of this middleware fail.
-      compress: {known: [excludedContentTypes, encodings], fields: {minResponseBodyBytes: integer}}
+      compress:
+        known: [excludedContentTypes, includedContentTypes, encodings, defaultEncoding]
+        fields: {minResponseBodyBytes: integer}
       errors: {known: [status, query]}
       errors.service:
         refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
         effect: The routers of this middleware fail.
       forwardAuth:
-        known: [address, authResponseHeaders]
+        known: [address, authRequestHeaders, authResponseHeaders, authResponseHeadersRegex]
         fields: {trustForwardHeader: boolean, maxResponseBodySize: integer}
       headers:
-        known: [customRequestHeaders, customResponseHeaders, accessControlAllowMethods, accessControlAllowOriginList]
+        known: [customRequestHeaders, customResponseHeaders, accessControlAllowHeaders, accessControlAllowMethods,
+                accessControlAllowOriginList, accessControlAllowOriginListRegex, accessControlExposeHeaders]
         fields: {accessControlAllowCredentials: boolean, accessControlMaxAge: integer, addVaryHeader: boolean,
                  stsSeconds: integer, stsIncludeSubdomains: boolean, stsPreload: boolean, forceSTSHeader: boolean,
                  frameDeny: boolean, contentTypeNosniff: boolean, browserXssFilter: boolean}

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/validation/shape.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/apps/appdumps.h"
 
@@ -90,6 +91,10 @@ class TestBuiltInApps : public QObject
         slip("line feed after rule", name, {"http/routers/shop/rule=Host(`shop.test`)\n"}, "");
         slip("a long rule", name,
              {"http/routers/shop/rule=(Host(`a`) || Host('b')) && !PathRegexp(`(x|^y^)`)"}, "");
+        slip("a typo of the opposite option", name,
+             {"http/middlewares/zip/compress/ncludedContentTypes/0=a/b"},
+             "http/middlewares/zip/compress/ncludedContentTypes/0 UnknownField ncludedContentTypes "
+             "includedContentTypes");
         slip("README", name, {"README=Ask Ann first."}, "");
         slip("the same provider", name, {"http/routers/shop/service=shop-svc@etcd"}, "");
         slip("other providers", name,
@@ -124,8 +129,9 @@ class TestBuiltInApps : public QObject
              "CNAME");
         slip("hidden record", name, {"test/shop/db/replica={'host':'192.0.2.21'}"}, "test/shop/db Rule",
              "instead");
-        slip("capital letter", name, {"test/shop/Web={'host':'192.0.2.21'}"}, "test/shop/Web Rule",
-             "does not find");
+        slip("capital letter", name, {"test/shop/Web/x1={'host':'192.0.2.21'}"}, "test/shop/Web/x1 Rule",
+             "names above");
+        slip("capital letter in an ID", name, {"test/shop/www/3F={'host':'192.0.2.21'}"}, "");
         slip("deleted target", name, {"-test/shop/db"},
              "test/shop/db InUse db.shop.test. arpa/in-addr/192/0/2/20,test/shop/_tcp/_pg/a,test/shop/mail");
         slip("deleted folder of a name", name, {"-test/shop/www/"},
@@ -145,7 +151,7 @@ class TestBuiltInApps : public QObject
              "routes/2 MissingTarget 2", "502");
         slip("missing service", name, {"routes/4={'uri':'/a','service_id':'s'}"}, "routes/4 MissingTarget s",
              "404");
-        slip("missing plugins", name, {"routes/4={'uri':'/a','plugin_config_id':7}"},
+        slip("missing plugins", name, {"routes/4={'uri':'/a','upstream_id':1,'plugin_config_id':7}"},
              "routes/4 MissingTarget 7", "503");
         slip("missing group", name, {"consumers/eve={'username':'eve','group_id':'g'}"},
              "consumers/eve MissingTarget g", "503");
@@ -154,12 +160,29 @@ class TestBuiltInApps : public QObject
         slip("uri and uris", name, {"routes/1~'uri'~'uris':['/b'],'uri'"}, "routes/1 Rule");
         slip("no nodes", name, {"upstreams/2={'service_name':'a'}"}, "upstreams/2 Rule");
         slip("discovery", name, {"upstreams/2={'service_name':'a','discovery_type':'dns'}"}, "");
+        slip("nothing but a uri", name, {"routes/4={'uri':'/a'}"}, "routes/4 Rule", "restarts");
+        slip("no upstream", name, {"routes/4={'uri':'/a','plugins':{}}"}, "routes/4 Rule", "503");
+        slip("a plugin answers", name, {"routes/4={'uri':'/a','plugins':{'redirect':{'uri':'/b'}}}"}, "");
+        const QByteArray ofService = "routes/4={'uri':'/a','service_id':'s'}";
+        slip("no upstream in the service", name, {ofService, "services/s={'id':'s'}"}, "routes/4 Rule",
+             "503");
+        slip("upstream of the service", name, {ofService, "services/s={'upstream_id':1}"}, "");
+        slip("inline upstream of the service", name, {ofService, "services/s={'upstream':{'nodes':[]}}"}, "");
+        slip("plugin of the service", name, {ofService, "services/s={'plugins':{'mocking':{}}}"}, "");
+        slip("inline upstream", name, {"routes/4={'uri':'/a','upstream':{'nodes':{'a:80':1}}}"}, "");
+        slip("inline typo", name, {"routes/4={'uri':'/a','upstream':{'node':{'a:80':1}}}"},
+             "routes/4 UnknownField node nodes; routes/4 Rule upstream");
+        slip("no nodes in a service", name, {"services/s={'upstream':{'type':'chash'}}"},
+             "services/s Rule upstream");
+        slip("no nodes in a stream route", name, {"stream_routes/1={'upstream':{}}"},
+             "stream_routes/1 Rule upstream");
         slip("the missing upstream", name, {"upstreams/9={'nodes':{'192.0.2.9:80':1}}"}, "");
 
         slip("broken JSON", "invented-kratos", {"cart/c1~]}~]"}, "cart/c1 syntax", "look up this service");
         slip("number in metadata", "invented-kratos", {"cart/c1~'10'~10"}, "cart/c1 WrongType weight");
         slip("another name", "invented-kratos", {"cart/c1~'cart'~'basket'"}, "cart/c1 Rule name",
              "leave the instance out");
+        slip("a name with a slash", "invented-kratos", {"cart/c1~'cart'~'microservices/cart'"}, "");
         slip("deleted", "invented-kratos", {"-cart/c1"}, "cart/c1 Warning", "does not register again");
         slip("broken JSON", "invented-gomicro", {"mail/mail-1~}]}~}]"}, "mail/mail-1 syntax");
         slip("number in metadata", "invented-gomicro", {"mail/mail-1~{}~{'weight':10}"},
@@ -169,7 +192,7 @@ class TestBuiltInApps : public QObject
         slip("no lease", "invented-gozero", {"7=192.0.2.7:9000"}, "7 Rule", "stays");
         slip("no port", "invented-gozero", {"5003959604854900229=192.0.2.1"}, "5003959604854900229 BadForm");
         slip("deleted", "invented-gozero", {"-5003959604854900229"}, "5003959604854900229 Warning",
-             "again at once");
+             "Since go-zero 1.9.0");
         slip("broken JSON", "invented-endpoints", {"192.0.2.1:9000~null}~null"}, "192.0.2.1:9000 syntax",
              "old address");
         slip("no lease", "invented-endpoints", {"b={'Op':0,'Addr':'192.0.2.7:1'}"}, "");
@@ -280,6 +303,36 @@ private slots:
                 said += problem.app.detail + problem.app.effect;
         }
         QVERIFY2(effect.isEmpty() || said.contains(effect), qPrintable(said));
+    }
+
+    void everyOptionOfTraefikIsKnown()
+    {
+        QFile file(dataPath(u"apps/traefik-options.txt"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArrayList options = file.readAll().simplified().split(' ');
+        QVERIFY(options.size() > 300);
+        const SharedAnalysis before = analyzed(dump("traefik"));
+        // One at a time, because a name that is present is not suggested. 1 is valid in every type.
+        for (const QByteArray &option : options) {
+            const QString problems = judgedText(*before, {option + "=1"});
+            QVERIFY2(!problems.contains(u"UnknownField") && !problems.contains(u"WrongType") &&
+                         (option.startsWith("http/routers/") || !problems.contains(u"Rule")),
+                     qPrintable(problems));
+        }
+    }
+
+    void anOppositeIsNoNearMiss()
+    {
+        for (const auto &[one, other] : {std::pair{"includedContentTypes", "excludedContentTypes"},
+                                         {"memRequestBodyBytes", "maxRequestBodyBytes"},
+                                         {"min_connections", "max_connections"},
+                                         {"healthyInterval", "unhealthyInterval"},
+                                         {"ingressBandwidth", "egressBandwidth"},
+                                         {"sync_commit", "async_commit"},
+                                         {"rxBytes", "txBytes"}})
+            QVERIFY2(!isNearMiss(one, other) && !isNearMiss(other, one), one);
+        QVERIFY(isNearMiss("max_conections", "max_connections") &&
+                isNearMiss("syncronus_mode", "synchronous_mode"));
     }
 
     void fixesRepairTheValue()
