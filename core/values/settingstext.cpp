@@ -9,6 +9,17 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Docker passes on a variable that is only named. Any other word is more likely the rest of a broken value.
+bool isVariableName(const QByteArray &name)
+{
+    return (name.contains('_') || name == name.toUpper()) && std::isdigit(uchar(name[0])) == 0 &&
+           std::ranges::all_of(name, [](uchar c) { return std::isalnum(c) != 0 || c == '_'; });
+}
+
+} // namespace
+
 SettingsText::SettingsText(QByteArrayView text, Use use)
     : m_text(text)
     , m_use(use)
@@ -34,14 +45,22 @@ std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
             return fail(NoName, setting.line, setting.nameBegin);
         if (isAt("="))
             break;
-        if (!isExported || m_use != Use::Decoding)
+        const bool isAlone = m_at >= lineEnd() || isAt("#");
+        if (m_use == Use::Decoding && !isAlone && setting.name.size() > 1 && setting.name.endsWith(':')) {
+            setting.name.chop(1); // "NAME: value", as Docker Compose reads it
+            m_at = --setting.nameEnd;
+            break;
+        }
+        if (m_use != Use::Decoding || !(isExported || (isAlone && isVariableName(setting.name))))
             return fail(NoAssignment, setting.line, setting.nameEnd);
     }
     ++m_at;
     skipBlanks();
     setting.valueBegin = m_at;
     setting.isQuoted = isAt("\"'");
-    if (!setting.isQuoted) {
+    if (m_use == Use::Decoding && takeDotenvQuoted(setting)) {
+        setting.isQuoted = true;
+    } else if (!setting.isQuoted) {
         takeBare(setting);
     } else if (takeQuoted(setting.value)) {
         setting.valueEnd = m_at;
@@ -139,6 +158,32 @@ bool SettingsText::skipExport()
         m_at = isAt("=") ? start : m_at;
     }
     return m_at > start;
+}
+
+/// Takes the values that dotenv reads and a shell does not: 'it\'s' on one line, and several lines between
+/// backticks. Moves nowhere for any other value.
+bool SettingsText::takeDotenvQuoted(Setting &setting)
+{
+    if (!isAt("'`"))
+        return false;
+    const char quote = m_text[m_at];
+    const QByteArrayView text = quote == '`' ? m_text : m_text.first(lineEnd());
+    qsizetype close = text.indexOf(quote, m_at + 1);
+    while (quote == '\'' && close > 0 && text[close - 1] == '\\')
+        close = text.indexOf(quote, close + 1);
+    if (close < 0)
+        return false;
+    QByteArray value = m_text.first(close).sliced(m_at + 1).toByteArray();
+    const qsizetype begin = std::exchange(m_at, close + 1);
+    skipBlanks();
+    if (!value.contains(quote == '`' ? '\n' : quote) || (m_at < lineEnd() && !isAt("#"))) {
+        m_at = begin;
+        return false;
+    }
+    m_line += value.count('\n');
+    setting.value = quote == '`' ? value : value.replace("\\'", "'");
+    setting.valueEnd = close + 1;
+    return true;
 }
 
 void SettingsText::takeBare(Setting &setting)

@@ -12,7 +12,8 @@ class SettingsText final
 {
 public:
     enum class Use {
-        /// Of a stored value: it takes whatever a shell or Java takes, such as `export A` and `A="$B"/c`.
+        /// Of a stored value: it takes whatever a shell, dotenv, Docker or Java takes, such as `export A` and
+        /// `A="$B"/c`.
         Decoding,
         /// Refuses what would need a guess, and takes a no-break space from a web page for a blank.
         Import,
@@ -64,6 +65,7 @@ private:
     [[nodiscard]] bool findSetting(QByteArrayView commentSigns);
     [[nodiscard]] bool skipExport();
     [[nodiscard]] bool takeQuoted(QByteArray &value);
+    [[nodiscard]] bool takeDotenvQuoted(Setting &setting);
     void takeBare(Setting &setting);
     [[nodiscard]] QByteArray takePropertyText(bool isName, qint64 line);
     /// Notes that programs read this line in two ways. True if its signs are taken for syntax.

@@ -11,6 +11,8 @@
 #define TOML_EXCEPTIONS 0
 #define TOML_ENABLE_FORMATTERS 0
 #define TOML_ENABLE_WINDOWS_COMPAT 0
+// TOML 1.1. TomlReader refuses the proposals that this also enables, but that were not adopted.
+#define TOML_ENABLE_UNRELEASED_FEATURES 1
 #define TOML_MAX_NESTED_VALUES 200
 // Some invalid texts break an assertion of toml++ before it reports their error. With NDEBUG, the compiler
 // would be told to rely on these assertions.
@@ -125,16 +127,29 @@ private:
                                      &value);
             std::ranges::sort(members, {}, [](const auto &member) { return member.first.begin; });
             datum.kind = Datum::Kind::Map;
-            for (auto &[name, value] : members)
+            for (auto &[name, value] : members) {
+                checkBareKey(name);
                 datum.add(std::move(name), convert(*value, depth + 1));
+            }
         } else if (const toml::array *const array = node.as_array()) {
             datum.kind = Datum::Kind::List;
             for (const toml::node &item : *array)
                 datum.items.push_back(convert(item, depth + 1));
+        } else if (node.is_floating_point() && m_coding.sourceOf(datum).contains('x')) {
+            failInText(m_coding, DecodingProblem::InvalidNumber, datum.begin);
         } else {
             datum = placedAt(scalarOf(node, m_coding.sourceOf(datum)), node.source());
         }
         return datum;
+    }
+
+    void checkBareKey(const Datum &name)
+    {
+        const QByteArrayView token = m_coding.sourceOf(name);
+        if (!token.startsWith('"') && !token.startsWith('\'') &&
+            std::ranges::any_of(name.text, [](uchar c) { return c >= 0x80 || c == '+'; }))
+            failInText(m_coding, DecodingProblem::Malformed, name.begin,
+                       QStringLiteral("this key needs quotes"));
     }
 
     /// A date or a time is a string, as it is written.
@@ -167,8 +182,8 @@ Datum decodeToml(Coding &coding)
 QByteArray encodeToml(Coding &coding, const Datum &wanted, const Datum *former)
 {
     return replaceScalars(coding, wanted, former, decodeToml, [](const Datum &value, QByteArrayView token) {
-        const bool isTime =
-            token.size() >= 8 && token[0] != '"' && token[0] != '\'' && (token[4] == '-' || token[2] == ':');
+        const bool isTime = token.size() >= 5 && token[0] != '"' && token[0] != '\'' &&
+                            ((token.size() >= 10 && token[4] == '-') || token[2] == ':');
         return isTime ? value.bytes() : notationLine(value);
     });
 }

@@ -9,6 +9,8 @@
 #include <QRegularExpression>
 #include <QXmlStreamReader>
 
+#include <set>
+
 namespace etcdscope {
 
 namespace {
@@ -79,6 +81,8 @@ private:
                 text += m_reader.text();
             else if (m_reader.isStartElement())
                 readChild(element, children, depth + 1);
+            else if (m_reader.isDTD() && std::exchange(m_hasDoctype, true)) // Qt takes a second one
+                failInText(m_coding, DecodingProblem::Malformed, tagBegin());
         }
         element.end = quint32(offset());
         const QByteArray content = text.trimmed().toUtf8();
@@ -102,6 +106,12 @@ private:
             failInText(m_coding, DecodingProblem::Malformed, begin + 1);
         if (!m_coding.admit(depth, begin))
             return;
+        std::set<QStringView> prefixes; // Qt only finds the duplicates of other attributes
+        const QXmlStreamNamespaceDeclarations declarations = m_reader.namespaceDeclarations();
+        for (const QXmlStreamNamespaceDeclaration &declaration : declarations) {
+            if (!prefixes.insert(declaration.prefix()).second)
+                failInText(m_coding, DecodingProblem::DuplicateField, begin + 1, QStringLiteral("xmlns"));
+        }
         Datum child = placed({Datum::Kind::Map}, begin, offset());
         addAttributes(child, nameEnd);
         readContent(child, depth);
@@ -153,6 +163,7 @@ private:
     QXmlStreamReader m_reader; // never loads an external entity
     qsizetype m_offset;
     qsizetype m_characters = 0; // before m_offset
+    bool m_hasDoctype = false;
 };
 
 Datum decodeXml(Coding &coding)
