@@ -138,9 +138,9 @@ public:
                                     {.isStored = isAutomatic});
         if (m_document.error) {
             const DecodingError &error = *m_document.error;
-            const bool hasNoVerdict = error.problem == DecodingProblem::TooLarge ||
-                                      error.problem == DecodingProblem::TooDeep ||
-                                      error.problem == DecodingProblem::Encrypted;
+            const bool hasNoVerdict =
+                m_document.isUnsupported || error.problem == DecodingProblem::TooLarge ||
+                error.problem == DecodingProblem::TooDeep || error.problem == DecodingProblem::Encrypted;
             Problem problem =
                 m_document.problemAt(hasNoVerdict ? Problem::Kind::NotChecked : Problem::Kind::Syntax,
                                      error.offset, error.offset + 1);

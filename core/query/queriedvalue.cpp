@@ -176,9 +176,12 @@ const Problems &QueriedValue::problems()
     Problems &found = m_problems.emplace(storedProblems(bytes().toByteArray(), chosenEncoding()));
     if (!found.isEmpty() && found.constFirst().kind == Problem::Kind::NotChecked) {
         const Problem &cause = found.constFirst();
-        m_problemObstacle = cause.isTemplate                                   ? QueryVerdict::Template
-                            : cause.error.problem == DecodingProblem::NoSchema ? QueryVerdict::Undecodable
-                                                                               : QueryVerdict::NotChecked;
+        const DecodingProblem why = cause.error.problem;
+        const bool isUndecodable = why == DecodingProblem::NoSchema || why == DecodingProblem::Malformed ||
+                                   why == DecodingProblem::InvalidUtf8;
+        m_problemObstacle = cause.isTemplate ? QueryVerdict::Template
+                            : isUndecodable  ? QueryVerdict::Undecodable
+                                             : QueryVerdict::NotChecked;
         found.clear();
     }
     if (const StoredAppProblems *const apps = m_rules.appProblems().get()) {

@@ -20,12 +20,17 @@ struct CopiedBatch
     std::vector<Write> alone;
 };
 
-ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules &rules)
+CheckMode checkModeOf(ValueOrigin origin)
+{
+    return {.isFile = origin == ValueOrigin::File};
+}
+
+ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules &rules, CheckMode mode)
 {
     ProblemReport report;
     AppProblems none;
     for (const Write &write : writes)
-        judgeWrite(write, rules.ruleOf(write.key).encoding, {}, none, report);
+        judgeWrite(write, rules.ruleOf(write.key).encoding, {}, none, report, mode);
     return report;
 }
 
@@ -53,12 +58,15 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
                         .isVerbatim = isVerbatim(m_origin, pair.there.has_value())});
     }
     const FormatRules &rules = destination.preferences().rules();
+    const CheckMode mode = checkModeOf(m_origin);
     for (auto &[group, batch] : batches) {
         if (!batch.withSiblings.empty())
-            collect(m_reports[group], validateWrites(destination, std::move(batch.withSiblings)));
+            collect(m_reports[group], validateWrites(destination, std::move(batch.withSiblings),
+                                                     answered<AppProblems>(AppProblems()), {}, mode));
         if (!batch.alone.empty())
-            collect(m_reports[group], onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules] {
-                        return validateAlone(values, rules);
+            collect(m_reports[group],
+                    onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules, mode] {
+                        return validateAlone(values, rules, mode);
                     }));
     }
 }
@@ -99,7 +107,8 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
                   [this, &destination, choices, changes](const Result<AppProblems> &apps) {
                       if (!apps->empty())
                           collect(m_appReports[outcomeOf(choices)],
-                                  validateChanges(destination, *changes, answered<AppProblems>(apps)));
+                                  validateChanges(destination, *changes, answered<AppProblems>(apps), {},
+                                                  checkModeOf(m_origin)));
                       --m_pending;
                       proceed();
                   });

@@ -3,10 +3,17 @@ etcdscope_room(
   SOURCES
   characterchecks.cpp
   characterchecks.h
+  checkmode.h
+  conflictmarkers.cpp
+  conflictmarkers.h
   document.cpp
   document.h
+  excuses.cpp
+  excuses.h
   fieldchecks.cpp
   fieldchecks.h
+  inidialects.cpp
+  inidialects.h
   opposites.cpp
   opposites.h
   problem.cpp

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/validation/document.h"
 
+#include "core/validation/excuses.h"
 #include "core/values/configfields.h"
 #include "core/values/configline.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/syntaxdetection.h"
+#include "core/values/textconversion.h"
 
 #include <QRegularExpression>
 
@@ -31,7 +33,7 @@ Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<Decoding
 }
 
 /// Replaces comments and trailing commas with spaces, so that all offsets stay.
-QByteArray withoutJsonComments(QByteArray text)
+QByteArray withoutJsonComments(QByteArray text, bool takesCommas = true)
 {
     qsizetype comma = -1;
     for (qsizetype at = 0; at < text.size(); ++at) {
@@ -48,7 +50,7 @@ QByteArray withoutJsonComments(QByteArray text)
                 at += text[at] == '\\' ? 2 : 1;
             comma = -1;
         } else if (uchar(c) > ' ') {
-            if (comma >= 0 && (c == '}' || c == ']'))
+            if (takesCommas && comma >= 0 && (c == '}' || c == ']'))
                 text[comma] = ' ';
             comma = c == ',' ? at : -1;
         }
@@ -62,18 +64,6 @@ bool isJsonLines(const QByteArray &text)
     return lines.size() > 1 && std::ranges::none_of(lines, [](const QByteArray &line) {
                return !line.trimmed().isEmpty() && checkJson(line);
            });
-}
-
-/// A statement of Go, Jinja or ERB may break any later line. A variable only matters where the error is.
-bool mayFailAsTemplate(const QByteArray &text, qsizetype errorOffset)
-{
-    static const QRegularExpression statement(
-        QStringLiteral(R"(\{\{-?\s*[\w.$(/][^\n]*?\}\}|\{%[^\n]*?%\}|<%[^\n]*?%>)"));
-    static const QRegularExpression variable(QStringLiteral(R"(^.?(?:\$[{(]?\w|@\w[\w.]*@|%\(?\w+[%)]))"));
-    const qsizetype before = std::max<qsizetype>(0, errorOffset - 1);
-    return variable.match(QString::fromUtf8(text.mid(before, 80))).hasMatch() ||
-           ((text.contains("{{") || text.contains('%')) &&
-            statement.match(QString::fromUtf8(text)).hasMatch());
 }
 
 /// The syntax of a text whose beginning leaves no doubt, even if the rest is broken.
@@ -90,6 +80,23 @@ TextSyntax unmistakableSyntax(const QByteArray &text)
            : start.startsWith(QLatin1String("<?xml")) ? TextSyntax::Xml
            : nestedYaml.match(start).hasMatch()       ? TextSyntax::Yaml
                                                       : TextSyntax::Plain;
+}
+
+/// Whether bytes that were not detected as text are a text with some bad bytes. They may fit protobuf by
+/// chance.
+bool isDamagedText(const Document &document, const DecodedValue &decoded)
+{
+    if (decoded.encoding.format != "binary" && decoded.encoding.format != "protobuf")
+        return false;
+    const QByteArray &bytes = decoded.layers.last();
+    const auto controls =
+        std::ranges::count_if(bytes, [](uchar c) { return c < ' ' && std::isspace(c) == 0; });
+    if (decoded.encoding.format == "protobuf" && bytes.size() < 32 * controls)
+        return false;
+    if (syntaxOfKey(document.encoding.key, {}) != TextSyntax::Plain)
+        return true;
+    return controls == 0 && decoded.encoding.format == "binary" &&
+           (document.isNamedAsFile() || bytes.endsWith('\n') || bytes.startsWith("{\""));
 }
 
 } // namespace
@@ -120,17 +127,19 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
     DecodedValue decoded = decodeValue(value, used, validationLimits(false));
     const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
     document.encoding = decoded.encoding;
-    if (!decoder.isText || !decoded.isUnwrapped() || decoded.decryptionProblem) {
+    if (!decoded.isUnwrapped() || decoded.decryptionProblem ||
+        (!decoder.isText && !(used.format.isEmpty() && isDamagedText(document, decoded)))) {
         document.tree = std::move(decoded.datum);
         document.error = decoded.error;
         return document;
     }
     document.text = expected.shownText.value_or(decoded.layers.last());
     if (encoding.format.isEmpty())
-        document.chooseSyntax(expected, decoder.syntax);
+        document.chooseSyntax(expected, decoder.isText ? decoder.syntax : TextSyntax::Plain);
     else
         document.syntax = decoderOf(encoding.format).syntax;
-    if (document.tree.isScalar())
+    const bool mayHaveBadByte = !decoder.isText || decoded.error || isConfigSyntax(document.syntax);
+    if (!(mayHaveBadByte && document.failsOnBadByte()) && document.tree.isScalar())
         document.parse(expected);
     document.encoding.format = decoderOfSyntax(document.syntax).id;
     return document;
@@ -164,26 +173,75 @@ void Document::chooseSyntax(const Expectation &expected, TextSyntax detected)
 void Document::parse(const Expectation &expected)
 {
     const Document *const previous = expected.previous;
-    const bool wasValid = previous && previous->isStructured();
     if (syntax == TextSyntax::Plain || (text.isEmpty() && expected.isStored))
         return;
     tree = parsedAs(syntax, text, error);
-    if (error && syntax == TextSyntax::Json) {
-        const bool allowsComments = wasValid ? previous->hasComments : expected.isStored || previous;
-        if (allowsComments || encoding.key.endsWith(".jsonc")) {
-            // A trailing comma alone is the most common slip, and no sign of a tolerant reader.
-            const QByteArray bare = withoutJsonComments(text);
-            hasComments = bare.count('/') != text.count('/') || wasValid;
-            if (hasComments)
-                tree = parsedAs(syntax, bare, error);
-        }
-        if (error && !wasValid && error->problem == DecodingProblem::TrailingContent && isJsonLines(text))
-            error.reset();
+    if (error && syntax == TextSyntax::Json)
+        parseTolerantJson(expected);
+    if (error)
+        findExcuse(!(previous && previous->isStructured()));
+}
+
+void Document::parseTolerantJson(const Expectation &expected)
+{
+    const Document *const previous = expected.previous;
+    const bool wasValid = previous && previous->isStructured();
+    const bool isJsonc = encoding.key.endsWith(".jsonc");
+    const bool isTolerant = wasValid ? previous->hasComments : expected.isStored || previous;
+    const bool isFile = expected.mode.isFile && !wasValid && encoding.key.endsWith(".json");
+    if (isJsonc || ((isTolerant || isFile) && !expected.mode.isStrict)) {
+        // A trailing comma alone is the most common slip, and no sign of a tolerant reader. In a file, it is
+        // often left when the last member becomes a comment.
+        const QByteArray bare = withoutJsonComments(text, isJsonc || isTolerant);
+        hasComments = bare.count('/') != text.count('/') || wasValid || isJsonc;
+        if (hasComments)
+            tree = parsedAs(syntax, bare, error);
     }
+    const bool mayBeLines = !wasValid && !isFile;
+    if (error && mayBeLines && error->problem == DecodingProblem::TrailingContent && isJsonLines(text))
+        error.reset();
+}
+
+/// Sets `error` if the text is not UTF-8, or has a NUL.
+bool Document::failsOnBadByte()
+{
+    static const QRegularExpression otherCharset(
+        QStringLiteral(R"(\A<\?xml[^>]*encoding\s*=\s*["'](?!(?i)utf-?8))"));
+    const qsizetype invalid = firstInvalidUtf8(text);
+    const qsizetype at = invalid >= 0 ? invalid : text.indexOf('\0');
+    if (at < 0 || (invalid < 0 && syntax == TextSyntax::Plain))
+        return false;
+    error = errorInText(invalid >= 0 ? DecodingProblem::InvalidUtf8 : DecodingProblem::ControlCharacter, at,
+                        text);
+    error->step = QString::fromLatin1(decoderOfSyntax(syntax).name);
+    tree = {};
+    // Java reads properties as Latin-1, and XML may declare its character set.
+    isUnsupported = invalid >= 0 && (syntax == TextSyntax::Plain || syntax == TextSyntax::Properties ||
+                                     otherCharset.match(QString::fromLatin1(text.left(100))).hasMatch());
+    return true;
+}
+
+/// If an excuse only explains the first error, `error` becomes the next one.
+void Document::findExcuse(bool mayBeTemplate)
+{
+    QByteArray tried = text;
+    const auto solves = [this, &tried](const QByteArray &other) {
+        if (other == tried)
+            return false;
+        const std::optional<DecodingError> next = errorOf(other);
+        if (next && next->offset > error->offset) {
+            const DecodingError place = errorInText(next->problem, next->offset, text);
+            error = next;
+            error->column = place.column;
+            tried = other;
+        }
+        return !next;
+    };
+    isUnsupported = syntax == TextSyntax::Yaml && solves(withoutNewerYaml(text));
     const auto namesKey = [this](const char *extension) { return encoding.key.endsWith(extension); };
-    isTemplate = error && !wasValid &&
+    isTemplate = mayBeTemplate && !isUnsupported &&
                  (std::ranges::any_of(std::array{".in", ".tmpl", ".tpl", ".template", ".j2"}, namesKey) ||
-                  mayFailAsTemplate(text, error->offset));
+                  solves(withoutPlaceholders(tried)) || mayFailAsTemplate(text, syntax, error->offset));
 }
 
 std::optional<DecodingError> Document::errorOf(const QByteArray &other) const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/validation/checkmode.h"
 #include "core/validation/problem.h"
 #include "core/values/valuedecoder.h"
 
@@ -20,6 +21,7 @@ struct Document
         TextSyntax ofSiblings = TextSyntax::Plain;
         bool isStored = false; ///< nobody is writing it, so what some programs accept is no problem
         std::optional<QByteArray> shownText = {};
+        CheckMode mode = {};
     };
 
     Encoding encoding = {};
@@ -28,6 +30,7 @@ struct Document
     Datum tree = {};                       ///< Null for plain text and after an error
     std::optional<DecodingError> error = {};
     bool isTemplate = false;     ///< `error` may come from a placeholder
+    bool isUnsupported = false;  ///< `error` comes from a valid form that our parser cannot read
     bool hasComments = false;    ///< JSON with comments or trailing commas
     bool isFromSiblings = false; ///< `syntax` is
 
@@ -52,6 +55,9 @@ struct Document
 private:
     void chooseSyntax(const Expectation &expected, TextSyntax detected);
     void parse(const Expectation &expected);
+    void parseTolerantJson(const Expectation &expected);
+    [[nodiscard]] bool failsOnBadByte();
+    void findExcuse(bool mayBeTemplate);
 };
 
 } // namespace etcdscope

@@ -2,9 +2,11 @@
 #include "core/validation/fieldchecks.h"
 
 #include "core/validation/characterchecks.h"
+#include "core/validation/inidialects.h"
 #include "core/values/formats/configtext.h"
 #include "core/values/formats/yaml.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <unordered_map>
@@ -30,12 +32,8 @@ class FieldChecker final
 public:
     explicit FieldChecker(const Document &document)
         : m_document(document)
-        // systemd and PHP make lists of repeated names.
-        , m_allowsRepeats(
-              document.syntax == TextSyntax::Xml ||
-              (document.syntax == TextSyntax::Ini &&
-               std::ranges::any_of(std::array{"Unit", "Service", "Match", "Network", "PHP"},
-                                   [&document](const char *name) { return document.tree.find(name); })))
+        , m_allowsRepeats(document.syntax == TextSyntax::Xml || repeatsAnySetting(document))
+        , m_isCommonIni(isCommonIni(document))
     {
     }
 
@@ -65,6 +63,21 @@ public:
         }
     }
 
+    /// Checks the file as a whole. Without any problem, it adds the reason why there is no verdict, if any.
+    void finish()
+    {
+        if (const Datum *const name = m_isCommonIni ? findLoneSwitch(m_document) : nullptr)
+            addSyntaxError(DecodingProblem::ExpectedEquals, *name);
+        if (!problems.isEmpty())
+            return;
+        if (m_hasPlaceholder) {
+            problems += {.kind = Problem::Kind::NotChecked, .isTemplate = true};
+        } else if (const Datum *const section = m_isCommonIni ? findIndentedSection(m_document) : nullptr) {
+            problems +=
+                {.kind = Problem::Kind::NotChecked, .error = errorAt(DecodingProblem::Malformed, *section)};
+        }
+    }
+
     Problems problems;
 
 private:
@@ -82,8 +95,13 @@ private:
         for (size_t i = 0; i + 1 < map.items.size() && problems.size() < maxFieldProblems; i += 2) {
             const Datum &name = map.items[i];
             const Datum &value = map.items[i + 1];
-            if (!name.isScalar()) // YAML reads "{{ x }}" so
+            if (!name.isScalar()) {
+                m_hasPlaceholder = m_hasPlaceholder || m_document.tokenOf(map).startsWith("{{");
                 continue;
+            }
+            if (i > 0 && m_document.syntax == TextSyntax::Properties &&
+                beginsDocument(map.items[i - 1], name))
+                seen.clear();
             const auto [first, isFirst] = seen.try_emplace(name.text, &name);
             if (!isFirst && first->second->kind == name.kind && !mayRepeat(name, value)) {
                 Problem problem = m_document.problemAt(Problem::Kind::DuplicateKey, name.begin, name.end);
@@ -100,13 +118,23 @@ private:
         }
     }
 
+    /// Spring separates the documents of a properties file with a comment.
+    [[nodiscard]] bool beginsDocument(const Datum &before, const Datum &name) const
+    {
+        static const QRegularExpression separator(QStringLiteral(R"(\n[#!]---\h*\r?\n)"));
+        const auto gap = QByteArrayView(m_document.text).first(name.begin).sliced(before.end);
+        return gap.contains('-') && separator.match(QString::fromLatin1(gap)).hasMatch();
+    }
+
     [[nodiscard]] bool mayRepeat(const Datum &name, const Datum &value) const
     {
         const bool isIni = m_document.syntax == TextSyntax::Ini;
         return m_allowsRepeats || (m_document.syntax == TextSyntax::Yaml && name.text == "<<") ||
-               (isIni && (name.text.ends_with("[]") || value.kind == Datum::Kind::Map)) ||
+               (isIni && (value.kind == Datum::Kind::Map ? !m_isCommonIni : isListSetting(name.text))) ||
                // A shell script extends a variable.
-               (m_document.syntax == TextSyntax::Env && value.text.find('$') != std::string::npos);
+               (m_document.syntax == TextSyntax::Env &&
+                (value.text.find('$' + name.text) != std::string::npos ||
+                 value.text.find("${" + name.text) != std::string::npos));
     }
 
     /// Returns the shape that a new member is compared with: in a map of records, that of another record.
@@ -155,16 +183,28 @@ private:
             if (std::isalnum(uchar(text[at])) == 0 && text[at] != '-' && text[at] != '_')
                 m_anchors += anchor;
         }
-        if (m_anchors.contains(anchor))
-            return;
-        Problem problem = m_document.problemAt(Problem::Kind::Syntax, alias.begin, alias.end);
-        problem.error = errorInText(DecodingProblem::UnknownAlias, alias.begin, m_document.text);
-        problem.error.step = QStringLiteral("YAML");
+        if (!m_anchors.contains(anchor))
+            addSyntaxError(DecodingProblem::UnknownAlias, alias);
+    }
+
+    void addSyntaxError(DecodingProblem cause, const Datum &part)
+    {
+        Problem problem = m_document.problemAt(Problem::Kind::Syntax, part.begin, part.end);
+        problem.error = errorAt(cause, part);
         problems += problem;
+    }
+
+    [[nodiscard]] DecodingError errorAt(DecodingProblem cause, const Datum &part) const
+    {
+        DecodingError error = errorInText(cause, part.begin, m_document.text);
+        error.step = QString::fromLatin1(decoderOf(m_document.encoding.format).name);
+        return error;
     }
 
     const Document &m_document;
     const bool m_allowsRepeats;
+    const bool m_isCommonIni;
+    bool m_hasPlaceholder = false; // YAML reads "{{ x }}" as a map whose name is a map
     QSet<QByteArray> m_anchors;
 };
 
@@ -221,6 +261,7 @@ Problems checkFields(const Document &document, const KnownShapes &known)
 {
     FieldChecker checker(document);
     checker.check(document.tree, {}, known);
+    checker.finish();
     return checker.problems;
 }
 

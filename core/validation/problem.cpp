@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/validation/problem.h"
 
+#include "core/validation/conflictmarkers.h"
+
 #include <array>
 
 namespace etcdscope {
@@ -41,7 +43,8 @@ QString problemFacts(const Problem &problem)
 {
     switch (problem.kind) {
     case Problem::Kind::Syntax:
-        return QLatin1String("invalid ") + problem.error.step;
+        return isConflictMarker(problem) ? problem.error.detail
+                                         : QLatin1String("invalid ") + problem.error.step;
     case Problem::Kind::DuplicateKey:
         return QStringLiteral("duplicate key");
     case Problem::Kind::ChangedType:
@@ -66,10 +69,12 @@ QString problemFacts(const Problem &problem)
     }
     if (problem.app.cause == AppFinding::Cause::Unread)
         return QStringLiteral("keys not read");
-    return QLatin1String(problem.isTemplate                                    ? "template"
-                         : problem.error.problem == DecodingProblem::Encrypted ? "encrypted"
-                         : problem.error.problem == DecodingProblem::TooDeep   ? "nested too deeply"
-                                                                               : "too large");
+    return QLatin1String(problem.isTemplate                                      ? "template"
+                         : problem.error.problem == DecodingProblem::Encrypted   ? "encrypted"
+                         : problem.error.problem == DecodingProblem::TooDeep     ? "nested too deeply"
+                         : problem.error.problem == DecodingProblem::InvalidUtf8 ? "not UTF-8"
+                         : problem.error.problem == DecodingProblem::Malformed   ? "unsupported syntax"
+                                                                                 : "too large");
 }
 
 } // namespace

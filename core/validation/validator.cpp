@@ -2,6 +2,7 @@
 #include "core/validation/validator.h"
 
 #include "core/validation/characterchecks.h"
+#include "core/validation/conflictmarkers.h"
 #include "core/validation/document.h"
 #include "core/validation/fieldchecks.h"
 #include "core/values/formats/configtext.h"
@@ -80,9 +81,9 @@ Problem problemOfError(const Document &document)
 {
     using enum DecodingProblem;
     const DecodingError &error = *document.error;
-    const bool hasNoVerdict = document.isTemplate || error.problem == TooLarge || error.problem == TooDeep ||
-                              error.problem == Repetitive || error.problem == Encrypted ||
-                              error.problem == NoSchema;
+    const bool hasNoVerdict = document.isTemplate || document.isUnsupported || error.problem == TooLarge ||
+                              error.problem == TooDeep || error.problem == Repetitive ||
+                              error.problem == Encrypted || error.problem == NoSchema;
     if (hasNoVerdict)
         return {.kind = Problem::Kind::NotChecked, .error = error, .isTemplate = document.isTemplate};
     Problem problem = document.problemAt(Problem::Kind::Syntax, error.offset, error.offset + 1);
@@ -123,6 +124,8 @@ Datum wholeScalar(const Document &document)
 
 Problems problemsOf(const Document &document, const Document *previous, const Siblings &siblings)
 {
+    if (const std::optional<Problem> conflict = findConflictMarker(document))
+        return {*conflict};
     if (document.error)
         return {problemOfError(document)};
     if (document.encoding.format == "kubernetes") // its decoder knows every field
@@ -155,6 +158,22 @@ Problems withoutIgnored(Problems problems, const Encoding &encoding)
             return encoding.ignoredChecks.contains(checkId(problem.kind));
         });
     return problems;
+}
+
+/// A file with another extension may only resemble one of our formats. If it has a name three times, it makes
+/// lists that way.
+void removeIntendedRepeats(Problems &problems, const Encoding &encoding)
+{
+    const auto isRepeat = [](const Problem &one) { return one.kind == Problem::Kind::DuplicateKey; };
+    const auto isThird = [&](const Problem &one) {
+        return isRepeat(one) && std::ranges::count_if(std::as_const(problems), [&one](const Problem &other) {
+                                    return other.firstLine == one.firstLine && other.field == one.field;
+                                }) > 1;
+    };
+    if (std::ranges::any_of(std::as_const(problems), isThird) && encoding.format.isEmpty() &&
+        encoding.key.lastIndexOf('.') > encoding.key.lastIndexOf('/') &&
+        syntaxOfKey(encoding.key, {}) == TextSyntax::Plain)
+        problems.removeIf(isRepeat);
 }
 
 /// Each problem of the previous value excuses one of the same kind and field. Lines do not count, since they
@@ -211,27 +230,29 @@ ValidationResult validate(const Validation &write)
         previous = Document::read(*write.previous, encoding, {.isStored = true});
     const Document *const before = previous ? &*previous : nullptr;
     const Siblings siblings = isUnchanged ? Siblings() : write.siblings;
-    const Document document =
-        Document::read(write.value, encoding, {before, siblings.syntax(), isUnchanged, write.shownText});
+    const Document document = Document::read(
+        write.value, encoding, {before, siblings.syntax(), isUnchanged, write.shownText, write.mode});
     Problems problems = withoutIgnored(problemsOf(document, before, siblings), encoding);
     if (!problems.isEmpty() && write.previous)
         markKnownProblems(problems, before ? problemsOf(*before, nullptr, {}) : problems);
-    // A file that has always repeated many names does so on purpose.
-    const auto isOldDuplicate = [](const Problem &one) {
-        return !one.isNew && one.kind == Problem::Kind::DuplicateKey;
-    };
-    if (document.syntax != TextSyntax::Json &&
-        std::ranges::count_if(std::as_const(problems), isOldDuplicate) > 2)
-        problems.removeIf(isOldDuplicate);
+    if (document.syntax != TextSyntax::Json)
+        removeIntendedRepeats(problems, encoding);
     std::ranges::stable_sort(problems, {}, &Problem::begin);
     return {problems, document.syntax};
 }
 
 Problems storedProblems(const QByteArray &value, const Encoding &encoding)
 {
+    return checkedProblems(value, encoding, {});
+}
+
+Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode)
+{
+    if (mode.isFile)
+        return validate({.value = value, .encoding = encoding, .mode = mode}).problems;
     if (value.isEmpty() || (expectsJsonOrNothing(encoding) && isCleanJson(value)))
         return {};
-    return validate({value, encoding, value}).problems;
+    return validate({.value = value, .encoding = encoding, .previous = value, .mode = mode}).problems;
 }
 
 } // namespace etcdscope

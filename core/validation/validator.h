@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/validation/checkmode.h"
 #include "core/validation/problem.h"
 #include "core/validation/shape.h"
 #include "core/values/encoding.h"
@@ -49,6 +50,7 @@ struct Validation
     Siblings siblings = {};
     /// The text of `value` as an editor has laid it out. The places of problems then refer to it.
     std::optional<QByteArray> shownText = {};
+    CheckMode mode = {};
 };
 
 struct ValidationResult
@@ -65,5 +67,9 @@ struct ValidationResult
 /// Returns the problems that a stored value has by itself: syntax, duplicate keys, whitespace, invisible
 /// characters and smart quotes. Valid JSON without any of them takes about a microsecond per 100 bytes.
 [[nodiscard]] Problems storedProblems(const QByteArray &value, const Encoding &encoding);
+
+/// The same for `etcdscope check`. A value without a verdict, such as a template, has one Problem of the kind
+/// NotChecked. A file gets what validate() finds for a new key.
+[[nodiscard]] Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode);
 
 } // namespace etcdscope

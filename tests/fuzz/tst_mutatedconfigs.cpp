@@ -33,13 +33,13 @@ private slots:
             QTest::newRow(format) << QByteArray(format) << QByteArray(seed);
         };
         row("json", "{\"host\":\"“é”\",\"l\":[1,{\"a\":true}]}");
-        row("yaml", "a: &x\n  host: 'é'\nb: *x\n---\n- 1\n");
+        row("yaml", "a: &x\n  host: 'é'\nb: *x\nc: \"{{ x }}\"\n---\n- 1\n");
         row("toml", "t = \"é\"\n[db]\np = [1, 2.5]\nd = 2026-01-31\n[[r]]\na.b = {c = 'x'}\n");
         row("xml",
             "<!DOCTYPE a [<!ENTITY e \"<b c='1'/>\">]><a xmlns:n='u' n:m=\"é\"><b>1</b>&e;<![CDATA[x]]></a>");
         row("ini", "; c\n[db]\nhost = \"é\" ; c\nport: 1\nflag\nl =\n  a \\\nb\n");
-        row("properties", "# c\na.b = \\u00e9\\\n  x\nc\\ d:1\n");
-        row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\n");
+        row("properties", "# c\na.b = \\u00e9\\\n  x\n#---\nc\\ d:1\n");
+        row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\nD='a\\'b'\nE=`a\nb`\nF\nG: 1\n");
     }
 
     void placesStayInsideTheText()
@@ -49,7 +49,10 @@ private slots:
         parseMutations(seed, [&](const QByteArray &text) {
             const DecodedValue decoded = decodeFields(text, {format});
             bool isInside = liesWithin(decoded.datum, text.size());
-            for (const Problem &problem : validate({text, {.key = "/k." + format}, seed}).problems)
+            const Encoding encoding{.key = "/k." + format};
+            const Problems problems =
+                validate({text, encoding, seed}).problems + checkedProblems(text, encoding, {.isFile = true});
+            for (const Problem &problem : problems)
                 isInside = isInside && problem.begin <= text.size() &&
                            (!problem.fix || problem.fix->end <= text.size());
             QTest::qVerify(isInside, "places inside the text", text.toHex().constData(), __FILE__, __LINE__);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/problemtext.h"
 
+#include "core/validation/conflictmarkers.h"
 #include "core/validation/document.h"
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
@@ -62,6 +63,9 @@ QString ProblemText::notChecked(const Problem &problem)
         return tr("Not checked: the value has more than %1 or %2 items.")
             .arg(formatSize(Document::maxBytes),
                  formatNumber(problem.error.mostItems > 0 ? problem.error.mostItems : Document::maxItems));
+    case DecodingProblem::Malformed:
+        return tr("Not checked: line %1 is valid %2, but not every parser can read it.")
+            .arg(formatNumber(problem.error.line), formatName(problem.error.step));
     default:
         return tr("Not checked: %1.").arg(DecodingText::problem(problem.error));
     }
@@ -148,6 +152,8 @@ QString ProblemText::cause(const Problem &problem)
     case Problem::Kind::Syntax:
         if (problem.blocksWrite)
             return tr("Cannot be saved: %1.").arg(DecodingText::problem(problem.error));
+        if (isConflictMarker(problem))
+            return tr("Unresolved merge conflict.");
         if (problem.line == 0)
             return DecodingText::notDecoded(problem.error);
         return (problem.isFromSiblings ? tr("Not valid %1, unlike the other keys in this folder: %2.")

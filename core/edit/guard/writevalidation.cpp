@@ -158,13 +158,14 @@ Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &
 }
 
 void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
-                ProblemReport &report)
+                ProblemReport &report, CheckMode mode)
 {
     const std::optional<QByteArray> previous =
         write.expected ? std::optional(write.expected->value) : std::nullopt;
     Problems problems = takeProblems(
         apps, write.key,
-        write.isVerbatim ? Problems() : validate({write.value, encoding, previous, siblings}).problems);
+        write.isVerbatim ? Problems()
+                         : validate({write.value, encoding, previous, siblings, {}, mode}).problems);
     if (write.losesExpiry())
         problems += {.kind = Problem::Kind::LostLease};
     report.add(write.key, problems);
@@ -172,14 +173,14 @@ void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &si
 }
 
 Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes, Call<AppProblems> apps,
-                                    const QByteArray &prefix)
+                                    const QByteArray &prefix, CheckMode mode)
 {
     return chained<ProblemReport>(
         onWorker<std::vector<Write>>(&keys, [changes, prefix] { return writesToValidate(changes, prefix); }),
         &keys,
-        [&keys, prefix,
+        [&keys, prefix, mode,
          checking = std::make_shared<Call<AppProblems>>(std::move(apps))](Result<std::vector<Write>> writes) {
-            return validateWrites(keys, std::move(*writes), std::move(*checking), prefix);
+            return validateWrites(keys, std::move(*writes), std::move(*checking), prefix, mode);
         });
 }
 
@@ -202,7 +203,7 @@ Call<ProblemReport> validateRun(KeySpace &keys, std::shared_ptr<const Writes> wr
 }
 
 Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Call<AppProblems> apps,
-                                   const QByteArray &prefix)
+                                   const QByteArray &prefix, CheckMode mode)
 {
     const auto isChecked = [](const Write &write) {
         return write.wanted == Write::Wanted::Value && write.partner.isEmpty() &&
@@ -242,7 +243,7 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
                         break;
                     if (isChecked(write))
                         judgeWrite(write, rules.ruleOf(write.key).encoding,
-                                   siblings.value(folderOfKey(write.key, separator)), ofApps, report);
+                                   siblings.value(folderOfKey(write.key, separator)), ofApps, report, mode);
                 }
                 for (const auto &[key, problems] : ofApps)
                     report.add(key, key.startsWith(prefix) ? problems : Problems());

@@ -51,19 +51,21 @@ struct AppCheck
 /// Adds to `report` all that is wrong with one write: its problems, those that `apps` has for its key, a lost
 /// lease, and changed secrets. Removes the key from `apps`. Call it on a worker.
 void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
-                ProblemReport &report);
+                ProblemReport &report, CheckMode mode = {});
 
 /// Judges the writes that give a key another value, on a worker, which cancelling stops. Renames and
 /// unchanged values are left out. The siblings are read for the first 16 folders. The report also has what
 /// `apps` finds for keys with `prefix`.
 [[nodiscard]] Call<ProblemReport>
 validateWrites(KeySpace &keys, std::vector<Write> writes,
-               Call<AppProblems> apps = answered<AppProblems>(AppProblems()), const QByteArray &prefix = {});
+               Call<AppProblems> apps = answered<AppProblems>(AppProblems()), const QByteArray &prefix = {},
+               CheckMode mode = {});
 
 /// The same for the writes of a run, with the rules of apps. It is the WriteGuard::Validator of a key space.
 [[nodiscard]] Call<ProblemReport> validateRun(KeySpace &keys, std::shared_ptr<const Writes> writes);
 /// The same for the writesToValidate() of `changes`.
 [[nodiscard]] Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes,
-                                                  Call<AppProblems> apps, const QByteArray &prefix = {});
+                                                  Call<AppProblems> apps, const QByteArray &prefix = {},
+                                                  CheckMode mode = {});
 
 } // namespace etcdscope

@@ -43,7 +43,7 @@ SEEDS = {
             'tls = {on = true}\n[[route]]\na.b = \'x\' # c\nn = 1.5\n',
     "xml": '<config mode="é" n=\'1\'>\n  <!-- c -->\n  <db host="a">5432</db>\n'
            '  <t><![CDATA[<x>]]> &amp; y</t>\n  <e/>\n</config>\n',
-    "ini": '; c\n[db]\nhost = db.test\nport: 5432\nswitch\n[log]\nlevels =\n  info\n  warn\n',
+    "ini": '; c\n[mysqld]\nhost = db.test\nport: 5432\nswitch\n[log]\nlevels =\n  info\n  warn\n',
 }
 
 
@@ -76,6 +76,8 @@ def explanation(kind, text, problems):
         return "libyaml takes a tab between tokens, as YAML allows; PyYAML does not"
     if kind == "yaml" and problems and "unexpected ':'" in words:
         return "libyaml refuses a colon before a bracket or comma in a flow collection; PyYAML does not"
+    if kind == "yaml" and not problems and re.search(r"[&*]\w+[./]", text):
+        return "YAML allows a dot or a slash in an anchor, so the text is not checked; PyYAML does not"
     if kind == "ini" and problems:
         return "Python takes any line for a switch; we refuse an unclosed section, and words without a ="
     if kind == "ini" and not problems:

@@ -135,6 +135,75 @@ const EditCase harmlessEdits[] = {
     {"/k", nullptr, "Dear reader: this is prose.\nNote: it has: colons.\n"},
 };
 
+struct FileCase
+{
+    const char *key;
+    QByteArray text; ///< not passed through quoted()
+    const char *summary = "";
+};
+
+const char *const asTemplate = "not-checked: template";
+
+const FileCase files[] = {
+    // A placeholder in a comment or a string excuses nothing.
+    {"/k.json", R"({"hello": "Hi {{name}}" "bye": "Bye"})", "syntax: invalid JSON in line 1"},
+    {"/k.json", R"({$schema": "a"})", "syntax: invalid JSON in line 1"},
+    {"/k.yaml", "# {{ .Name }}\nshop:\n  port: 80\n host: web\n", "syntax: invalid YAML in line 4"},
+    {"/k.yaml", "a: \"{{ x }}\"\nb: Hi {{ x }}\nc: |\n  {{ x }}\nd: [\n", "syntax: invalid YAML in line 6"},
+    {"/k.yaml", "a:\n    b: 1\n  $ref: x\n", "syntax: invalid YAML in line 3"},
+    {"/k.yaml", "a: 1\n b: 2\n{{ end }}\n", "syntax: invalid YAML in line 2"},
+    {"/k.toml", "a = '''\n{{ x }}'''\nb = {{ c = 1 }\n", "syntax: invalid TOML in line 3"},
+    {"/k.xml", "<!--\n{{ x }} -->\n<a b='{{ x }}'>{{ x }}</b>", "syntax: invalid XML in line 3"},
+    {"/k.env", "A={{ x }}\nB=\"1\n", "syntax: invalid .env in line 2"},
+    // Real templates.
+    {"/k.yaml", "a: 1\n{{- if .x }}\nb: 1\n{{- else }}\n- c\n{{- end }}\n", asTemplate},
+    {"/k.yaml", "port: {{ .Values.port }}\n", asTemplate},
+    {"/k.yaml", "url: @project.url@\n", asTemplate},
+    {"/k.json", R"({"a": "{{ getv "/a" }}"})", asTemplate},
+    {"/k.json", R"({"port": ${PORT}})", asTemplate},
+    {"/k.toml", "port = <%= port %>\n", asTemplate},
+    {"/k.ini", "[s]\n{% if x %}\na=1\n{% endif %}\n", asTemplate},
+    // Conflicts, also where the syntax allows their markers.
+    {"/k.yaml", "{{ if .x }}\n<<<<<<< HEAD\na: 1\n=======\n", "syntax: merge conflict marker in line 2"},
+    {"/k.properties", "a=1\r\n>>>>>>> topic\r\n", "syntax: merge conflict marker in line 2"},
+    {"/nginx.conf", "<<<<<<< HEAD\nlisten 80;\n", "syntax: merge conflict marker in line 1"},
+    {"/README.md", "Title\n=======\nSee <<<<<<< HEAD\n"},
+    // Duplicates.
+    {"/k.yaml", "a: 1\nb: 1\nc: 1\na: 2\nb: 2\nc: 2\n",
+     "duplicate-key: duplicate key a in line 4; duplicate-key: duplicate key b in line 5; "
+     "duplicate-key: duplicate key c in line 6"},
+    {"/my.cnf", "[mysqld]\nreplicate-do-db=a\nreplicate-do-db=b\nskip-grant\n[mysqld]\n"},
+    {"/my.cnf", "[mysqld]\nport=1\nport=2\n", "duplicate-key: duplicate key port in line 3"},
+    {"/cobol.words", "word: a\nword: b\nword: c\n"},
+    {"/php.ini", "[PHP]\nextension=a\nextension=b\nx=1\nx=2\n", "duplicate-key: duplicate key x in line 5"},
+    {"/k.ini", "[s]\na=1\n[s]\na=2\n", "duplicate-key: duplicate key s in line 3"},
+    {"/k.properties", "a=1\n#---\na=2\r\n!---\r\na=3\n"},
+    {"/k.properties", "a=1\n#----\na=2\n", "duplicate-key: duplicate key a in line 3"},
+    {"/k.env", "A=1\nA=${A}:2\nB=$A\nB=$A\n", "duplicate-key: duplicate key B in line 4"},
+    {"/k.xml", "<a xmlns:n='u' xmlns:n='u'/>", "duplicate-key: duplicate key xmlns in line 1"},
+    // Valid forms, and their broken neighbours.
+    {"/k.toml", "a = {\n  b = 1, # c\n}\nat = 07:30\nd = 2026-01-31T07:30Z\ne = \"\\e\\x41\"\n"},
+    {"/k.toml", "a+b = 1\n", "syntax: invalid TOML in line 1"},
+    {"/k.toml", "[t.é]\n", "syntax: invalid TOML in line 1"},
+    {"/k.toml", "a = 0x1p3\n", "syntax: invalid TOML in line 1"},
+    {"/k.env", "A='it\\'s'\nB=`one\ntwo`\nHTTP_PROXY\nC: 1\nD='c:\\'\n"},
+    {"/k.ini", "[s]\nhost=a\nport80\n", "syntax: invalid INI in line 3"},
+    {"/k.ini", "[s]\nhost=a\npaths\n  b\n  c\n", "syntax: invalid INI in line 3"},
+    {"/k.ini", "[s]\nhost=a\n [t]\nhost=b\n", "not-checked: unsupported syntax"},
+    {"/hosts.ini", "[web]\nweb1\nweb2 port=80\n[db]\ndb1\n"},
+    {"/k.yaml", "a: [::1, b]\nc: 1\n", "not-checked: unsupported syntax"},
+    {"/k.yaml", "a: &b.c \"\\ud83d\\ude00\"\nd: *b.c\n", "not-checked: unsupported syntax"},
+    {"/k.yaml", "a: [::1, b]\nc: 1\n d: 2\n", "syntax: invalid YAML in line 3"},
+    // Bad bytes.
+    {"/k.json", "{\"city\": \"K\xf6ln\"}", "syntax: invalid JSON in line 1"},
+    {"/k.json", QByteArray("{\"a\": 1}\0", 9), "invisible-character: invisible character U+0000 in line 1"},
+    {"/k.env", "A=1\n# K\xf6ln\n", "syntax: invalid .env in line 2"},
+    {"/k.properties", "city=K\xf6ln\n", "not-checked: not UTF-8"},
+    {"/k.xml", "<?xml version='1.0' encoding='ISO-8859-1'?><a>\xf6</a>", "not-checked: not UTF-8"},
+    {"/motd", "Hello from K\xf6ln\n", "not-checked: not UTF-8"},
+    {"/logo.png", "\x89PNG\r\n\x1a\n"},
+};
+
 } // namespace
 
 class TestValidator : public QObject
@@ -165,6 +234,49 @@ private slots:
                 wrong += QString::fromUtf8(edit.value) + QLatin1String(" : ") + found;
         }
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void filesAndStoredValuesGetTheirVerdicts()
+    {
+        QStringList wrong;
+        for (const FileCase &file : files) {
+            for (const bool isFile : {true, false}) {
+                const QString found =
+                    summaries(checkedProblems(file.text, {.key = file.key}, {isFile}), false);
+                if (found != QString::fromUtf8(file.summary))
+                    wrong += QString::fromUtf8(file.text) + QLatin1String(" : ") + found;
+            }
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void theModeDecidesWhatJsonMayHave()
+    {
+        // Whether it passes when stored, as a file, when stored and strict, and as a strict file.
+        const auto passes = [](const char *key, const char *text) {
+            QByteArray verdicts;
+            for (const CheckMode mode : {CheckMode{}, {true}, {false, true}, {true, true}})
+                verdicts += checkedProblems(quoted(text), {.key = key}, mode).isEmpty() ? 'y' : 'n';
+            return verdicts;
+        };
+        QCOMPARE(passes("/k.json", "{'a':1 // c\n}"), "yynn");
+        QCOMPARE(passes("/k.json", "{'a':1, // 'b':2\n}"), "ynnn");
+        QCOMPARE(passes("/k.json", "{'a':1,}"), "nnnn");
+        QCOMPARE(passes("/k.jsonc", "{'a':1,}"), "yyyy");
+        QCOMPARE(passes("/k.json", "{'a':1}\n{'a':1}\n"), "ynyn");
+        QCOMPARE(passes("/k.json", ""), "ynyn");
+        QVERIFY(!problemsOfEdit("/k.json", nullptr, quoted("{'a':1 // c\n}")).isEmpty());
+    }
+
+    void newerFormsHaveTheirValues()
+    {
+        const Datum env = decodeFields("A='it\\'s'\nB=`1\n2`\nHTTP_PROXY\nC: x\nD='c:\\'\n", {"env"}).datum;
+        QByteArrayList words;
+        for (const Datum &item : env.items)
+            words += item.bytes();
+        QCOMPARE(words.join('|'), "A|it's|B|1\n2|C|x|D|c:\\");
+        QCOMPARE(withField(decodeFields("at = 07:30\n", {"toml"}), {"at"}, "08:00", true).bytes,
+                 "at = 08:00\n");
     }
 
     void siblingsGiveFormatNamesAndTypes()

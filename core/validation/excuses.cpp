@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/validation/excuses.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+// All texts are matched as Latin-1, so that the positions count bytes.
+
+namespace etcdscope {
+
+namespace {
+
+/// Matches `wanted` outside of what `skipped` matches. Lines with an odd number of double quotes are skipped
+/// too: `a: {{ x }}"` is a string that has lost a quote.
+QRegularExpression patternOutside(const QByteArrayList &skipped, const char *wanted)
+{
+    const QByteArray oddLine = R"(^(?!.*""")(?:[^"\n]*+"[^"\n]*+")*+[^"\n]*+"[^"\n]*+$)";
+    const QByteArray pattern = "(?:" + (skipped + QByteArrayList{oddLine}).join('|') + ")(*SKIP)(*FAIL)|";
+    return QRegularExpression(QString::fromLatin1(pattern + wanted), QRegularExpression::MultilineOption);
+}
+
+QByteArray withMatchesOverwritten(QByteArray text, const QRegularExpression &pattern)
+{
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(QString::fromLatin1(text)))
+        std::fill_n(text.begin() + match.capturedStart(), match.capturedLength(), 'x');
+    return text;
+}
+
+/// Matches the start of a placeholder outside of strings and comments. No parser can tell where these are,
+/// because the text is broken.
+const QRegularExpression &barePlaceholder(TextSyntax syntax)
+{
+    // Two braces that are not closed in their line may be a slip: `a = {{ b = 1 }`.
+    constexpr const char *start = R"(\{\{(?:-|/\*|(?:\h*+[\w.$(/#^]|\h++").{0,500}?\}\})|\{%|<%)";
+    constexpr const char *doubleQuoted = R"("(?:[^"\\\n]++|\\.)*+"?)";
+    constexpr const char *singleQuoted = R"('[^'\n]*+'?)";
+    constexpr const char *blockScalar =
+        R"(^( *+).*[:-] ++[|>][-+\d]*+\h*+(?:#.*|\r)?\n(?:\1 .*+\n?|\h*+\r?\n)*+)";
+    constexpr const char *plainScalar = R"([^-\s"'#{}\[\],:<](?:[^\s:]++|:(?=\S)|\h++(?!#))*+)";
+    static const auto json = patternOutside({doubleQuoted, "//.*", R"(/\*[\s\S]*?(?:\*/|\z))"}, start);
+    static const auto yaml =
+        patternOutside({blockScalar, doubleQuoted, singleQuoted, "#.*", plainScalar}, start);
+    static const auto toml =
+        patternOutside({R"(("""|''')[\s\S]*?(?:\1|\z))", doubleQuoted, singleQuoted, "#.*"}, start);
+    static const auto xml = patternOutside({R"(<!--[\s\S]*?(?:-->|\z))", R"(<!\[CDATA\[[\s\S]*?(?:]]>|\z))",
+                                            doubleQuoted, singleQuoted, R"(>(?:[^<{\n]++|\{(?!%))*+)"},
+                                           start);
+    static const auto settings = patternOutside({R"(^\h*+[#;!].*)", "[=:].*"}, start);
+    return syntax == TextSyntax::Json   ? json
+           : syntax == TextSyntax::Yaml ? yaml
+           : syntax == TextSyntax::Toml ? toml
+           : syntax == TextSyntax::Xml  ? xml
+                                        : settings;
+}
+
+} // namespace
+
+QByteArray withoutNewerYaml(const QByteArray &text)
+{
+    static const QRegularExpression forms(
+        QStringLiteral(R"((?<=[\s\[{,])[:?](?=[^\s\[\]{},])|(?<=[\w:]):(?=[,\]}]))" // [::1, fe80::]
+                       R"(|(?<=\s[&*])\w[-\w]*+[./][-\w./]*+)"                      // &base.v1
+                       R"(|\\u(?i:d[89ab]\w\w\\ud[c-f]\w\w))"));                    // a surrogate pair
+    return withMatchesOverwritten(text, forms);
+}
+
+QByteArray withoutPlaceholders(const QByteArray &text)
+{
+    static const auto placeholder =
+        patternOutside({}, R"(\{\{(?!")(?:[^\n"{}]++|"[^\n"{]*+")++\}\}|\{%[^\n%]*+%\}|<%[^\n%]*+%>)");
+    return text.contains("{{") || text.contains('%') ? withMatchesOverwritten(text, placeholder) : text;
+}
+
+bool mayFailAsTemplate(const QByteArray &text, TextSyntax syntax, qsizetype offset)
+{
+    static const QRegularExpression variable(QStringLiteral(R"(^.?(?:\$[{(]?\w|@\w[\w.]*@|%\(?\w+[%)]))"));
+    const qsizetype feed = text.indexOf('\n', offset);
+    const QByteArray read = feed < 0 ? text : text.first(feed);
+    const QByteArray atError = read.mid(std::max<qsizetype>(0, offset - 1), 80);
+    const bool hasPairedQuotes = read.mid(read.lastIndexOf('\n') + 1).count('"') % 2 == 0;
+    // YAML takes "$ref" for a word, so only a brace can be the cause.
+    const bool isWord =
+        syntax == TextSyntax::Yaml && atError.left(2).contains('$') && !atError.startsWith("${");
+    if (hasPairedQuotes && !isWord && variable.match(QString::fromLatin1(atError)).hasMatch())
+        return true;
+    return (read.contains("{{") || read.contains('%')) &&
+           barePlaceholder(syntax).match(QString::fromLatin1(read)).hasMatch();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/validation/document.h"
+
+// INI has no standard. These functions know where its dialects differ.
+
+namespace etcdscope {
+
+/// Whether this is an `.ini` file, but not of MySQL or WireGuard, which have switches and repeat sections.
+[[nodiscard]] bool isCommonIni(const Document &document);
+/// Whether this is a file of systemd or uWSGI, which make a list of any setting that is repeated.
+[[nodiscard]] bool repeatsAnySetting(const Document &document);
+/// Whether MySQL, PHP or git make a list of this setting when it is repeated.
+[[nodiscard]] bool isListSetting(const std::string &name);
+
+/// Returns the name that has probably lost its "=": the only word alone in a file of assignments. Or null.
+[[nodiscard]] const Datum *findLoneSwitch(const Document &document);
+/// Returns a section that is indented below a value, which Python takes for a part of that value. Or null.
+[[nodiscard]] const Datum *findIndentedSection(const Document &document);
+
+} // namespace etcdscope
