@@ -94,8 +94,12 @@ std::optional<QueryVerdict> QueriedValue::obstacleToFields()
     if (found || form() != Form::Decoded || !chosenFormat().format.isEmpty())
         return found;
     const DecodedValue &value = decoded();
-    const bool isBroken = (value.encoding.format == "text" || value.encoding.format == "binary") &&
-                          beginsLikeJson(value.datum.text);
+    // A configuration file in another character set is taken for bytes.
+    const bool hasBadByte =
+        value.encoding.format == "binary" && syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain;
+    const bool isBroken =
+        hasBadByte || ((value.encoding.format == "text" || value.encoding.format == "binary") &&
+                       beginsLikeJson(value.datum.text));
     return isBroken ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
 }
 
