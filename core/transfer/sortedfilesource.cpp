@@ -37,9 +37,14 @@ SharedPart SortedFileSource::take(const SharedPart &part)
     const auto wanted = std::make_shared<SourcePart>();
     for (qsizetype i = 0; part && i < part->keys.size(); ++i) {
         const QByteArray key = m_prefix + part->keys.key(i).toByteArray();
-        if (!m_ranges.contains(key))
+        const bool isFirstPass = m_finishedPasses == 0;
+        m_counts.entries += isFirstPass ? 1 : 0;
+        if (!m_ranges.contains(key)) {
+            if (isFirstPass && part->keys.at(i).kind == Entry::Kind::Value && ++m_counts.outside == 1)
+                m_counts.firstOutside = key;
             continue;
-        if (m_finishedPasses == 0)
+        }
+        if (isFirstPass)
             m_isSorted = m_isSorted && std::exchange(m_lastKey, key) <= key;
         else if (m_isSorted)
             wanted->keys.append(key, part->keys.value(i), part->keys.at(i));

@@ -12,10 +12,18 @@ namespace etcdscope {
 class SortedFileSource final : public KeySource
 {
 public:
+    struct Counts
+    {
+        qint64 entries = 0; ///< of the whole file, with empty directories, as SourceFacts::keys counts them
+        qint64 outside = 0; ///< values that are skipped
+        QByteArray firstOutside = {};
+    };
+
     /// `prefix` is put before each name. Keys outside of `ranges` are then skipped.
     SortedFileSource(QString path, QByteArray prefix, KeyRanges ranges);
 
     [[nodiscard]] Call<SharedPart> next() override;
+    [[nodiscard]] const Counts &counts() const { return m_counts; } ///< valid after the last part
 
 private:
     [[nodiscard]] SharedPart take(const SharedPart &part);
@@ -25,6 +33,7 @@ private:
     const KeyRanges m_ranges;
     std::unique_ptr<KeySource> m_file;
     std::map<QByteArray, std::pair<SharedPart, qsizetype>> m_held;
+    Counts m_counts;
     QByteArray m_lastKey;
     int m_startedPasses = 0;
     int m_finishedPasses = 0;

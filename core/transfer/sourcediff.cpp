@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/sourcediff.h"
 
+#include "core/text/charset.h"
 #include "core/values/secret.h"
 
 namespace etcdscope {
@@ -26,6 +27,38 @@ QByteArray unifiedHunks(const Difference &diff)
         }
     }
     return text;
+}
+
+QByteArray lineEndsOf(const QByteArray &text)
+{
+    const qsizetype pairs = text.count("\r\n");
+    QByteArrayList kinds{text.count('\n') > pairs ? "LF" : "", pairs > 0 ? "CRLF" : "",
+                         text.count('\r') > pairs ? "CR" : ""};
+    kinds.removeAll(QByteArray());
+    return kinds.join('+');
+}
+
+QByteArray byteOrderMarkOf(const QByteArray &text)
+{
+    const std::optional<Charset> charset = markedCharset(text);
+    return charset ? charsetName(*charset).toLatin1() : QByteArray("none");
+}
+
+/// Decoding drops both from formats such as JSON, so it looks at the stored bytes if they are text.
+void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, UnifiedDiff &diff)
+{
+    const auto &[left, right] = pair.values;
+    if (byteOrderMarkOf(left) != byteOrderMarkOf(right) && !decoded.binary)
+        diff.byteOrderMarks = {byteOrderMarkOf(left), byteOrderMarkOf(right)};
+    if (decoded.binary || (!left.contains('\r') && !right.contains('\r') && !decoded.left.contains('\r') &&
+                           !decoded.right.contains('\r')))
+        return;
+    const auto endsOf = [](const QByteArray &stored, const QByteArray &text) {
+        return lineEndsOf(stored.isValidUtf8() && !stored.contains('\0') ? stored : text);
+    };
+    const std::array ends{endsOf(left, decoded.left), endsOf(right, decoded.right)};
+    if (ends[0] != ends[1] && !ends[0].isEmpty() && !ends[1].isEmpty())
+        diff.lineEnds = ends;
 }
 
 } // namespace
@@ -58,6 +91,8 @@ std::vector<UnequalKey> SourceDiff::add(size_t side, SharedPart part)
             found.push_back({key(order <= 0 ? left : right).toByteArray(),
                              {order <= 0 ? std::optional(value(left).toByteArray()) : std::nullopt,
                               order >= 0 ? std::optional(value(right).toByteArray()) : std::nullopt}});
+        else
+            ++m_equalKeys;
         left.moveTo(left.next + (order <= 0 ? 1 : 0));
         right.moveTo(right.next + (order >= 0 ? 1 : 0));
     }
@@ -73,11 +108,19 @@ UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
         pair.encodings[side] = pair.values[side].isEmpty() ? Encoding() : encoding; // it fits no format
     }
     const Difference plain = pair.difference();
-    if (plain.isEmpty())
-        return {.isSameText = key.values[0] && key.values[1]};
+    UnifiedDiff diff;
+    if (key.values[0] && key.values[1])
+        noteInvisibleChanges(pair, plain, diff);
+    if (plain.isEmpty()) {
+        diff.isSameText = key.values[0] && key.values[1];
+        return diff;
+    }
     const std::optional<Difference> masked = maskedDifference(plain, pair);
     const Difference &shown = masked ? *masked : plain;
-    return {.hunks = unifiedHunks(shown), .isBinary = shown.binary, .isMasked = masked.has_value()};
+    diff.hunks = unifiedHunks(shown);
+    diff.isBinary = shown.binary;
+    diff.isMasked = masked.has_value();
+    return diff;
 }
 
 } // namespace etcdscope

@@ -23,6 +23,7 @@ public:
     [[nodiscard]] std::optional<size_t> neededSide() const;
     /// Takes the next part of neededSide(), or null at its end. Returns the differences that it reveals.
     [[nodiscard]] std::vector<UnequalKey> add(size_t side, SharedPart part);
+    [[nodiscard]] qint64 equalKeys() const { return m_equalKeys; } ///< so far
 
 private:
     struct Side
@@ -33,6 +34,7 @@ private:
         void moveTo(qsizetype index);
     };
     std::array<Side, 2> m_sides;
+    qint64 m_equalKeys = 0;
 };
 
 /// The difference between the decoded values of a key.
@@ -42,6 +44,9 @@ struct UnifiedDiff
     bool isBinary = false;
     bool isSameText = false; ///< only the bytes differ
     bool isMasked = false;
+    // What the hunks do not make visible, old and new. A pair is empty unless its sides differ.
+    std::array<QByteArray, 2> lineEnds = {};       ///< "LF", "CRLF", "CR", or several, such as "LF+CRLF"
+    std::array<QByteArray, 2> byteOrderMarks = {}; ///< the name of the character set, or "none"
 
     /// Masks what FormatRules::secrets() asks for. A changed secret is a changed line. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);

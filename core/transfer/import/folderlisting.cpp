@@ -32,7 +32,8 @@ std::optional<ImportFault> readHashedKey(const DiskFolder &folder, const QByteAr
 
 /// `above` has the path and the key of the folder that has the name, each empty or with a '/' at its end.
 std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListing::Item &above,
-                                    const QByteArray &name, FolderListing &listing)
+                                    const QByteArray &name, const FolderListing::Filter &isLeftOut,
+                                    FolderListing &listing)
 {
     using Type = DiskFolder::Type;
     const QByteArray path = above.path + name;
@@ -50,7 +51,8 @@ std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListin
     } else {
         return ImportFault{.cause = ImportFault::Cause::BadFileName, .detail = printable(path)};
     }
-    const bool isSkipped = name == ".git" || status->type == Type::Link || status->type == Type::Special;
+    const bool isSkipped = name == ".git" || status->type == Type::Link || status->type == Type::Special ||
+                           (isLeftOut && isLeftOut(item));
     (isSkipped                    ? listing.skipped
      : status->type == Type::File ? listing.files
                                   : listing.folders)
@@ -59,7 +61,7 @@ std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListin
 }
 
 std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<bool> *isCancelled,
-                                   FolderListing &listing)
+                                   const FolderListing::Filter &isLeftOut, FolderListing &listing)
 {
     qsizetype room = FolderListing::maxEntries;
     for (size_t next = 0; next <= listing.folders.size(); ++next) {
@@ -76,7 +78,7 @@ std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<b
         for (const QByteArray &name : *names) {
             if (isCancelled && *isCancelled)
                 return ImportFault{.cause = ImportFault::Cause::FolderUnreadable};
-            if (std::optional<ImportFault> fault = listName(folder, above, name, listing))
+            if (std::optional<ImportFault> fault = listName(folder, above, name, isLeftOut, listing))
                 return fault;
         }
     }
@@ -85,10 +87,11 @@ std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<b
 
 } // namespace
 
-FolderListing FolderListing::of(const DiskFolder &folder, const std::atomic<bool> *isCancelled)
+FolderListing FolderListing::of(const DiskFolder &folder, const std::atomic<bool> *isCancelled,
+                                const Filter &isLeftOut)
 {
     FolderListing listing;
-    listing.fault = listAll(folder, isCancelled, listing);
+    listing.fault = listAll(folder, isCancelled, isLeftOut, listing);
     if (listing.fault)
         return listing;
     std::ranges::stable_sort(listing.files, {}, &Item::key);

@@ -7,6 +7,7 @@
 #include <QByteArray>
 
 #include <atomic>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -25,9 +26,13 @@ struct FolderListing
         DiskFolder::Status status;
     };
 
-    /// Blocks. Once `isCancelled` is set, it ends soon with a fault.
+    using Filter = std::function<bool(const Item &)>;
+
+    /// Blocks. Once `isCancelled` is set, it ends soon with a fault. What `isLeftOut` accepts is `skipped`
+    /// too.
     [[nodiscard]] static FolderListing of(const DiskFolder &folder,
-                                          const std::atomic<bool> *isCancelled = nullptr);
+                                          const std::atomic<bool> *isCancelled = nullptr,
+                                          const Filter &isLeftOut = {});
 
     std::vector<Item> files;          ///< in byte order of their keys, which all differ
     std::vector<Item> folders;        ///< each before those inside it
