@@ -2,8 +2,6 @@
 #include "app/verbs/spool.h"
 
 #include "app/verbs/terminal.h"
-#include "core/snapshot/scratchfile.h"
-#include "core/snapshot/snapshotcontents.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -28,9 +26,9 @@ bool namesStandardInput(const QString &path)
     return path == u"-" || (path == u"/dev/stdin" && !QFileInfo(path).isFile());
 }
 
-std::optional<SnapshotFault> spoolDescriptor(int input, RawFile &file, const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolDescriptor(int input, ScratchFile &scratch,
+                                             const SnapshotProgress &progress)
 {
-    ScratchFile scratch;
     std::optional<SnapshotFault> fault = scratch.create(0);
     QByteArray piece(1 << 20, Qt::Uninitialized);
     while (!fault && !progress.isCancelled) {
@@ -42,10 +40,8 @@ std::optional<SnapshotFault> spoolDescriptor(int input, RawFile &file, const Sna
             continue;
         const qint64 size = ::read(input, piece.data(), size_t(piece.size()));
 #endif
-        if (size == 0) {
-            scratch.moveTo(file);
+        if (size == 0)
             return std::nullopt;
-        }
         if (size > 0)
             fault = scratch.append({piece.constData(), size});
         else if (errno != EINTR && errno != EAGAIN)
@@ -54,8 +50,7 @@ std::optional<SnapshotFault> spoolDescriptor(int input, RawFile &file, const Sna
     return fault.value_or(SnapshotFault{SnapshotFault::Kind::Cancelled});
 }
 
-std::optional<SnapshotFault> spoolStandardInput(const QString &, RawFile &file,
-                                                const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolStandardInput(ScratchFile &file, const SnapshotProgress &progress)
 {
     if (isTerminalStream(stdin))
         return SnapshotFault{SnapshotFault::Kind::NotAFile, QStringLiteral("a terminal")};
@@ -66,7 +61,8 @@ std::optional<SnapshotFault> spoolStandardInput(const QString &, RawFile &file,
 }
 
 #ifndef Q_OS_WIN
-std::optional<SnapshotFault> spoolPipe(const QString &path, RawFile &file, const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolPipe(const QString &path, ScratchFile &file,
+                                       const SnapshotProgress &progress)
 {
     const int input = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (input < 0)
@@ -77,18 +73,52 @@ std::optional<SnapshotFault> spoolPipe(const QString &path, RawFile &file, const
 }
 #endif
 
+std::optional<SnapshotFault> spoolInto([[maybe_unused]] const QString &path, ScratchFile &file,
+                                       const SnapshotProgress &progress)
+{
+#ifndef Q_OS_WIN
+    if (!namesStandardInput(path))
+        return spoolPipe(path, file, progress);
+#endif
+    return spoolStandardInput(file, progress);
+}
+
+std::optional<SnapshotFault> spool(const QString &path, RawFile &file, const SnapshotProgress &progress)
+{
+    ScratchFile scratch;
+    std::optional<SnapshotFault> fault = spoolInto(path, scratch, progress);
+    if (!fault)
+        scratch.moveTo(file);
+    return fault;
+}
+
 } // namespace
 
 FileOpening spoolingOf(const QString &path)
 {
     if (namesStandardInput(path))
-        return spoolStandardInput;
+        return spool;
 #ifndef Q_OS_WIN
     if (struct stat status = {};
         ::stat(QFile::encodeName(path).constData(), &status) == 0 && S_ISFIFO(status.st_mode))
-        return spoolPipe;
+        return spool;
 #endif
     return nullptr;
+}
+
+bool PipeCopy::canCopy(const QString &path)
+{
+    return spoolingOf(path) && QFileInfo::exists(QStringLiteral("/proc/self/fd"));
+}
+
+std::optional<SnapshotFault> PipeCopy::fill(const QString &pipe)
+{
+    return spoolInto(pipe, file, progress);
+}
+
+QString PipeCopy::path() const
+{
+    return QStringLiteral("/proc/self/fd/%1").arg(file.descriptor());
 }
 
 QString nameOfInput(const QString &path)

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "core/datadir/storedfiles.h"
+#include "core/snapshot/scratchfile.h"
+#include "core/snapshot/snapshotcontents.h"
 
 #include <QString>
 
@@ -13,6 +15,19 @@ namespace etcdscope {
 /// The function's faults are NotAFile with a detail for a terminal, Unreadable, NoSpace, NotUnpacked and
 /// Cancelled.
 [[nodiscard]] FileOpening spoolingOf(const QString &path);
+
+/// A copy of a pipe for readers that open a path, and open it several times. The copy has no name in any
+/// folder, so it needs the /proc of Linux.
+struct PipeCopy
+{
+    [[nodiscard]] static bool canCopy(const QString &path);
+    /// Blocks, with the faults of spoolingOf().
+    [[nodiscard]] std::optional<SnapshotFault> fill(const QString &pipe);
+    [[nodiscard]] QString path() const;
+
+    ScratchFile file;
+    SnapshotProgress progress;
+};
 
 /// How a message names the path: `-` is "stdin".
 [[nodiscard]] QString nameOfInput(const QString &path);

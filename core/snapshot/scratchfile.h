@@ -41,7 +41,8 @@ public:
 
     // After create().
     [[nodiscard]] QString folder() const;
-    [[nodiscard]] qint64 freeBytes() const; ///< in the folder, with the reserve
+    [[nodiscard]] int descriptor() const { return m_descriptor; } ///< borrowed; -1 after moveTo()
+    [[nodiscard]] qint64 freeBytes() const;                       ///< in the folder, with the reserve
 
 private:
     [[nodiscard]] SnapshotFault noSpace() const;
