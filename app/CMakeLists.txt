@@ -20,6 +20,8 @@ etcdscope_room(
   verbs/diff.cpp
   verbs/endpointagreement.cpp
   verbs/endpointagreement.h
+  verbs/exclusions.cpp
+  verbs/exclusions.h
   verbs/find.cpp
   verbs/find.h
   verbs/findfields.cpp
@@ -27,6 +29,12 @@ etcdscope_room(
   verbs/findtext.cpp
   verbs/findtext.h
   verbs/get.cpp
+  verbs/inputaccount.cpp
+  verbs/inputaccount.h
+  verbs/inputfiles.cpp
+  verbs/inputfiles.h
+  verbs/keyinput.cpp
+  verbs/keyinput.h
   verbs/keyverbs.cpp
   verbs/keyverbs.h
   verbs/manifests.cpp

@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/common/filekind.h"
+#include "app/verbs/inputaccount.h"
+#include "app/verbs/keyinput.h"
 #include "app/verbs/keyverbs.h"
+#include "core/base/filepaths.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/objects/objectcheck.h"
 #include "core/objects/prefixscan.h"
 #include "core/transfer/appsource.h"
 #include "core/transfer/exportlines.h"
+#include "core/transfer/import/recognition.h"
 #include "core/transfer/problemscan.h"
 #include "ui/text/format.h"
 #include "ui/text/objects/objectfaulttext.h"
 #include "ui/text/problemtext.h"
-#include "ui/text/query/querysentences.h"
 
 #include <QCommandLineParser>
 #include <QProcessEnvironment>
+#include <QSet>
 
 namespace etcdscope {
 
@@ -29,19 +34,24 @@ class CheckRun final : public QObject
 public:
     CheckRun(const QCommandLineParser &parser, KeyInput::Request request, Console &console)
         : m_isJson(parser.isSet(u"json"_s))
+        , m_isStrict(parser.isSet(u"strict"_s))
         , m_console(console)
-        , m_input(std::move(request), console, [this] { start(); })
+        , m_account(parser, console)
+        , m_input(std::move(request), console, m_account, [this] { start(); })
     {
     }
 
 private:
     void start()
     {
-        const SourceChoice choice{.ranges = m_input.readable()};
-        m_rules = m_input.rules();
+        const std::optional<FormatRules> rules = m_input.rules();
+        if (!rules)
+            return;
+        m_rules = *rules;
         m_keys =
-            std::make_unique<AppSource>(m_input.open(choice.ranges), choice, m_input.keySpace(), m_rules);
-        m_console.showProgress([this] { return tr("Keys checked: %1").arg(formatNumber(m_tally.searched)); });
+            std::make_unique<AppSource>(m_input.open(m_input.readable()),
+                                        SourceChoice{.ranges = m_input.known()}, m_input.keySpace(), m_rules);
+        m_console.showProgress([this] { return tr("Keys checked: %1").arg(formatNumber(m_read)); });
         readNext();
     }
 
@@ -50,12 +60,14 @@ private:
         m_input.read(*m_keys, [this](const SharedPart &part) {
             if (!part)
                 return m_prefixes.isEmpty() ? conclude() : checkObjects();
-            const auto work = [part, rules = m_rules.withAppProblems(m_keys->problems()),
+            m_read += part->keys.size();
+            const CheckMode mode{.isFile = !m_input.keySpace(), .isStrict = m_isStrict};
+            const auto work = [part, mode, rules = m_rules.withAppProblems(m_keys->problems()),
                                known = m_prefixes] {
-                return std::pair(ProblemScan::of(part->keys, rules), withPrefixesIn(part->keys, known));
+                return std::pair(ProblemScan::of(part->keys, rules, mode), withPrefixesIn(part->keys, known));
             };
             m_working = onWorker(this, work, [this](const std::pair<ProblemScan, QByteArrayList> &found) {
-                m_tally.merge(found.first.tally);
+                enter(found.first);
                 m_prefixes = found.second;
                 QByteArray text;
                 for (const auto &[key, problem] : found.first.rows)
@@ -65,11 +77,44 @@ private:
         });
     }
 
+    void enter(const ProblemScan &scan)
+    {
+        m_account.pass(scan.passed);
+        const qsizetype before = m_failed.size();
+        for (const auto &[key, problem] : scan.rows)
+            m_failed += key;
+        m_account.fail(m_failed.size() - before);
+        for (const auto &[key, problem] : scan.unchecked) {
+            const QString reason = problem.app.cause == AppFinding::Cause::Unread
+                                       ? tr("Not checked: other keys of its app were not read.")
+                                       : ProblemText::sentence(problem);
+            m_account.skip(key, {InputAccount::Omission::Cause::NoVerdict, reason});
+            m_hasEncrypted = m_hasEncrypted || problem.error.problem == DecodingProblem::Encrypted;
+        }
+    }
+
+    /// Fails the objects of a finding. Returns false if they are all excluded.
+    [[nodiscard]] bool enter(const ObjectFinding &finding)
+    {
+        const bool isOfContents = finding.fault == ObjectFault::NamespaceGone; // its own key does not exist
+        QByteArrayList keys = isOfContents ? finding.contents.listed : QByteArrayList{finding.key};
+        keys.removeIf([this](const QByteArray &key) { return m_input.exclusions().matches(key); });
+        const qsizetype before = m_failed.size();
+        for (const QByteArray &key : std::as_const(keys)) {
+            if (!m_failed.contains(key))
+                m_account.failAfterAll(key);
+            m_failed += key;
+        }
+        if (isOfContents && m_failed.size() > before)
+            m_account.failUnnamed(finding.contents.count - finding.contents.listed.size());
+        return !keys.isEmpty();
+    }
+
     void checkObjects()
     {
         m_objects = std::make_unique<ObjectCheck>(
             ObjectCheck::Source{[this](const KeyRanges &ranges, Position) { return m_input.open(ranges); },
-                                m_input.readable(), m_input.facts().completeness != Completeness::Complete},
+                                m_input.known(), m_input.facts().completeness != Completeness::Complete},
             ObjectCheck::Options{m_prefixes, m_rules.encryptionKeys()});
         connect(m_objects.get(), &Job::finished, this, [this] {
             if (const std::optional<TransferFailure> &failure = m_objects->failure())
@@ -79,10 +124,16 @@ private:
             if (const std::optional<EncryptionFileFlaw> &flaw = report.fileFlaw)
                 text += lineOf({}, "encryption-config", ObjectFaultText::summary(*flaw), flaw->line);
             for (const CappedList<ObjectFinding> &findings : report.faults) {
-                for (const ObjectFinding &one : findings.listed)
-                    text += lineOf(
-                        one.key, objectCheckId(one.fault),
-                        ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
+                const qsizetype before = m_failed.size();
+                for (const ObjectFinding &one : findings.listed) {
+                    if (enter(one))
+                        text += lineOf(
+                            one.key, objectCheckId(one.fault),
+                            ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
+                }
+                // If the listed objects had all failed before, as broken JSON has, the others had too.
+                if (m_failed.size() > before)
+                    m_account.failUnnamed(findings.count - findings.listed.size());
                 if (findings.count > findings.listed.size())
                     m_console.say(tr("%1: only %2 of %3 are listed.")
                                       .arg(ObjectFaultText::title(findings.listed.first().fault),
@@ -115,40 +166,61 @@ private:
 
     void conclude()
     {
-        QStringList sentences = m_input.gaps(m_input.readable()) << querySkippedSentence(m_tally);
-        if (m_tally.encrypted > 0 && !m_rules.encryptionKeys())
-            sentences += tr("To check encrypted values, add --encryption-config.");
-        if (m_tally.searched == 0)
-            sentences += tr("There are no keys to check.");
-        for (const QString &sentence : std::as_const(sentences))
-            m_console.say(sentence);
-        m_console.finish(m_hasProblems ? ExitStatus::Warning : ExitStatus::Success);
+        using enum ImportFormat;
+        if (m_hasEncrypted && !m_rules.encryptionKeys())
+            m_console.say(tr("To check encrypted values, add --encryption-config."));
+        if (const auto format = m_input.facts().import.used.format; format == Json || format == Yaml ||
+                                                                    format == Toml || format == Ini ||
+                                                                    format == Env || format == Properties)
+            m_console.say(tr("The file was read as a list of keys. To check it as one value, add --files."));
+        m_account.conclude(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);
     }
 
     const bool m_isJson;
+    const bool m_isStrict;
     Console &m_console;
+    InputAccount m_account;
     KeyInput m_input;
     FormatRules m_rules;
     std::unique_ptr<AppSource> m_keys;
     std::unique_ptr<ObjectCheck> m_objects;
     QByteArrayList m_prefixes;
-    QueryTally m_tally;
+    QSet<QByteArray> m_failed;
+    qint64 m_read = 0;
     Call<void> m_working;
     Call<Console::Reader> m_printing;
     bool m_hasProblems = false;
+    bool m_hasEncrypted = false;
 };
+
+/// Whether this is a snapshot or an export, whose keys a check of it as one value would not see.
+bool isDumpOfKeys(const QString &argument)
+{
+    using enum RecognisedFile::Kind;
+    const QString path = pathOfArgument(argument);
+    const RecognisedFile::Kind kind = recogniseFile(path).kind;
+    if (kind != Keys)
+        return kind == Snapshot || kind == DataDirectory;
+    const std::optional<ImportFormat> format = recogniseFormat(TextInput(path).peek(64 * 1024), path);
+    return format == ImportFormat::Export || format == ImportFormat::EtcdctlJson ||
+           format == ImportFormat::V2Dump;
+}
 
 std::unique_ptr<QObject> startCheck(const QCommandLineParser &parser, Console &console)
 {
     const QStringList paths = parser.positionalArguments().mid(1);
     const Result<SourceRequest> source = readSourceOptions(
         parser, paths.isEmpty() ? QProcessEnvironment::systemEnvironment() : QProcessEnvironment());
-    Result<KeyInput::Request> request = source ? Result(KeyInput::Request{*source}) : source.error();
-    if (paths.size() > 1 || paths.contains(QString()) ||
-        (!paths.isEmpty() && (isSourceGiven(parser, {}) || parser.isSet(u"rev"_s))))
-        request = Error::local(CheckRun::tr("Give either one file or folder, or the options of a source."));
-    else if (source && (!paths.isEmpty() || parser.isSet(KeyInput::folderPrefixOption())))
-        request = KeyInput::requestFor(paths.value(0), parser, *source);
+    const bool hasFilesOption = parser.isSet(u"files"_s);
+    Result<KeyInput::Request> request =
+        source ? KeyInput::requestFor(paths, hasFilesOption || paths.size() > 1, parser, *source)
+               : source.error();
+    if (paths.contains(QString()) ||
+        (paths.isEmpty() ? hasFilesOption : isSourceGiven(parser, {}) || parser.isSet(u"rev"_s)))
+        request = Error::local(CheckRun::tr("Give either files and folders, or the options of a source."));
+    else if (paths.size() > 1 && !hasFilesOption && std::ranges::any_of(paths, isDumpOfKeys))
+        request = Error::local(CheckRun::tr(
+            "Give a snapshot or an export alone. To check each file as one value, add --files."));
     if (!request) {
         refuseUsage(console, parser, request.error().detail);
         return nullptr;
@@ -160,16 +232,23 @@ std::unique_ptr<QObject> startCheck(const QCommandLineParser &parser, Console &c
 
 Verb checkVerb()
 {
-    const QList<QCommandLineOption> own{KeyInput::folderPrefixOption(),
-                                        {u"json"_s, CheckRun::tr("Prints one JSON object per line.")},
-                                        encryptionOption()};
+    const QList<QCommandLineOption> own{
+        {u"files"_s, CheckRun::tr("Checks each file as one value, with its path as the key.")},
+        {u"strict"_s,
+         CheckRun::tr("Also fails for values that cannot be checked, and for comments in .json.")},
+        {u"json"_s, CheckRun::tr("Prints one JSON object per line.")},
+        InputAccount::summaryOption(),
+        encryptionOption()};
     return {.name = u"check"_s,
-            .arguments = u"[PATH]"_s,
+            .arguments = u"[PATH...]"_s,
             .summary = CheckRun::tr("Prints the problems of values and Kubernetes objects."),
-            .details = CheckRun::tr(
-                "PATH is a folder of files or an export, which is checked instead of a cluster.\nExit "
-                "status: 0 if there is no problem, 1 if there are some, 2 after an error."),
-            .options = own + sourceOptions(),
+            .details =
+                u"  etcdscope check --files app.json config/ --exclude '*.md'\n\n"_s +
+                CheckRun::tr(
+                    "One PATH is a folder of files, an export or a snapshot. Several imply --files.\nExit "
+                    "status: 0 if there is no problem, 1 if there are some, 2 after an error or if some keys "
+                    "could not be read."),
+            .options = own + KeyInput::options() + sourceOptions(),
             .start = startCheck};
 }
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/inputaccount.h"
+#include "app/verbs/keyinput.h"
 #include "app/verbs/keyverbs.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
@@ -21,13 +23,19 @@ class DiffRun final : public QObject
     Q_DECLARE_TR_FUNCTIONS(Diff)
 
 public:
-    DiffRun(const QCommandLineParser &parser, KeyInput::Request against, SourceRequest source,
+    DiffRun(const QCommandLineParser &parser, const KeyInput::Request &against, SourceRequest source,
             Console &console)
         : m_isJson(parser.isSet(u"json"_s))
+        , m_isNameOnly(parser.isSet(u"name-only"_s))
+        , m_isQuiet(parser.isSet(u"quiet"_s))
         , m_reveals(parser.isSet(u"reveal-secrets"_s))
         , m_console(console)
-        , m_old(std::move(against), console, [this] { start(); })
-        , m_new({std::move(source)}, console, [this] { start(); })
+        , m_account(parser, console)
+        , m_old(against, console, m_account, [this] { start(); })
+        , m_new({.source = std::move(source),
+                 .folderPrefix = against.folderPrefix,
+                 .exclusions = against.exclusions},
+                console, m_account, [this] { start(); })
     {
     }
 
@@ -38,7 +46,10 @@ private:
     {
         if (++m_opened < 2)
             return;
-        m_rules = withSecrets(m_new.rules(), m_new.keySpace()->preferences().secretPatterns(), m_reveals);
+        const std::optional<FormatRules> rules = m_new.rules();
+        if (!rules)
+            return;
+        m_rules = withSecrets(*rules, m_new.keySpace()->preferences().secretPatterns(), m_reveals);
         m_keys = {m_old.open(compared()), m_new.open(compared())};
         m_console.showProgress([] { return tr("Comparing…"); });
         readNext();
@@ -50,19 +61,32 @@ private:
         if (!side)
             return conclude();
         (*side == 0 ? m_old : m_new).read(*m_keys[*side], [this, side = *side](const SharedPart &part) {
-            m_hasKeys = m_hasKeys || (part && !part->keys.isEmpty());
             std::vector<UnequalKey> keys = m_diff.add(side, part);
-            if (keys.empty())
+            enter(keys);
+            if (keys.empty() || m_isQuiet)
                 return readNext();
-            m_differs = true;
-            const auto work = [keys = std::move(keys), rules = m_rules, isJson = m_isJson] {
+            const auto work = [keys = std::move(keys), rules = m_rules, isJson = m_isJson,
+                               isNameOnly = m_isNameOnly] {
                 QByteArrayList texts;
                 for (const UnequalKey &key : keys)
-                    texts += isJson ? jsonOf(key, rules) : textOf(key, rules);
+                    texts += isNameOnly ? QByteArray(printable(key.key).toUtf8() + '\n')
+                             : isJson   ? jsonOf(key, rules)
+                                        : textOf(key, rules);
                 return texts;
             };
             m_working = onWorker(this, work, [this](const QByteArrayList &texts) { print(texts); });
         });
+    }
+
+    /// Also removes the keys whose files were not read, since nobody knows that they differ.
+    void enter(std::vector<UnequalKey> &keys)
+    {
+        const auto unread = std::erase_if(
+            keys, [this](const UnequalKey &key) { return !key.values[0] && m_account.isSkipped(key.key); });
+        const auto onBothSides =
+            std::ranges::count_if(keys, [](const UnequalKey &key) { return key.values[0] && key.values[1]; });
+        m_account.expect(-qint64(unread) - onBothSides);
+        m_account.fail(qint64(keys.size()));
     }
 
     void print(const QByteArrayList &texts)
@@ -70,7 +94,8 @@ private:
         QByteArray all;
         for (const QByteArray &text : texts) {
             // The two lines with the key are printable already.
-            const qsizetype body = m_isJson ? text.size() : text.indexOf('\n', text.indexOf('\n') + 1);
+            const qsizetype body =
+                m_isJson || m_isNameOnly ? text.size() : text.indexOf('\n', text.indexOf('\n') + 1);
             all += text.first(body) + safeLines(m_console, text.sliced(body));
         }
         m_printing = printThen(m_console, all, ExitStatus::Warning, [this] { readNext(); });
@@ -86,7 +111,16 @@ private:
             head += (diff.isBinary ? tr("Binary values differ.")
                                    : tr("The bytes differ, but the decoded text is the same.")) +
                     u'\n';
-        return head.toUtf8() + diff.hunks;
+        const auto note = [](const QString &sentence, const std::array<QByteArray, 2> &sides) -> QByteArray {
+            return sentence.arg(QString::fromLatin1(sides[0]), QString::fromLatin1(sides[1])).toUtf8() +
+                   "\n"_ba;
+        };
+        QByteArray text = head.toUtf8() + diff.hunks;
+        if (!diff.lineEnds[0].isEmpty())
+            text += note(tr("Line ends: %1 (old), %2 (new)."), diff.lineEnds);
+        if (!diff.byteOrderMarks[0].isEmpty())
+            text += note(tr("Byte order mark: %1 (old), %2 (new)."), diff.byteOrderMarks);
+        return text;
     }
 
     [[nodiscard]] static QByteArray jsonOf(const UnequalKey &key, const FormatRules &rules)
@@ -101,6 +135,10 @@ private:
         appendExportedBytes(json += ',', "diff", diff.hunks);
         json += diff.isSameText ? R"(,"sameText":true)" : diff.isBinary ? R"(,"binary":true)" : "";
         json += diff.isMasked ? R"(,"masked":true)" : "";
+        if (const auto &[before, after] = diff.lineEnds; !before.isEmpty())
+            json += R"(,"lineEnds":[")" + before + R"(",")" + after + R"("])";
+        if (const auto &[before, after] = diff.byteOrderMarks; !before.isEmpty())
+            json += R"(,"byteOrderMarks":[")" + before + R"(",")" + after + R"("])";
         for (size_t side = 0; side < key.values.size() && rules.secrets()->revealsAll(); ++side) {
             if (const std::optional<QByteArray> &value = key.values[side])
                 appendExportedBytes(json += ',', side == 0 ? "oldValue" : "newValue", *value);
@@ -110,28 +148,21 @@ private:
 
     void conclude()
     {
-        QStringList gaps = m_old.gaps(compared()) + m_new.gaps(compared());
         if (!m_old.requested().minus(compared()).isEmpty())
-            gaps += tr("The source shows only some of the keys. Choose those with --prefix.");
-        for (const QString &gap : std::as_const(gaps))
-            m_console.say(gap);
-        if (m_new.keySpace()->store().features().hiddenKeys)
-            m_console.say(tr("The v2 API does not list names that begin with “_”."));
-        if (!m_hasKeys)
-            m_console.say(tr("Neither side has any keys to compare."));
-        if (!gaps.isEmpty())
-            m_console.say(tr("Not all keys were compared."));
-        m_console.finish(!gaps.isEmpty() ? ExitStatus::Error
-                         : m_differs     ? ExitStatus::Warning
-                                         : ExitStatus::Success);
+            m_account.addGap(
+                KeyInput::tr("The source shows only some of the keys. Choose those with --prefix."));
+        m_account.expect(-m_diff.equalKeys());
+        m_account.pass(m_diff.equalKeys());
+        m_account.conclude(tr("%1 in total: %2 same, %3 different, %4 not compared."));
     }
 
     const bool m_isJson;
+    const bool m_isNameOnly;
+    const bool m_isQuiet;
     const bool m_reveals;
     Console &m_console;
     int m_opened = 0;
-    bool m_hasKeys = false;
-    bool m_differs = false;
+    InputAccount m_account;
     KeyInput m_old;
     KeyInput m_new;
     FormatRules m_rules;
@@ -147,13 +178,16 @@ std::unique_ptr<QObject> startDiff(const QCommandLineParser &parser, Console &co
     Result<SourceRequest> source = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
     if (paths.size() != 1 || paths.first().isEmpty() || parser.positionalArguments().size() > 1)
         source = Error::local(DiffRun::tr("Give one snapshot, export or folder with --against."));
-    Result<KeyInput::Request> against =
-        source ? KeyInput::requestFor(paths.first(), parser, *source) : source.error();
+    else if (parser.isSet(u"name-only"_s) && parser.isSet(u"json"_s))
+        source = Error::local(DiffRun::tr("%1 cannot be used together with %2.", "two options")
+                                  .arg(u"--name-only"_s, u"--json"_s));
+    const Result<KeyInput::Request> against =
+        source ? KeyInput::requestFor(paths, false, parser, *source) : source.error();
     if (!against) {
         refuseUsage(console, parser, against.error().detail);
         return nullptr;
     }
-    return std::make_unique<DiffRun>(parser, std::move(*against), std::move(*source), console);
+    return std::make_unique<DiffRun>(parser, *against, std::move(*source), console);
 }
 
 } // namespace
@@ -161,10 +195,14 @@ std::unique_ptr<QObject> startDiff(const QCommandLineParser &parser, Console &co
 Verb diffVerb()
 {
     const QList<QCommandLineOption> own{
-        {u"against"_s, DiffRun::tr("The old side: a snapshot, an export or a folder of files."), u"PATH"_s},
-        KeyInput::folderPrefixOption(),
+        {u"against"_s, DiffRun::tr("The old side: a snapshot, an export or a folder of files. - is stdin."),
+         u"PATH"_s},
+        {u"name-only"_s, DiffRun::tr("Only prints the keys that differ.")},
+        {{u"q"_s, u"quiet"_s},
+         DiffRun::tr("Prints no differences. The exit status says whether there are any.")},
         {u"reveal-secrets"_s, DiffRun::tr("Prints secrets instead of masks.")},
         {u"json"_s, DiffRun::tr("Prints one JSON object per line.")},
+        InputAccount::summaryOption(),
         encryptionOption()};
     return {.name = u"diff"_s,
             .arguments = {},
@@ -172,7 +210,7 @@ Verb diffVerb()
             .details = u"  etcdscope diff --profile staging --prefix /config/ --against ./config\n\n"_s +
                        DiffRun::tr("Exit status: 0 if all keys are the same, 1 if some differ, 2 after an "
                                    "error or if some could not be read."),
-            .options = own + sourceOptions(),
+            .options = own + KeyInput::options() + sourceOptions(),
             .start = startDiff};
 }
 

@@ -95,8 +95,10 @@ private:
         KeySpace &keys = m_source.link().keys();
         FormatRules rules = keys.preferences().rules();
         const bool showsProblems = m_columns.contains(QuerySubject{QuerySubject::Kind::Problem});
-        if (!m_columns.isEmpty() || m_query.uses(QuerySubject::Kind::Problem))
-            rules = withUserDefinitions(rules, m_console);
+        const bool usesApps = !m_columns.isEmpty() || m_query.uses(QuerySubject::Kind::Problem);
+        // Columns would print the secrets that a broken definition names.
+        if (usesApps && !addUserDefinitions(rules, m_console, !m_columns.isEmpty()))
+            return;
         m_keys = KeySource::open(
             {.ranges = m_source.ranges(),
              .at = m_source.at(),

@@ -8,6 +8,7 @@
 #include "app/verbs/endpointagreement.h"
 #include "app/verbs/spool.h"
 #include "app/verbs/terminalsecrets.h"
+#include "core/base/chained.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
 #include "core/base/steadytime.h"
@@ -23,6 +24,7 @@
 #include "core/session/v2finder.h"
 #include "core/snapshot/scratchfile.h"
 #include "core/store/snapshotinfo.h"
+#include "core/transfer/keysource.h"
 #include "core/tunnel/tunnelfailure.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/datadir/losstext.h"
@@ -340,6 +342,7 @@ void VerbSource::chooseRanges()
         requested = KeyRange::single(requested.front().begin);
     const KeyRanges shown = rangesOf(m_settings.prefixes);
     m_ranges = requested.within(shown);
+    m_asked = m_request.prefixes.isEmpty() ? m_ranges : requested;
     if (m_ranges != requested && !m_request.prefixes.isEmpty()) {
         const QString limit = tr("This connection is limited to %1.").arg(describeRanges(shown));
         if (m_ranges.isEmpty())
@@ -519,6 +522,28 @@ void VerbSource::whenApisAreKnown(const std::function<void()> &proceed)
             timer->start(0);
     });
     timer->start(3'000);
+}
+
+void VerbSource::findV2Keys(const QByteArrayList &prefixes,
+                            const std::function<void(const QString &)> &proceed)
+{
+    if (m_snapshot) {
+        const bool hasSome = m_snapshot->member() && m_snapshot->member()->hasV2Keys;
+        return proceed(hasSome ? tr("There are no v3 keys, and the v2 keys cannot be read from files.")
+                               : QString());
+    }
+    whenApisAreKnown([this, prefixes, proceed] {
+        if (m_session->links().size() < 2)
+            return proceed({});
+        m_v2Keys =
+            KeySource::open({.ranges = KeyRanges::prefixes(V2Finder::rooted(prefixes)), .namesOnly = true},
+                            &m_session->links().back()->keys());
+        letFinish(m_v2Keys->next(), this, [proceed](const Result<SharedPart> &part) {
+            const bool isEmpty = part && !*part;
+            proceed(isEmpty ? QString()
+                            : tr("The cluster also has the v2 API. Its keys are only read with --api v2."));
+        });
+    });
 }
 
 QString verbFaultSentence(const SnapshotFault &fault, const QString &path)

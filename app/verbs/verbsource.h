@@ -27,6 +27,7 @@ namespace etcdscope {
 
 class Console;
 class EndpointAgreement;
+class KeySource;
 class Link;
 class Session;
 class SnapshotOpening;
@@ -51,6 +52,8 @@ public:
     /// The requested keys, as far as the connection shows them and the user may read them.
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
+    /// The keys that the user has asked for, and that the connection or the user's rights hide.
+    [[nodiscard]] KeyRanges withheld() const { return m_asked.minus(m_ranges); }
     [[nodiscard]] Position at() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
     /// Sentences about keys of the source that are always left out, for a verb that has found nothing.
@@ -64,6 +67,9 @@ public:
     void whenVerified(const std::function<void()> &proceed);
     /// Calls `proceed` once omissions() knows whether the cluster has the v2 API too, or after three seconds.
     void whenApisAreKnown(const std::function<void()> &proceed);
+    /// Passes on a sentence if the source may have v2 keys with these prefixes that it does not read, and
+    /// otherwise an empty one.
+    void findV2Keys(const QByteArrayList &prefixes, const std::function<void(const QString &)> &proceed);
 
 signals:
     void opened();
@@ -92,6 +98,8 @@ private:
     std::unique_ptr<SnapshotOpening> m_snapshot;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<EndpointAgreement> m_agreement; // null for a single endpoint
+    std::unique_ptr<KeySource> m_v2Keys;
+    KeyRanges m_asked;
     KeyRanges m_ranges;
     std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
     bool m_isLimitedByRights = false;

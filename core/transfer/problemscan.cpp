@@ -1,12 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/problemscan.h"
 
-#include "core/base/printable.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/query/queriedvalue.h"
+#include "core/query/storedappproblems.h"
+#include "core/validation/validator.h"
 
 namespace etcdscope {
 
-ProblemScan ProblemScan::of(const EntryBatch &keys, const FormatRules &rules)
+namespace {
+
+Problems allProblemsOf(QueriedValue &value, const StoredAppProblems *apps, CheckMode mode)
+{
+    if (isEncrypted(value.bytes()) && value.obstacle() == QueryVerdict::Encrypted)
+        return {{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}}};
+    Problems problems = checkedProblems(value.bytes().toByteArray(), value.chosenEncoding(), mode);
+    if (!apps)
+        return problems;
+    if (const auto ofApp = apps->keys.find(value.key().key.toByteArray()); ofApp != apps->keys.end())
+        problems = withAppProblems(problems, ofApp->second.problems);
+    if (value.isAppUnread())
+        problems += {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread}};
+    return problems;
+}
+
+} // namespace
+
+ProblemScan ProblemScan::of(const EntryBatch &keys, const FormatRules &rules, CheckMode mode)
 {
     ProblemScan scan;
     QueriedValue value(rules, nullptr);
@@ -15,13 +35,16 @@ ProblemScan ProblemScan::of(const EntryBatch &keys, const FormatRules &rules)
             continue;
         const QueriedKey key = QueriedKey::of(keys, i);
         value.reset(key);
-        const QueryVerdict verdict = value.problemObstacle().value_or(
-            value.isAppUnread() ? QueryVerdict::AppUnread : QueryVerdict::No);
-        scan.tally.count(verdict);
-        if (verdict == QueryVerdict::NotChecked)
-            scan.tally.note({.kind = QueryRemark::Kind::NotChecked, .literal = printable(key.key)});
-        for (const Problem &problem : value.problems())
-            scan.rows.append({key.key.toByteArray(), problem});
+        const Problems problems = allProblemsOf(value, rules.appProblems().get(), mode);
+        const qsizetype before = scan.rows.size();
+        for (const Problem &problem : problems) {
+            if (problem.kind != Problem::Kind::NotChecked)
+                scan.rows.append({key.key.toByteArray(), problem});
+        }
+        if (problems.isEmpty())
+            ++scan.passed;
+        else if (scan.rows.size() == before)
+            scan.unchecked.append({key.key.toByteArray(), problems.first()});
     }
     return scan;
 }

@@ -2,18 +2,20 @@
 #pragma once
 
 #include "core/transfer/keysource.h"
+#include "core/validation/checkmode.h"
 #include "core/validation/problem.h"
 
 namespace etcdscope {
 
-/// The problems of some keys, as the query `has @problem` finds them.
+/// The result of `check` for some keys. Each value has passed, or is in one of the two lists.
 struct ProblemScan
 {
-    QList<ProblemReport::Row> rows = {};
-    QueryTally tally = {}; ///< also counts what was not checked
+    qint64 passed = 0;
+    QList<ProblemReport::Row> rows = {};      ///< a key may have several problems
+    QList<ProblemReport::Row> unchecked = {}; ///< one Problem::Kind::NotChecked for each key
 
     /// Call it on a worker.
-    [[nodiscard]] static ProblemScan of(const EntryBatch &keys, const FormatRules &rules);
+    [[nodiscard]] static ProblemScan of(const EntryBatch &keys, const FormatRules &rules, CheckMode mode);
 };
 
 } // namespace etcdscope

@@ -15,5 +15,7 @@ add_test(NAME verb_cli COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cli" "$<TARGET_FILE:
 set_tests_properties(verb_cli PROPERTIES LABELS integration TIMEOUT 400)
 add_test(NAME verb_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_keys PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
+add_test(NAME verb_accounts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/accounts" "$<TARGET_FILE:etcdscope>")
+set_tests_properties(verb_accounts PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_logs COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/logs" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_logs PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
