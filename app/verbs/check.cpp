@@ -90,6 +90,8 @@ private:
                                        : ProblemText::sentence(problem);
             m_account.skip(key, {InputAccount::Omission::Cause::NoVerdict, reason});
             m_hasEncrypted = m_hasEncrypted || problem.error.problem == DecodingProblem::Encrypted;
+            // It may be meant in another character set, but it may as well be damaged.
+            m_hasProblems = m_hasProblems || problem.error.problem == DecodingProblem::InvalidUtf8;
         }
     }
 
