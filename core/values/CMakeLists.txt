@@ -31,6 +31,8 @@ etcdscope_room(
   encryptionentry.cpp
   encryptionentry.h
   encryptionfile.cpp
+  escapestyle.cpp
+  escapestyle.h
   externaltext.cpp
   externaltext.h
   fields.cpp
@@ -79,6 +81,8 @@ etcdscope_room(
   hexdump.h
   imageheader.cpp
   imageheader.h
+  jsonescapes.cpp
+  jsonescapes.h
   jsonformat.cpp
   jsonformat.h
   jsonline.cpp
@@ -97,6 +101,8 @@ etcdscope_room(
   maskedlines.h
   merge.cpp
   merge.h
+  nestedjson.cpp
+  nestedjson.h
   notation.cpp
   notation.h
   proposedencoding.cpp

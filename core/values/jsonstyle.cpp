@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/jsonstyle.h"
 
+#include "core/values/escapestyle.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/linematch.h"
 
 #include <QByteArrayView>
@@ -237,6 +239,29 @@ QByteArray jsonInStyleOf(const QByteArray &stored, const QByteArray &edited)
     const LooseTokens before(stored);
     const LooseTokens after(edited);
     return after.size() == 0 ? QByteArray() : restyled(before, after, originsOf(before, after));
+}
+
+QByteArray jsonWithEscapesOf(const QByteArray &stored, const QByteArray &edited)
+{
+    if (!stored.contains("\\u") && !stored.contains("\\/"))
+        return edited;
+    const UnescapedJson unescaped(stored);
+    const LooseTokens before(stored);
+    const LooseTokens shown(unescaped.text());
+    const LooseTokens after(edited);
+    const std::vector<qsizetype> origins = originsOf(shown, after);
+    const EscapeStyle style(stored);
+    QByteArray json;
+    for (qsizetype i = 0; i < after.size(); ++i) {
+        const qsizetype origin = origins[i];
+        json.append(after.space(i));
+        if (origin >= 0 && shown.token(origin) == after.token(i))
+            json.append(before.token(origin));
+        else
+            json.append(
+                style.respelled(origin >= 0 ? before.token(origin) : QByteArrayView(), after.token(i)));
+    }
+    return json.append(after.space(after.size()));
 }
 
 QByteArray jsonByMember(const QByteArray &text)

@@ -29,19 +29,6 @@ struct LineMask
     }
 };
 
-std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans)
-{
-    std::ranges::sort(spans, {}, &SecretSpan::begin);
-    std::vector<SecretSpan> united;
-    for (const SecretSpan span : spans) {
-        if (!united.empty() && span.begin <= united.back().end)
-            united.back().end = std::max(united.back().end, span.end);
-        else
-            united.push_back(span);
-    }
-    return united;
-}
-
 std::vector<LineMask> lineMasksOf(const QByteArray &text, const std::vector<SecretSpan> &spans)
 {
     std::vector<LineMask> masks;
@@ -110,6 +97,19 @@ void markChangedMasks(const Difference &difference, std::span<const LineMask> le
 }
 
 } // namespace
+
+std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans)
+{
+    std::ranges::sort(spans, {}, &SecretSpan::begin);
+    std::vector<SecretSpan> united;
+    for (const SecretSpan span : spans) {
+        if (!united.empty() && span.begin <= united.back().end)
+            united.back().end = std::max(united.back().end, span.end);
+        else
+            united.push_back(span);
+    }
+    return united;
+}
 
 QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
                            QByteArrayList &hidden)

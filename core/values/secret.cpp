@@ -5,6 +5,7 @@
 #include "core/values/decodingerror.h"
 #include "core/values/encryption.h"
 #include "core/values/formats/yaml.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/maskedlines.h"
 #include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
@@ -483,6 +484,11 @@ std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &en
         return std::nullopt;
     shown.text =
         spans.empty() || isOpaque ? QByteArray(secretMask) : withMaskedLines(shown.text, spans, shown.hidden);
+    if (shown.syntax == TextSyntax::Json && !shown.value.error) {
+        const UnescapedJson unescaped(shown.text);
+        if (unescaped.text().count(secretMask) == shown.text.count(secretMask)) // escapes can spell a mask
+            shown.text = unescaped.text();
+    }
     return shown;
 }
 

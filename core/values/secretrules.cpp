@@ -3,6 +3,8 @@
 
 #include "core/kubernetes/storedobject.h"
 #include "core/kubernetes/valuemarks.h"
+#include "core/values/jsonescapes.h"
+#include "core/values/maskedlines.h"
 #include "core/values/secret.h"
 #include "core/values/secretscan.h"
 
@@ -90,7 +92,21 @@ public:
         }
     }
 
+    /// Escapes can hide a name or a URL from the scan, and are resolved on the screen. So both forms count.
     [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
+    {
+        std::vector<SecretSpan> spans = scanAsWritten(field, text, mayBeCut);
+        if (!hasOptionalEscapes(text))
+            return spans;
+        const UnescapedJson unescaped(text.toByteArray());
+        for (const SecretSpan span : scanAsWritten(field, unescaped.text(), mayBeCut))
+            spans.push_back({unescaped.toStored(span.begin), unescaped.toStored(span.end)});
+        return unitedSpans(std::move(spans));
+    }
+
+private:
+    [[nodiscard]] std::vector<SecretSpan> scanAsWritten(QByteArrayView field, QByteArrayView text,
+                                                        bool mayBeCut) const
     {
         const std::string_view bytes(text.data(), size_t(text.size()));
         if (bytes.empty() || m_rules.isExempt(m_key) || isEncrypted(bytes))
@@ -110,7 +126,6 @@ public:
                                .roleOf = [this](const SecretPath &inner) { return roleOf(inner); }});
     }
 
-private:
     [[nodiscard]] NameRole roleOfKey() const
     {
         if (matchesAnyPattern(m_rules.m_keys, m_key))

@@ -6,6 +6,7 @@
 #include "core/kubernetes/objectkey.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encryption.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/notation.h"
 #include "core/values/richcontent.h"
 #include "core/values/secret.h"
@@ -112,6 +113,15 @@ bool beginsAsPlainText(const QByteArray &begin)
            detection.content == KnownContent::None && richSummary(begin).isEmpty();
 }
 
+QString lineOfText(const QByteArray &text, const Encoding &chosen)
+{
+    constexpr qsizetype enoughBytes = 8 * ValueLine::maxBytes; // an escape has up to six for one of the line
+    const QByteArray masked = maskedText(text, chosen);
+    const QByteArray start = masked.left(enoughBytes);
+    const bool isUnescaped = chosen.format != "text" && hasOptionalEscapes(start) && isEscapedJson(text);
+    return markedLine(isUnescaped ? UnescapedJson(start).text() : masked);
+}
+
 ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
 {
     using enum ValueLine::Kind;
@@ -128,7 +138,7 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
     const Detection detection = detectValue(content);
     const bool isUnwrapped = value.layers.size() > value.encoding.wrappers.size();
     if (decoderOf(value.encoding.format).isText && isUnwrapped && detection.format != ValueFormat::Binary)
-        return {Text, markedLine(maskedText(content, chosen)), size};
+        return {Text, lineOfText(content, chosen), size};
     if (value.error && value.error->problem == DecodingProblem::Encrypted)
         return {Binary, QString::fromLatin1(contentName(KnownContent::KubernetesEncrypted)), size};
     if (value.error) {
@@ -222,7 +232,8 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
     // The last character may have been cut.
     const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();
     const SecretRules *const rules = maskingRules(encoding);
-    if (!beginsAsPlainText(start) || (rules != nullptr && rules->holdsSecret(encoding.key, start)))
+    if (!beginsAsPlainText(start) || hasOptionalEscapes(begin.left(start.size() + 12)) ||
+        (rules != nullptr && rules->holdsSecret(encoding.key, start)))
         return std::nullopt;
     return ValueLine{.text = markedText(QString(wholeText(start) + u'…')), .size = size};
 }

@@ -9,9 +9,11 @@
 #include "core/values/formats/kubernetescheck.h"
 #include "core/values/formats/kubernetesreader.h"
 #include "core/values/formats/yaml.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/jsonstyle.h"
 #include "core/values/kubernetesobject.h"
+#include "core/values/nestedjson.h"
 #include "core/values/notation.h"
 #include "core/values/valuedetector.h"
 
@@ -105,6 +107,22 @@ ValueText textOfValue(const QByteArray &value, const Encoding &encoding, Decodin
     return shown;
 }
 
+ValueText formattedText(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits,
+                        NestedJson nested)
+{
+    ValueText shown = textOfValue(value, encoding, limits);
+    if (shown.syntax != TextSyntax::Json || shown.value.error)
+        return shown;
+    shown.text = UnescapedJson(shown.text).text();
+    shown.isUnescaped = true;
+    if (nested == NestedJson::Expanded) {
+        const QByteArray plain = std::exchange(shown.text, withNestedJsonExpanded(shown.text));
+        shown.isExpanded = shown.text != plain;
+        shown.isEditable = shown.isEditable && !shown.isExpanded;
+    }
+    return shown;
+}
+
 EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
 {
     const DecodedValue &value = former.value;
@@ -113,8 +131,9 @@ EncodedValue valueOfText(const ValueText &former, const QByteArray &edited)
     const bool isObject = value.encoding.format == kubernetesDecoder.id;
     if (former.syntax != TextSyntax::Notation && !isObject) {
         const bool isLaidOut = former.syntax == TextSyntax::Json && !value.error;
+        const QByteArray text = former.isUnescaped ? jsonWithEscapesOf(value.layers.last(), edited) : edited;
         EncodedValue encoded =
-            valueOfContent(value, isLaidOut ? jsonInStyleOf(value.layers.last(), edited) : edited);
+            valueOfContent(value, isLaidOut ? jsonInStyleOf(value.layers.last(), text) : text);
         if (encoded.error && isLaidOut) // it has other lines there
             encoded.error = firstUnstorable(edited, charsetOf(value.encoding)).value_or(*encoded.error);
         return encoded;

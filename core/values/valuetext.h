@@ -22,11 +22,22 @@ struct ValueText
     QByteArrayList unknownFields = {}; ///< of a Kubernetes object, see ApiObject
     bool isKindUnknown = false;
     QByteArrayList hidden = {}; ///< of coveredText(): what each mask stands for; an empty one is not known
+    bool isUnescaped = false;   ///< `text` is JSON without its optional escapes, see formattedText()
+    bool isExpanded = false;    ///< `text` has the JSON of strings laid out, and is not editable
 };
 
 /// Decodes a value and lays it out. Call it on a worker.
 [[nodiscard]] ValueText textOfValue(const QByteArray &value, const Encoding &encoding = {},
                                     DecodingLimits limits = {});
+
+/// Whether JSON inside the strings of JSON is laid out too.
+enum class NestedJson { AsStrings, Expanded };
+
+/// Returns textOfValue() for the formatted view, where JSON has characters in place of its optional escapes.
+/// valueOfText() puts the escapes back.
+[[nodiscard]] ValueText formattedText(const QByteArray &value, const Encoding &encoding = {},
+                                      const DecodingLimits &limits = {},
+                                      NestedJson nested = NestedJson::AsStrings);
 
 /// Returns the value after its text was edited. Only the edited parts differ from the former bytes. A text
 /// format gives bytes also if it is no longer valid. For the others that is an error, whose place is in

@@ -36,6 +36,8 @@ QString ObjectText::remarks(const ValueText &shown)
     QStringList sentences;
     if (shown.value.isDecrypted())
         sentences += tr("Decrypted with %1.").arg(EncryptionText::name(*shown.value.encryptedBy));
+    if (shown.isExpanded)
+        sentences += tr("JSON in strings is expanded, so this view is read-only.");
     const QString release = QString::fromLatin1(newestKubernetes());
     if (shown.isKindUnknown) {
         sentences +=

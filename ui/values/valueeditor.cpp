@@ -159,6 +159,7 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, c
 {
     m_chosen = encoding;
     m_isUnlocked = false;
+    m_expandsStrings = false;
     m_earlier.clear();
     m_later.clear();
     m_saved.reset();
@@ -454,7 +455,8 @@ void ValueEditor::fill()
         m_filled.remove(m_viewer.id == decodedViewer ? recodedViewer : decodedViewer); // they share a widget
         m_readerError.reset();
         m_isBlocked = false;
-        m_reader->decode(m_value, readerEncoding());
+        m_reader->decode(m_value, readerEncoding(),
+                         m_expandsStrings ? NestedJson::Expanded : NestedJson::AsStrings);
     } else if (m_viewer.isRich()) {
         showsImage() ? m_image->present(m_value) : m_credential->present(m_value, m_content);
     } else if (m_viewer.id == hexViewer) {

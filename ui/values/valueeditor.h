@@ -193,6 +193,7 @@ private:
     void fill();
     [[nodiscard]] CodeEditor *shownText() const;
     void connectFormats();
+    void offerNestedJson(QMenu &menu);
     void analyse();
     void analysed();
     void refillReader();
@@ -249,6 +250,7 @@ private:
     bool m_isOwned = false;        // by a Kubernetes API server
     bool m_isUnlocked = false;     // it may be edited all the same
     bool m_awaitsEncoding = false; // the viewer was picked without knowing it
+    bool m_expandsStrings = false; // the formatted view lays out the JSON in strings
     ValueAnalysis *m_analysis;
 
     ValueBar *m_bar;

@@ -4,6 +4,8 @@
 #include "core/values/configfields.h"
 #include "core/values/configline.h"
 #include "core/values/encryption.h"
+#include "core/values/jsonescapes.h"
+#include "core/values/nestedjson.h"
 #include "core/values/richcontent.h"
 #include "core/values/syntaxdetection.h"
 #include "ui/text/formatname.h"
@@ -16,6 +18,7 @@
 #include "ui/values/valuenote.h"
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/noteline.h"
 
 #include <QByteArrayView>
@@ -53,6 +56,7 @@ void ValueEditor::connectFormats()
     connect(m_bar, &ValueBar::formatsRequested, this, [this](QMenu *menu) {
         fillFormatMenu(*menu, encoding(), m_chosen.isAutomatic(),
                        [this](const Encoding &chosen) { chooseEncoding(chosen); });
+        offerNestedJson(*menu);
         emit formatsRequested(menu);
     });
     connect(m_note, &ValueNote::encodingChosen, this, [this](const Encoding &chosen) {
@@ -65,6 +69,20 @@ void ValueEditor::connectFormats()
         focusViewer();
         analysed();
         updateNote();
+    });
+}
+
+void ValueEditor::offerNestedJson(QMenu &menu)
+{
+    const bool mayHaveAny = mayHaveNestedJson(m_value) || mayHaveNestedJson(m_reader->decoded().text);
+    if (m_isBlocked || formattedEncoding().format != "json" || !(mayHaveAny || m_expandsStrings))
+        return;
+    menu.addSeparator();
+    addChoice(menu, tr("Expand JSON in Strings"), m_expandsStrings && showsFormatted(), [this] {
+        flush();
+        m_expandsStrings = !m_expandsStrings || !showsFormatted();
+        m_filled.remove(decodedViewer);
+        showIn(decodedViewer);
     });
 }
 
@@ -202,9 +220,11 @@ QByteArray ValueEditor::suitableViewer() const
     if (isEncrypted(m_value) || (m_chosen.format.isEmpty() && m_content != RichContent::None))
         return decodedViewer;
     const Encoding used = withCharset(encoding(), Charset::Utf8);
-    // JSON that is short, or that somebody has laid out already, is shown as it is.
+    // JSON that is short, or that somebody has laid out already, is shown as it is, unless escapes hide text.
     if (used.isBare("json") || (used.isAutomatic() && m_detection.format == ValueFormat::Json)) {
         const qsizetype lastCharacter = isRecoded() ? 2 : 1; // as in UTF-16
+        if (hasOptionalEscapes(m_value))
+            return decodedViewer;
         return m_value.size() > 60 && !QByteArrayView(m_value).chopped(lastCharacter).contains('\n')
                    ? decodedViewer
                    : textViewer;
@@ -239,7 +259,7 @@ void ValueEditor::resumeText(const QByteArray &text)
 {
     m_isUnlocked = true;
     showIn(isRecoded() ? recodedViewer : decodedViewer);
-    const ValueText decoded = textOfValue(m_value, readerEncoding());
+    const ValueText decoded = formattedText(m_value, readerEncoding());
     m_reader->cancel();
     m_reader->present(decoded);
     m_reader->updateBytes(text);

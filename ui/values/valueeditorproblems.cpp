@@ -69,7 +69,8 @@ bool ValueEditor::showsCheckedText() const
         return m_viewer.id == textViewer && encoding().wrappers.isEmpty() && !isEncrypted(m_value) &&
                m_problems->result().syntax != TextSyntax::Notation;
     return !m_reader->isDecoding() && !m_reader->isLoading() && !m_reader->isTruncated() &&
-           !m_reader->decoded().text.isEmpty() && decoderOf(m_reader->decoded().value.encoding.format).isText;
+           !m_reader->decoded().isExpanded && !m_reader->decoded().text.isEmpty() &&
+           decoderOf(m_reader->decoded().value.encoding.format).isText;
 }
 
 QString ValueEditor::problem() const

@@ -56,19 +56,19 @@ ValueReader::~ValueReader()
         *m_isCancelled = true;
 }
 
-void ValueReader::decode(const QByteArray &value, const Encoding &encoding)
+void ValueReader::decode(const QByteArray &value, const Encoding &encoding, NestedJson nested)
 {
     cancel();
     if (value.size() <= quickValue && encoding.schemaFile.isEmpty()) {
-        if (const ValueText quick = textOfValue(value, encoding, quickLimits); !quick.value.error)
+        if (const ValueText quick = formattedText(value, encoding, quickLimits, nested); !quick.value.error)
             return present(quick);
     }
     m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     emit loading();
     inBackground(
         this,
-        [value, encoding, isCancelled = m_isCancelled] {
-            return textOfValue(value, encoding, {.isCancelled = isCancelled});
+        [value, encoding, nested, isCancelled = m_isCancelled] {
+            return formattedText(value, encoding, {.isCancelled = isCancelled}, nested);
         },
         [this, isCancelled = m_isCancelled](const ValueText &decoded) {
             if (!*isCancelled)
@@ -81,7 +81,8 @@ void ValueReader::present(const ValueText &decoded)
     m_isCancelled.reset();
     m_decoded = decoded;
     setMayEdit(m_mayEdit);
-    setSyntax(detectSyntax(decoded.value.encoding.key, decoded.text, decoded.syntax));
+    setSyntax(decoded.isExpanded ? TextSyntax::Notation
+                                 : detectSyntax(decoded.value.encoding.key, decoded.text, decoded.syntax));
     setCharset(charsetOf(decoded.value.encoding));
     m_showsManagedFields = m_hasManagedFields && !isAutomaticFoldClosed();
     updateBytes(decoded.text);

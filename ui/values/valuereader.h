@@ -34,7 +34,7 @@ public:
     /// Shows the text of `value`. A small value shows at once. A worker decodes the others; until then the
     /// former text stays, read-only. A decoding under way is cancelled. loaded() comes when the whole text is
     /// shown.
-    void decode(const QByteArray &value, const Encoding &encoding);
+    void decode(const QByteArray &value, const Encoding &encoding, NestedJson nested = NestedJson::AsStrings);
     /// Shows what decoded() was earlier.
     void present(const ValueText &decoded);
     /// Cancels the decoding under way and forgets the value.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/values/escapestyle.h"
 #include "core/values/formats/formats.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/jsonstyle.h"
@@ -17,11 +18,13 @@ Datum decodeJson(Coding &coding)
 }
 
 /// Tokens that have not changed keep their digits and escapes.
-QByteArray jsonTokens(Coding &coding, const Datum &wanted, const Datum *former)
+QByteArray jsonTokens(Coding &coding, const EscapeStyle &style, const Datum &wanted, const Datum *former)
 {
     if (former && wanted == *former)
         return coding.sourceOf(*former).toByteArray();
     const bool isMap = wanted.kind == Datum::Kind::Map;
+    if (wanted.kind == Datum::Kind::Text)
+        return style.respelled(former ? coding.sourceOf(*former) : QByteArrayView(), notationLine(wanted));
     if (!isMap && wanted.kind != Datum::Kind::List)
         return asJson(wanted) == wanted ? notationLine(wanted) : coding.refuse(wanted);
     QByteArray text;
@@ -29,14 +32,14 @@ QByteArray jsonTokens(Coding &coding, const Datum &wanted, const Datum *former)
     for (size_t i = 0; i < formers.size(); ++i) {
         if (i > 0)
             text += isMap && i % 2 == 1 ? ':' : ',';
-        text += jsonTokens(coding, wanted.items[i], formers[i]);
+        text += jsonTokens(coding, style, wanted.items[i], formers[i]);
     }
     return isMap ? '{' + text + '}' : '[' + text + ']';
 }
 
 QByteArray encodeJson(Coding &coding, const Datum &wanted, const Datum *former)
 {
-    return jsonInStyleOf(coding.source, jsonTokens(coding, wanted, former));
+    return jsonInStyleOf(coding.source, jsonTokens(coding, EscapeStyle(coding.source), wanted, former));
 }
 
 /// A single number or string counts as text.

@@ -12,6 +12,7 @@ etcdscope_test_classes(
   formatconformance
   formatedits
   hostilevalues
+  jsonescapes
   jsonline
   jsonrewriter
   jsonscanner

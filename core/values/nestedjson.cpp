@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/nestedjson.h"
+
+#include "core/values/jsonescapes.h"
+#include "core/values/jsonrewriter.h"
+#include "core/values/valuetext.h"
+
+namespace etcdscope {
+
+namespace {
+
+/// Returns the JSON that a string holds, indented, or nothing. `content` is without the quotation marks.
+QByteArray indentedContentOf(QByteArrayView content)
+{
+    QByteArray json;
+    for (qsizetype at = 0; at < content.size();) {
+        const JsonCharacter character = JsonCharacter::read(content, at);
+        // Other escapes mean the same in the inner JSON, where they keep invisible characters visible.
+        if (character.codePoint < 0x7f)
+            json.append(char(character.codePoint));
+        else
+            json.append(character.spelling);
+        at += character.spelling.size();
+    }
+    JsonRewriter rewriter(json, JsonLayout::Indented);
+    while (rewriter.step(json.size() + 1)) {
+    }
+    return UnescapedJson(rewriter.result()).text();
+}
+
+QByteArray expandedStrings(const QByteArray &indented, int levelsLeft)
+{
+    QByteArray result;
+    qsizetype done = 0;
+    JsonScanner scanner(indented);
+    qsizetype budget = indented.size() + 1;
+    while (levelsLeft > 0 && result.size() < longestText &&
+           scanner.next(budget) == JsonScanner::Event::Token) {
+        const JsonToken &token = scanner.token();
+        const QByteArrayView string = QByteArrayView(indented).sliced(token.offset, token.length);
+        if (token.type != JsonTokenType::String || (string[1] != '{' && string[1] != '['))
+            continue;
+        const QByteArray inner = indentedContentOf(string.sliced(1).chopped(1));
+        if (inner.isEmpty())
+            continue;
+        const QByteArray lineBreak = '\n' + QByteArray(2 * std::min<qsizetype>(scanner.depth(), 16), ' ');
+        result += indented.sliced(done, token.offset - done);
+        result += "json(" + expandedStrings(inner, levelsLeft - 1).replace('\n', lineBreak) + ')';
+        done = token.offset + token.length;
+    }
+    return result + indented.sliced(done);
+}
+
+} // namespace
+
+bool mayHaveNestedJson(QByteArrayView json)
+{
+    return json.contains("\"{") || json.contains("\"[");
+}
+
+QByteArray withNestedJsonExpanded(const QByteArray &indented)
+{
+    return expandedStrings(indented, 4);
+}
+
+} // namespace etcdscope
