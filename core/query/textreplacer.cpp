@@ -4,6 +4,8 @@
 #include "core/base/utf8.h"
 #include "core/keys/decodedkey.h"
 #include "core/query/fieldtree.h"
+#include "core/values/escapestyle.h"
+#include "core/values/jsonescapes.h"
 
 #include <algorithm>
 #include <utility>
@@ -87,6 +89,24 @@ private:
     size_t m_lineEnd = 0;
     QString m_ending;
 };
+
+/// Valid JSON has no control characters, so this byte can stand for the inside of an escape.
+constexpr char insideEscape = '\1';
+
+QByteArray withBlankEscapes(QByteArray json)
+{
+    json.detach();
+    for (qsizetype at = json.indexOf('\\'); at >= 0; at = json.indexOf('\\', at + 1))
+        std::fill_n(json.data() + at + 1, JsonCharacter::read(json, at).spelling.size() - 1, insideEscape);
+    return json;
+}
+
+bool spellsOutEscape(const TextSearch &search)
+{
+    const QString &text = search.text;
+    return search.isRegex ? text.contains(uR"(\\)")
+                          : text.contains(u"\\u") || text.contains(u"\\/") || text.endsWith(u'\\');
+}
 
 } // namespace
 
@@ -181,6 +201,64 @@ TextReplacer::Matches TextReplacer::findLiteral(const QString &text) const
 
 TextReplacer::Matches TextReplacer::find(const QString &text)
 {
+    const QByteArray bytes = text.contains(u'\\') ? text.toUtf8() : QByteArray();
+    if (!isEscapedJson(bytes))
+        return findAsWritten(text);
+    Matches matches = findInJson(bytes);
+    qsizetype offset = 0;
+    qsizetype position = 0;
+    const auto advanceTo = [&](qsizetype next) {
+        position += wholeText(QByteArrayView(bytes).sliced(offset, next - offset)).size();
+        offset = next;
+        return position;
+    };
+    for (TextReplacement &match : matches.items) {
+        match.from = advanceTo(match.from);
+        match.to = advanceTo(match.to);
+    }
+    return matches;
+}
+
+TextReplacer::Matches TextReplacer::findInBytes(QByteArrayView bytes)
+{
+    return isEscapedJson(bytes) ? findInJson(bytes.toByteArray()) : findInBytesAsWritten(bytes);
+}
+
+TextReplacer::Matches TextReplacer::findInJson(const QByteArray &json)
+{
+    if (spellsOutEscape(m_search)) {
+        if (Matches asStored = findInBytesAsWritten(json);
+            !asStored.items.empty() || asStored.status != Status::Complete)
+            return asStored;
+    }
+    const UnescapedJson unescaped(json);
+    const QByteArray blanked = withBlankEscapes(unescaped.text());
+    // In blanked text, the n of \n is no part of the word after it.
+    const bool needsEscapes = m_search.isRegex || m_search.text.contains(u'\\');
+    Matches matches = findInBytesAsWritten(needsEscapes ? unescaped.text() : blanked);
+    const auto splitsEscape = [&blanked](qsizetype at) {
+        return at < blanked.size() && blanked[at] == insideEscape;
+    };
+    std::erase_if(matches.items, [&](const TextReplacement &match) {
+        return splitsEscape(match.from) || splitsEscape(match.to);
+    });
+    const EscapeStyle style(matches.items.empty() ? QByteArray() : json);
+    qsizetype counted = 0;
+    qsizetype quotes = 0;
+    for (TextReplacement &match : matches.items) {
+        quotes += QByteArrayView(blanked).sliced(counted, match.from - counted).count('"');
+        counted = match.from;
+        match.from = unescaped.toStored(match.from);
+        match.to = unescaped.toStored(match.to);
+        const QByteArrayView stored = QByteArrayView(json).sliced(match.from, match.to - match.from);
+        if (matches.status == Status::Complete)
+            match.text = wholeText(style.respelled(stored, match.text.toUtf8(), quotes % 2 == 1));
+    }
+    return matches;
+}
+
+TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
+{
     if (!m_pattern || !m_nonEmpty)
         return findLiteral(text);
     const QList<uint> repaired = text.isValidUtf16() ? QList<uint>() : text.toUcs4();
@@ -220,14 +298,14 @@ TextReplacer::Matches TextReplacer::find(const QString &text)
     return matches;
 }
 
-TextReplacer::Matches TextReplacer::findInBytes(QByteArrayView bytes)
+TextReplacer::Matches TextReplacer::findInBytesAsWritten(QByteArrayView bytes)
 {
     if (m_prefilter && m_prefilter->find(asStdView(bytes)) == QueryVerdict::No)
         return {};
     QString text;
     decodeKey(bytes, &text);
     normalizeLineBreaks(text);
-    Matches matches = find(text);
+    Matches matches = findAsWritten(text);
     BytePositions positions(bytes);
     for (TextReplacement &match : matches.items) {
         match.from = positions.advanceTo(match.from);

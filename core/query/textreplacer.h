@@ -24,6 +24,10 @@ struct SearchMistake
 /// A whole word neither begins nor ends between two word characters. With a regex, the replacement may have
 /// groups ($1, ${name}, \1, \g<name>), the whole match ($0, $&), and the escapes $$, \\, \n and \t. Without
 /// one, it is literal. Use each object on one thread at a time.
+///
+/// Valid JSON is searched as UnescapedJson shows it, and no match begins or ends inside an escape.
+/// Replacements follow its EscapeStyle. A search that spells out an escape, such as `\/`, is first tried on
+/// the stored text, where its replacement is taken as typed.
 class TextReplacer final
 {
     Q_DISABLE_COPY_MOVE(TextReplacer)
@@ -64,6 +68,9 @@ private:
     void parseReplacement(const QStringList &groupNames);
     [[nodiscard]] QString expand(const QRegularExpressionMatch &match) const;
     [[nodiscard]] Matches findLiteral(const QString &text) const;
+    [[nodiscard]] Matches findAsWritten(const QString &text);
+    [[nodiscard]] Matches findInBytesAsWritten(QByteArrayView bytes);
+    [[nodiscard]] Matches findInJson(const QByteArray &json);
 
     TextSearch m_search;
     MatchBudget m_budget;

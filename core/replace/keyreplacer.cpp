@@ -2,6 +2,7 @@
 #include "core/replace/keyreplacer.h"
 
 #include "core/kubernetes/secretmarks.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/textconversion.h"
 
 #include <algorithm>
@@ -142,7 +143,7 @@ std::optional<KeyMatches> KeyReplacer::searchText(QByteArrayView text)
             return KeyMatches{.skip = ReplaceSkip::Escaped};
         return std::nullopt;
     }
-    KeyMatches found{.text = text.toByteArray()};
+    KeyMatches found{.text = text.toByteArray(), .isEscapedJson = isEscapedJson(text)};
     qsizetype line = 1;
     qsizetype at = 0;
     for (TextReplacement &match : matches.items) {

@@ -51,6 +51,7 @@ struct KeyMatches
     QByteArray text = {};   ///< the value without its compression, as UTF-8
     QList<Match> matches = {};
     std::optional<ReplaceSkip> skip = {};
+    bool isEscapedJson = false; ///< of `text`
 
     [[nodiscard]] qsizetype checkedCount() const;
     /// The value with the checked matches replaced. Fails if it must not be written. Call it on a worker.

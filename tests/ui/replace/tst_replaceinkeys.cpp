@@ -6,6 +6,7 @@
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/patternfield.h"
 
 #include <QAbstractItemModelTester>
@@ -22,8 +23,14 @@ def texts(host):
     return {'/latin': text.encode('latin1'), '/utf16': text.encode('utf-16'), '/plain': text.encode(),
             '/json': b'{ "n":1.50,  "h":"%s"}' % host.encode()}
 skipped = {'/cbor': b'\xd9\xd9\xf7' + cbor2.dumps({'h': 'db-old'}), '/raw': b'\xff\0\xffdb-old',
-           '/enc': b'k8s:enc:aescbc:v1:key1:' + bytes(32), '/escaped': b'{"h":"db\\u002dold"}',
+           '/enc': b'k8s:enc:aescbc:v1:key1:' + bytes(32), '/escaped': b'{"h":"[\\"db\\\\u002dold\\"]"}',
            '/secret': b'{"apiVersion":"v1","kind":"Secret","metadata":{"name":"s"},"stringData":{"u":"db-old"}}'}
+)py";
+constexpr char escapedSamples[] = R"py(
+etcd.put('/e/city', json.dumps({'city': '\u5317\u4eac'}))
+etcd.put('/e/route1', r'{"uri":"\/api\/orders\/*"}')
+etcd.put('/e/route2', '{"uri":"/api/orders/v2"}')
+etcd.put('/e/nested', json.dumps({'id': 7, 'config': json.dumps({'city': '\u5317\u4eac', 'ports': [80]})}))
 )py";
 } // namespace
 
@@ -112,6 +119,33 @@ private slots:
                        "for k, v in {**texts('né'), **skipped}.items(): assert etcd.get(k)[0] == v, k\n"
                        "assert gzip.decompress(etcd.get('/gzip')[0]).decode() == 'at né'"_ba));
         QCOMPARE(field("/gzip", "Lease"), 77);
+    }
+
+    void escapedJsonIsText()
+    {
+        begin();
+        QVERIFY(python(escapedSamples));
+        open();
+        const auto viewHas = [this](const char *text) {
+            return QTest::qWaitFor([&] { return textOf("valueReader").contains(text); }, 30'000);
+        };
+        QVERIFY(goTo("/e/route1") && viewHas("/api/orders/*"));
+        QVERIFY(goTo("/e/nested") && w->click("valueFormat") && w->pick("Expand JSON in Strings"));
+        QVERIFY(viewHas("json({\n    \"city\": \"北京\"") &&
+                w->part<CodeEditor>("valueReader")->isReadOnly());
+        QVERIFY(goTo("/e/city") && viewHas("北京"));
+        auto *const reader = w->part<CodeEditor>("valueReader");
+        QVERIFY(reader->find(u"北京"_s));
+        reader->insertPlainText(u"上海"_s);
+        QVERIFY(w->trigger("keys.save") && w->confirm("save"));
+        ETCDSCOPE_SOON(entry("/e/city").value == "{\"city\": \"\\u4e0a\\u6d77\"}");
+
+        QVERIFY(goTo("/e/"));
+        QVERIFY(preview("/api/orders", "/v2/sales", "2 match"));
+        QVERIFY(!w->row("replaceMatches", "\"/api/orders/*\"} becomes {\"uri\":\"/v2/sales/*").isEmpty());
+        QVERIFY(stage() && apply());
+        QCOMPARE(entry("/e/route1").value, "{\"uri\":\"\\/v2\\/sales\\/*\"}");
+        QCOMPARE(entry("/e/route2").value, "{\"uri\":\"/v2/sales/v2\"}");
     }
 
     void stagedChangesAndUnsavedEditsAreKept()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/textreplacer.h"
+#include "core/values/valuetext.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 #include "ui/widgets/codeeditor.h"
@@ -66,6 +67,41 @@ private slots:
                 QVERIFY2(!QTest::currentTestFailed(), line.left(500).constData());
             }
         }
+    }
+
+    void replacementsInEscapedJsonAgreeWithPython()
+    {
+        for (int seed = 1; seed <= qMax(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed) {
+            QProcess python;
+            python.start(u"/usr/bin/python3"_s, {QFINDTESTDATA("escapedcases.py"), QString::number(seed)});
+            QVERIFY(python.waitForFinished(120'000));
+            const QByteArrayList lines = python.readAllStandardOutput().trimmed().split('\n');
+            QVERIFY2(lines.size() == 500, python.readAllStandardError().constData());
+            for (const QByteArray &line : lines) {
+                const QJsonObject one = QJsonDocument::fromJson(line).object();
+                const QByteArray before = one[u"before"].toString().toUtf8();
+                const QByteArray after = one[u"after"].toString().toUtf8();
+                const TextSearch search{one[u"find"].toString(), one[u"replacement"].toString(), true, false,
+                                        one[u"regex"].toBool()};
+                check(before, search, after);
+                QVERIFY2(!QTest::currentTestFailed(), line.constData());
+                const ValueText shown = formattedText(before);
+                const QByteArray typed =
+                    replacedBytes(shown.text, TextReplacer(search).findInBytes(shown.text).items);
+                QVERIFY2(valueOfText(shown, typed).bytes == after, line.constData());
+            }
+        }
+    }
+
+    void escapesCanBeNamedAndAreNeverSplit()
+    {
+        check("[\"\\/a\\/\"]", {u"\\/"_s, u"/"_s}, "[\"/a/\"]");
+        check("[\"\\u5317\"]", regex(u"\\\\u5317"_s, u"北"_s), "[\"北\"]");
+        check("[\"\\u5317\\u200b\"]", {u"北\\u200b"_s, u"é"_s}, "[\"\\u00e9\"]");
+        check("[\"\\nn \\u0030\"]", regex(u"[n0]"_s, u"x"_s), "[\"\\nx x\"]");
+        check("[\"a\\nfoo\"]", {.text = u"foo"_s, .replacement = u"x"_s, .wholeWord = true}, "[\"a\\nx\"]");
+        check("{\"a\\u003ab\":1}", {u"a:b\":1"_s, u"a\":\":\""_s}, "{\"a\":\"\\u003a\"}");
+        check("no JSON \\u5317", {u"5"_s, u"/"_s}, "no JSON \\u/317");
     }
 
     void mixedLineEndingsAndMarksStay()

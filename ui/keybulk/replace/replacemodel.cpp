@@ -2,6 +2,7 @@
 #include "ui/keybulk/replace/replacemodel.h"
 
 #include "core/base/printable.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/secret.h"
 #include "core/values/textconversion.h"
 #include "ui/widgets/plaintext.h"
@@ -16,8 +17,22 @@ namespace etcdscope {
 
 namespace {
 
-QString excerptText(QByteArrayView bytes)
+/// Returns the beginning of the character or the escape of JSON that has the byte `at`.
+qsizetype startOfJsonCharacter(QByteArrayView json, qsizetype at)
 {
+    constexpr qsizetype longestEscape = 12;
+    qsizetype start = std::max<qsizetype>(at - longestEscape, 0);
+    while (start > 0 && json[start - 1] == '\\')
+        --start;
+    for (qsizetype next = start; next <= at && next < json.size();
+         next += JsonCharacter::read(json, next).spelling.size())
+        start = next;
+    return start;
+}
+
+QString excerptText(const QByteArray &stored, bool isJson)
+{
+    const QByteArray bytes = isJson ? UnescapedJson(stored.left(1'300)).text() : stored;
     const QByteArrayView shown = utf8Prefix(bytes, 200);
     QString text = QString::fromUtf8(shown).replace(QLatin1String("\r\n"), QLatin1String("\n"));
     text.replace(u'\r', u'↵').replace(u'\n', u'↵').replace(u'\t', u' ');
@@ -152,13 +167,15 @@ QByteArray ReplaceModel::maskedPart(const KeyMatches &key, qsizetype begin, qsiz
 ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
 {
     constexpr qsizetype maxBefore = 28;
-    constexpr qsizetype maxAfter = 400;
+    constexpr qsizetype maxAfter = 1'300; // more than excerptText() shows, also of escapes
     const QByteArrayView text = keyAt(row).text;
     const TextReplacement &match = keyAt(row).matches[matchAt(row)].replacement;
     const auto isInLine = [text](qsizetype at) {
         return at >= 0 && at < text.size() && text[at] != '\n' && text[at] != '\r';
     };
-    const qsizetype earliest = utf8Prefix(text, std::max<qsizetype>(match.from - maxBefore, 0)).size();
+    const bool isJson = keyAt(row).isEscapedJson;
+    const qsizetype limit = std::max<qsizetype>(match.from - maxBefore, 0);
+    const qsizetype earliest = isJson ? startOfJsonCharacter(text, limit) : utf8Prefix(text, limit).size();
     qsizetype begin = match.from;
     while (begin > earliest && isInLine(begin - 1))
         --begin;
@@ -171,9 +188,10 @@ ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
     const QByteArray matched = maskedPart(keyAt(row), match.from, match.to);
     // The replacement of a secret is a secret too.
     const bool isSecret = QByteArrayView(matched) != text.sliced(match.from, match.to - match.from);
-    return {ellipsis + excerptText(maskedPart(keyAt(row), begin, match.from)), excerptText(matched),
-            excerptText(isSecret ? QByteArray(secretMask) : match.text.left(maxAfter).toUtf8()),
-            excerptText(maskedPart(keyAt(row), match.to, end))};
+    return {ellipsis + excerptText(maskedPart(keyAt(row), begin, match.from), isJson),
+            excerptText(matched, isJson),
+            excerptText(isSecret ? QByteArray(secretMask) : match.text.left(maxAfter).toUtf8(), isJson),
+            excerptText(maskedPart(keyAt(row), match.to, end), isJson)};
 }
 
 QString ReplaceModel::skipReason(const KeyMatches &key)
