@@ -58,6 +58,8 @@ void FieldFinder::follow(const FieldTree &tree, quint32 at, size_t step)
         followMap(tree, at, step);
     else if (kind == Alias)
         m_metAlias = true;
+    else if (const quint32 nested = at == 0 ? 0 : tree.nestedJson(at)) // plain text has no fields
+        follow(tree, nested, step);
 }
 
 void FieldFinder::followList(const FieldTree &tree, quint32 list, size_t step)

@@ -66,6 +66,8 @@ void FieldTree::clear()
     m_rootElement = 0;
     if (!m_texts.empty())
         m_texts.clear();
+    if (!m_strings.empty())
+        m_strings.clear();
 }
 
 void FieldTree::append(const Datum &datum)
@@ -90,11 +92,11 @@ void FieldTree::append(const Datum &datum)
         node.kind = datum.hasTag("alias") ? Node::Kind::Alias : Node::Kind::Scalar;
     }
     node.isString = datum.kind == Datum::Kind::Text || datum.kind == Datum::Kind::Bytes;
-    node.next = size();
+    node.next = quint32(m_nodes.size());
     m_nodes[at] = node;
 }
 
-std::string_view FieldTree::keep(std::string text)
+std::string_view FieldTree::keep(std::string text) const
 {
     return m_texts.emplace_back(std::move(text));
 }

@@ -7,6 +7,7 @@
 #include <QByteArrayView>
 
 #include <deque>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,7 +49,12 @@ public:
     [[nodiscard]] bool readJson(QByteArrayView bytes);
 
     [[nodiscard]] const Node &operator[](quint32 at) const { return m_nodes[at]; }
-    [[nodiscard]] quint32 size() const { return quint32(m_nodes.size()); }
+    [[nodiscard]] quint32 size() const { return m_nodes.empty() ? 0 : m_nodes[0].next; }
+    /// If the string at `at` holds an object or an array of JSON, reads that and returns its node, and
+    /// otherwise 0. Such nodes lie beyond size(). References to nodes become invalid.
+    [[nodiscard]] quint32 nestedJson(quint32 at) const;
+    /// For a node beyond size(), the outermost string that holds it; otherwise `at`.
+    [[nodiscard]] quint32 outermost(quint32 at) const;
     /// The content of an XML document's root element; 0 in other formats.
     [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
     /// The notation of a list or a map in one line. After `maxBytes` it is cut and ends with "…".
@@ -59,11 +65,14 @@ private:
 
     void clear();
     void append(const Datum &datum);
-    [[nodiscard]] std::string_view keep(std::string text);
+    [[nodiscard]] std::string_view keep(std::string text) const;
+    [[nodiscard]] bool appendJson(std::string_view json) const;
 
-    std::vector<Node> m_nodes;
+    // Nested JSON is read only when a path leads into it.
+    mutable std::vector<Node> m_nodes;
+    mutable std::map<quint32, quint32> m_strings; // by the first node of the JSON that each holds
     quint32 m_rootElement = 0;
-    std::deque<std::string> m_texts; // those that the source does not have in one piece
+    mutable std::deque<std::string> m_texts; // those that the source does not have in one piece
 };
 
 } // namespace etcdscope

@@ -20,7 +20,7 @@ namespace etcdscope {
 class FieldTree::JsonReader
 {
 public:
-    JsonReader(FieldTree &tree, const char *end)
+    JsonReader(const FieldTree &tree, const char *end)
         : m_tree(tree)
         , m_end(end)
     {
@@ -64,19 +64,21 @@ private:
 
     [[nodiscard]] char byteAt(const char *at) const { return at == m_end ? '\0' : *at; }
 
+    [[nodiscard]] quint32 nodeCount() const { return quint32(m_tree.m_nodes.size()); }
+
     void addScalar(std::string_view text, bool isString = false)
     {
         Node &node = m_tree.m_nodes.emplace_back();
         node.text = text;
         node.isString = isString;
-        node.next = m_tree.size();
+        node.next = nodeCount();
     }
 
     const char *items(const char *begin, Node::Kind kind, char closing, int depth)
     {
         if (depth >= DecodingLimits::depth)
             return nullptr;
-        const quint32 index = m_tree.size();
+        const quint32 index = nodeCount();
         m_tree.m_nodes.emplace_back();
         const char *at = afterSpace(begin + 1);
         for (bool isFirst = true; byteAt(at) != closing; isFirst = false) {
@@ -91,7 +93,7 @@ private:
                 return nullptr;
             at = afterSpace(at);
         }
-        m_tree.m_nodes[index] = {.text = {begin, at + 1}, .next = m_tree.size(), .kind = kind};
+        m_tree.m_nodes[index] = {.text = {begin, at + 1}, .next = nodeCount(), .kind = kind};
         return at + 1;
     }
 
@@ -191,21 +193,44 @@ private:
         return units.isEmpty() ? nullptr : at;
     }
 
-    FieldTree &m_tree;
+    const FieldTree &m_tree;
     const char *m_end;
 };
 
 bool FieldTree::readJson(QByteArrayView bytes)
 {
-    // An item takes two bytes or more, so a shorter text stays within DecodingLimits::items.
-    constexpr qsizetype maxBytes = 4'000'000;
-    if (bytes.isEmpty() || (bytes[0] != '{' && bytes[0] != '[') || bytes.size() > maxBytes)
-        return false;
     clear();
-    const char *const end = bytes.data() + bytes.size();
+    return appendJson(asStdView(bytes));
+}
+
+bool FieldTree::appendJson(std::string_view json) const
+{
+    // An item takes two bytes or more, so a shorter text stays within DecodingLimits::items.
+    constexpr size_t maxBytes = 4'000'000;
+    if (json.empty() || (json[0] != '{' && json[0] != '[') || json.size() > maxBytes)
+        return false;
+    const char *const end = json.data() + json.size();
     JsonReader reader(*this, end);
-    const char *const at = reader.value(bytes.data(), 0);
+    const char *const at = reader.value(json.data(), 0);
     return at != nullptr && reader.afterSpace(at) == end;
+}
+
+quint32 FieldTree::nestedJson(quint32 at) const
+{
+    const auto first = quint32(m_nodes.size());
+    std::string_view json = m_nodes[at].text;
+    json.remove_prefix(std::min(json.find_first_not_of(" \t\r\n"), json.size()));
+    if (!m_nodes[at].isString || !appendJson(json)) {
+        m_nodes.resize(first);
+        return 0;
+    }
+    m_strings.emplace(first, outermost(at));
+    return first;
+}
+
+quint32 FieldTree::outermost(quint32 at) const
+{
+    return at < size() ? at : std::prev(m_strings.upper_bound(at))->second;
 }
 
 } // namespace etcdscope

@@ -9,6 +9,7 @@
 #include "core/validation/validator.h"
 #include "core/values/configfields.h"
 #include "core/values/configline.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
@@ -59,14 +60,23 @@ MatchingLine cutAroundMark(qsizetype number, QByteArrayView line, std::vector<By
 class LineMasks final
 {
 public:
-    LineMasks(const QueriedValue &value, QByteArrayView text)
-        : m_text(text)
+    LineMasks(const QueriedValue &value, const QByteArray &stored)
+        : m_text(stored)
     {
         if (const SecretRules *const secrets = value.secrets())
-            m_spans = secrets->secretsIn(value.key().key.toByteArray(), {}, text);
+            m_spans = secrets->secretsIn(value.key().key.toByteArray(), {}, stored);
+        if (!isEscapedJson(stored))
+            return;
+        const UnescapedJson unescaped(stored);
+        m_text = unescaped.text();
+        for (SecretSpan &span : m_spans)
+            span = {unescaped.fromStored(span.begin), unescaped.fromStored(span.end)};
     }
 
-    /// Returns `line`, which is a part of the text, with masks. A mark inside a secret covers its whole mask.
+    /// The text as it is shown: JSON has characters in place of its optional escapes.
+    [[nodiscard]] const QByteArray &text() const { return m_text; }
+
+    /// Returns `line`, which is a part of text(), with masks. A mark inside a secret covers its whole mask.
     [[nodiscard]] QByteArray applyTo(QByteArrayView line, std::vector<ByteRange> &marks) const
     {
         const qsizetype start = line.data() - m_text.data();
@@ -91,7 +101,7 @@ public:
     }
 
 private:
-    QByteArrayView m_text;
+    QByteArray m_text;
     std::vector<SecretSpan> m_spans;
 };
 
@@ -101,9 +111,9 @@ class LinePicker
     Q_DISABLE_COPY_MOVE(LinePicker)
 
 public:
-    LinePicker(const QueriedValue &value, QByteArray text, TextSyntax syntax, qsizetype maxLines)
-        : m_text(std::move(text))
-        , m_masks(value, m_text)
+    LinePicker(const QueriedValue &value, const QByteArray &text, TextSyntax syntax, qsizetype maxLines)
+        : m_masks(value, text)
+        , m_text(m_masks.text())
         , m_maxLines(size_t(maxLines))
     {
         Coding notation(m_text);
@@ -124,6 +134,8 @@ public:
         }
     }
     ~LinePicker() = default;
+
+    [[nodiscard]] const QByteArray &text() const { return m_text; }
 
     void addText(PlainTextSearch &search)
     {
@@ -183,8 +195,9 @@ private:
 
     [[nodiscard]] ByteRange rangeOf(quint32 at) const
     {
-        const qsizetype begin = std::min<qsizetype>(m_tree[at].datum->begin, m_text.size());
-        return {begin, std::clamp<qsizetype>(m_tree[at].datum->end, begin, m_text.size())};
+        const Datum &datum = *m_tree[m_tree.outermost(at)].datum;
+        const qsizetype begin = std::min<qsizetype>(datum.begin, m_text.size());
+        return {begin, std::clamp<qsizetype>(datum.end, begin, m_text.size())};
     }
 
     [[nodiscard]] std::string_view sourceOf(quint32 at) const
@@ -259,8 +272,8 @@ private:
         }
     }
 
-    QByteArray m_text;
     LineMasks m_masks;
+    const QByteArray &m_text;
     size_t m_maxLines;
     Datum m_datum;
     FieldTree m_tree;
@@ -280,9 +293,11 @@ ValueText textWithMasks(QueriedValue &value)
     return value.shown();
 }
 
-std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByteArray &text,
+std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByteArray &stored,
                                           PlainTextSearch &search)
 {
+    const LineMasks masks(value, stored);
+    const QByteArray &text = masks.text();
     const std::vector<ByteRange> marks = search.marks(asStdView(text));
     if (marks.empty())
         return std::nullopt;
@@ -292,8 +307,7 @@ std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByte
     const auto begin = qsizetype(std::min(all.find_first_not_of(" \t", start), first));
     const auto end = qsizetype(std::min(all.find_first_of("\r\n", first), all.size()));
     std::vector<ByteRange> mark{{marks.front().begin - begin, marks.front().end - begin}};
-    const QByteArray line =
-        LineMasks(value, text).applyTo(QByteArrayView(text).sliced(begin, end - begin), mark);
+    const QByteArray line = masks.applyTo(QByteArrayView(text).sliced(begin, end - begin), mark);
     return cutAroundMark(std::ranges::count(all.substr(0, first), '\n') + 1, line, mark, 24, 160);
 }
 
@@ -317,9 +331,10 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
     if (decoder.isText &&
         std::ranges::count(reasons, QuerySubject::Kind::Problem, &QueryCondition::subjectKind) > 0) {
         const QByteArray bytes = value.bytes().toByteArray();
-        picker.addProblems(shown.text == bytes
-                               ? value.problems()
-                               : validate({bytes, value.chosenEncoding(), bytes, {}, shown.text}).problems);
+        picker.addProblems(
+            picker.text() == bytes
+                ? value.problems()
+                : validate({bytes, value.chosenEncoding(), bytes, {}, picker.text()}).problems);
     }
     if (search != nullptr)
         picker.addText(*search);
@@ -361,9 +376,10 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
         return *line;
     // The stored bytes of a binary format have no syntax by which a secret could be told.
     std::vector<ByteRange> noMarks;
-    const QByteArray masked = LineMasks(value, notation).applyTo(notation, noMarks);
+    const LineMasks masks(value, notation);
+    const QByteArray masked = masks.applyTo(masks.text(), noMarks);
     const std::optional<MatchingLine> stored =
-        masked == notation ? excerptOfText(value, value.bytes().toByteArray(), search) : std::nullopt;
+        masked == masks.text() ? excerptOfText(value, value.bytes().toByteArray(), search) : std::nullopt;
     return stored.value_or(cutAroundMark(1, masked, {}, 0, 160));
 }
 

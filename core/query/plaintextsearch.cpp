@@ -5,6 +5,7 @@
 #include "core/query/fieldtree.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/verdictlogic.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/notation.h"
 #include "core/values/valuedecoder.h"
@@ -28,6 +29,7 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
     if (pattern.kind == KeyPattern::Kind::RegularExpression)
         return;
     const QByteArray typed = pattern.text.toUtf8();
+    m_maySpanTokens = typed.contains('"') || typed.contains('\\');
     if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
         m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
     if (typed.contains('\\') || typed.contains('|')) // a layout makes up words after these, such as |2
@@ -64,6 +66,8 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
     if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
         value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes))
         return stored;
+    if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes) // a single string counts as text
+        return QueryVerdict::Yes;
     if (value.form() == QueriedValue::Form::Line)
         return stored;
     const bool isJson = value.form() == QueriedValue::Form::Json && value.encoding().isBare("json");
@@ -82,13 +86,24 @@ std::vector<ByteRange> PlainTextSearch::marks(std::string_view text)
     return typed.empty() && m_unescaped ? m_unescaped->marks(text) : typed;
 }
 
+QueryVerdict PlainTextSearch::inUnescaped(std::string_view json)
+{
+    if (!hasOptionalEscapes(json))
+        return QueryVerdict::No;
+    return inText(asStdView(readableJson(QByteArrayView(json).toByteArray())));
+}
+
 QueryVerdict PlainTextSearch::inScalars(QueriedValue &value)
 {
     const FieldTree &tree = value.tree();
     QueryVerdict found = QueryVerdict::No;
     for (quint32 at = 0; at < tree.size() && found != QueryVerdict::Yes; ++at) {
-        if (!tree[at].hasItems())
-            found = eitherVerdict(found, inText(tree[at].text));
+        if (tree[at].hasItems())
+            continue;
+        const std::string_view text = tree[at].text;
+        found = eitherVerdict(found, inText(text));
+        if (text.starts_with('{') || text.starts_with('['))
+            found = eitherVerdict(found, inUnescaped(text));
     }
     return found;
 }
@@ -96,12 +111,27 @@ QueryVerdict PlainTextSearch::inScalars(QueriedValue &value)
 QueryVerdict PlainTextSearch::inJson(QueriedValue &value)
 {
     const QueryVerdict found = inScalars(value);
-    if (found == QueryVerdict::Yes || !mayBeInLayoutOf(asStdView(value.bytes())))
+    return found == QueryVerdict::Yes ? found : eitherVerdict(found, inFormattedJson(value.bytes()));
+}
+
+QueryVerdict PlainTextSearch::inFormattedJson(QByteArrayView json)
+{
+    const QueryVerdict found = inLayoutOf(json);
+    if (found == QueryVerdict::Yes || !m_maySpanTokens || !hasOptionalEscapes(json))
         return found;
-    JsonRewriter rewriter(value.bytes().toByteArray(), JsonLayout::Indented);
-    while (rewriter.step(value.bytes().size() + 1)) {
+    const UnescapedJson unescaped(json.toByteArray());
+    return eitherVerdict(found,
+                         eitherVerdict(inText(asStdView(unescaped.text())), inLayoutOf(unescaped.text())));
+}
+
+QueryVerdict PlainTextSearch::inLayoutOf(QByteArrayView json)
+{
+    if (!mayBeInLayoutOf(asStdView(json)))
+        return QueryVerdict::No;
+    JsonRewriter rewriter(json.toByteArray(), JsonLayout::Indented);
+    while (rewriter.step(json.size() + 1)) {
     }
-    return eitherVerdict(found, inText(asStdView(rewriter.result())));
+    return inText(asStdView(rewriter.result()));
 }
 
 QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
@@ -126,12 +156,12 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         return value.key().decoded != nullptr ? eitherVerdict(found, inScalars(value)) : found;
     if (decoder.syntax == TextSyntax::Plain || has(inScalars(value)))
         return found;
-    if (decoder.isText && decoder.syntax != TextSyntax::Json)
-        return found;
-    const QByteArray line =
-        decoder.isText ? decoded.layers.last()
-                       : m_budget->exempt([&decoded] { return notationLine(decoded.datum, longestText); });
-    if (!decoder.isText && has(inText(asStdView(line))))
+    if (decoder.isText)
+        return decoder.syntax == TextSyntax::Json
+                   ? eitherVerdict(found, inFormattedJson(decoded.layers.last()))
+                   : found;
+    const QByteArray line = m_budget->exempt([&decoded] { return notationLine(decoded.datum, longestText); });
+    if (has(inText(asStdView(line))))
         return found;
     return mayBeInLayoutOf(asStdView(line))
                ? eitherVerdict(found,

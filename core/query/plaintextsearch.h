@@ -28,8 +28,11 @@ public:
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
 private:
+    [[nodiscard]] QueryVerdict inUnescaped(std::string_view json);
     [[nodiscard]] QueryVerdict inScalars(QueriedValue &value);
     [[nodiscard]] QueryVerdict inJson(QueriedValue &value);
+    [[nodiscard]] QueryVerdict inFormattedJson(QByteArrayView json);
+    [[nodiscard]] QueryVerdict inLayoutOf(QByteArrayView json);
     [[nodiscard]] QueryVerdict inDecoded(QueriedValue &value);
     /// False if no layout of the same tokens can have the pattern. `text` itself does not have it.
     [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
@@ -40,6 +43,7 @@ private:
     std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
     std::vector<TextPattern> m_words;
     bool m_isOneWord = false;
+    bool m_maySpanTokens = true; // otherwise a match in JSON lies in one scalar, which has no escapes
 };
 
 } // namespace etcdscope

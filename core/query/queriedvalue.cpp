@@ -155,7 +155,7 @@ bool QueriedValue::mayBeConfigLine() const
 const FieldTree &QueriedValue::fields()
 {
     if (form() != Form::Json && !std::exchange(m_hasFields, true) &&
-        (form() == Form::Decoded || mayBeConfigLine())) {
+        (form() == Form::Decoded || bytes().startsWith('"') || mayBeConfigLine())) {
         m_expanded = expandedFields(decoded(), chosenFormat().format.isEmpty(), m_limits);
         if (m_expanded)
             m_fields.read(m_expanded->datum, m_expanded->encoding.format == "xml");

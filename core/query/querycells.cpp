@@ -127,7 +127,13 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
     return cell;
 }
 
-/// In `{name: PASSWORD, value: x}`, only the member beside it tells that the value is a secret.
+bool isInNestedJson(const FieldTree &tree, FieldFinder &finder)
+{
+    return std::ranges::any_of(finder.find(tree, false), [&tree](quint32 at) { return at >= tree.size(); });
+}
+
+/// In `{name: PASSWORD, value: x}`, only the member beside it tells that the value is a secret. For JSON
+/// inside a string, the name of that string may tell it.
 QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetype maxBytes)
 {
     std::optional<DecodedValue> expanded =
@@ -137,7 +143,8 @@ QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetyp
     FieldTree tree;
     tree.read(masked.datum, masked.encoding.format == "xml");
     FieldFinder finder(field);
-    return cellOfField(tree, finder, value, field, true, maxBytes);
+    const QueryCell cell = cellOfField(tree, finder, value, field, true, maxBytes);
+    return cell.text || !isInNestedJson(value.fields(), finder) ? cell : QueryCell{QByteArray(secretMask)};
 }
 
 } // namespace
@@ -173,6 +180,8 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
             const bool hasTypes = !column.path.isEmpty() || !tree[0].isString ||
                                   (value.encoding().format != "text" && value.encoding().format != "binary");
             cell = cellOfField(tree, finder, value, column.path, hasTypes, maxBytes);
+            if (!masked && value.secrets() && isInNestedJson(tree, finder))
+                cell = cellOfNamedValue(value, column.path, maxBytes);
             // A rule may read a Secret in another format, with other fields.
             if (masked && !cell.text && !finder.find(value.tree(), false).empty())
                 cell.text = QByteArray(secretMask);

@@ -22,6 +22,19 @@ std::optional<DecodedValue> asConfigFile(const DecodedValue &value, bool isDetec
     return config.encoding.format == "text" ? std::nullopt : std::optional(std::move(config));
 }
 
+/// JSON that was encoded twice is one string, and so counts as text.
+std::optional<DecodedValue> asNestedJson(const DecodedValue &value, bool isDetected,
+                                         const DecodingLimits &limits)
+{
+    const QByteArray text = value.layers.value(value.layers.size() - 1);
+    if (value.error || !(isDetected || value.encoding.format == "json") ||
+        !(text.startsWith("\"{") || text.startsWith("\"[")))
+        return std::nullopt;
+    DecodedValue inner = decodeValue(decodeValue(text, {"json"}, limits).datum.bytes(), {"json"}, limits);
+    return inner.error ? std::nullopt
+                       : std::optional(DecodedValue{value.encoding, value.layers, std::move(inner.datum)});
+}
+
 bool mayHaveAliases(const DecodedValue &value)
 {
     return !value.error && value.encoding.format == "yaml" && !value.layers.isEmpty() &&
@@ -42,6 +55,8 @@ std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDet
     if (!value.encoding.schemaFile.isEmpty() && value.encoding.format == "protobuf" &&
         value.datum.kind == Datum::Kind::Map)
         return withDefaultFields(value, limits);
+    if (std::optional<DecodedValue> nested = asNestedJson(value, isDetected, limits))
+        return nested;
     std::optional<DecodedValue> config = asConfigFile(value, isDetected, limits);
     const DecodedValue &parsed = config ? *config : value;
     if (!mayHaveAliases(parsed))

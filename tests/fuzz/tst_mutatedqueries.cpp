@@ -3,7 +3,9 @@
 #include "core/query/query.h"
 #include "core/query/querymatcher.h"
 #include "core/query/textreplacer.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/valuedecoder.h"
+#include "core/values/valuetext.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/queryprinting.h"
 #include "tests/support/testclass.h"
@@ -49,6 +51,32 @@ private slots:
                 return query.kind() == Query::Kind::Condition;
             });
         }
+    }
+
+    void escapedJson()
+    {
+        QueryMatcher matcher(Query({.pattern = {QStringLiteral("n.a.0 = 1")}}), {});
+        const QByteArray seed =
+            "{\"n\":\"{\\\"a\\\":[1]}\",\"\\u00E9\":\"\\/é\\ud83d\\ude00\\u202e\\n\\\\\"}";
+        parseMutations(seed, [&matcher](const QByteArray &bytes) {
+            const UnescapedJson unescaped(bytes);
+            const ValueText shown = formattedText(bytes, {"json"});
+            (void)formattedText(bytes, {"json"}, {}, NestedJson::Expanded);
+            (void)matcher.lines({.key = "/k", .value = bytes});
+            const TextReplacer::Matches matches =
+                TextReplacer(
+                    {.text = QStringLiteral("(?s)."), .replacement = QStringLiteral("$0"), .isRegex = true})
+                    .findInBytes(bytes);
+            [&] {
+                QCOMPARE(unescaped.toStored(unescaped.text().size()), bytes.size());
+                QCOMPARE(unescaped.fromStored(bytes.size()), unescaped.text().size());
+                if (shown.value.error)
+                    return;
+                QCOMPARE(valueOfText(shown, shown.text + ' ').bytes, bytes);
+                QCOMPARE(replacedBytes(bytes, matches.items), bytes);
+            }();
+            return !shown.value.error;
+        });
     }
 
     void replacementsStayInsideTheValue()

@@ -89,6 +89,11 @@ private slots:
             "a = 1; Bb = 4; x.y.z = 6; has x");
         row("maps", json("{'m': {'k':[1,'Two']}}"), "m ~ two; m ~ k; m !~ three; m = '{\"k\": [1, \"two\"]}'",
             "m ~ ':'; m !~ two");
+        row("JSON in strings",
+            json("{'c': '{\\'a\\': [1, \\'[2]\\'], \\'n\\': \\'\\\\u5317\\'}', 'x': '{a'}"),
+            "c.a = 1; c.a.1.0 = 2; c.n = 北; has c.n; c ~ u5317; c.n = x or c.a = 1",
+            "c.a = 2; has c.b; has x.a; c = 1");
+        row("JSON that is one string", json("'{\\'a\\': 1}'"), "a = 1; @format = text", "a = 2");
         row("plain text", "17", "@value > 9; not has a; @format = text; @size = 2", "a != 1; @format = json");
         row("tags", stored("{\"t\": 1(0), \"o\": 99({\"a\": h'ff00'}), 5: h'6869'}", {"cbor"}),
             "t ~ 1970-01-01; o.a = ff00; 5 = hi; @format = cbor", "t = 0");
@@ -341,6 +346,42 @@ private slots:
         QCOMPARE(matcher.peek({.key = "/key", .value = "x", .shownName = QStringLiteral("other")}), No);
         matcher.ignoreNames();
         QCOMPARE(matcher.peek({.key = "/key", .value = "x"}), No);
+    }
+
+    void findsAndShowsEscapedJsonAsText()
+    {
+        const QByteArray value = json("{'c':'\\u5317\\u4eac','u':'\\/a\\/b','n':'[\\'\\\\u00e9\\']'}");
+        for (const QByteArray &form : {value, stored(value, {"text", {"gzip"}})}) {
+            for (const char *const text : {"北京", "\"c\": \"北", "\"u\":\"/a/b", "u5317", "é"})
+                QVERIFY2(verdict(typed(text), form) == Yes, text);
+            QCOMPARE(verdict(typed("京.,.u", KeyPattern::Kind::RegularExpression), form), Yes);
+        }
+        QCOMPARE(verdict(typed("北"), json("'\\u5317'")), Yes);
+        QCOMPARE(lines("a/b", value), json("3   'u': '/<a/b>',"));
+        QCOMPARE(lines("n.0 = é", value), json("4   'n': <'[\\'\\\\u00e9\\']'>"));
+        QVERIFY(
+            marked(QueryMatcher(query("京"), {}).excerpt({.key = "/k", .value = value})).contains("北<京>"));
+    }
+
+    void masksSecretsInEscapedAndNestedJson()
+    {
+        const QByteArray value =
+            json("{'c':'\\u5317','u':'?password=a\\u0026LEAK','credentials':'{\\'a\\':\\'LEAK\\'}',"
+                 "'n':'{\\'token\\':\\'LEAK\\',\\'host\\':\\'db\\'}'}");
+        FormatRules rules;
+        rules.setSecrets(std::make_shared<SecretRules>());
+        for (const char *const text : {"leak", "北", "credentials.a = leak and n.token = leak"}) {
+            QueryMatcher matcher(query(text), rules);
+            const QueriedKey key{.key = "/app", .value = value};
+            QCOMPARE(matcher.match(key), Yes);
+            QByteArray shown = matcher.excerpt(key).text;
+            for (const MatchingLine &line : matcher.lines(key))
+                shown += line.text;
+            for (const QueryCell &cell : matcher.cells(key, subjects({"credentials.a", "n.token", "n.host"})))
+                shown += cell.text.value_or("-");
+            QVERIFY2(!shown.contains("LEAK") && shown.endsWith(QByteArray(secretMask) + secretMask + "db"),
+                     shown.constData());
+        }
     }
 
     void noExpressionRunsWithoutEnd()
