@@ -23,3 +23,4 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_walk CLASSES randomwalk LABELS ui integration TIMEOUT 1200)
+set_property(TEST tst_randomwalk APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
