@@ -327,10 +327,6 @@
         <translation>Eine laufende Instanz registriert sich nicht neu, solange ihre Lease besteht.</translation>
     </message>
     <message>
-        <source>A running instance registers again at once.</source>
-        <translation>Eine laufende Instanz registriert sich sofort neu.</translation>
-    </message>
-    <message>
         <source>A server&apos;s URL has the form http://host:port.</source>
         <translation>Die URL eines Servers hat die Form http://host:port.</translation>
     </message>
@@ -395,10 +391,6 @@
         <translation>CoreDNS antwortet stattdessen mit jenen Einträgen.</translation>
     </message>
     <message>
-        <source>CoreDNS does not find the record.</source>
-        <translation>CoreDNS findet den Eintrag nicht.</translation>
-    </message>
-    <message>
         <source>CoreDNS gives an empty answer.</source>
         <translation>CoreDNS gibt eine leere Antwort.</translation>
     </message>
@@ -429,10 +421,6 @@
     <message>
         <source>The entry has no lease.</source>
         <translation>Der Eintrag hat keine Lease.</translation>
-    </message>
-    <message>
-        <source>The key has a capital letter.</source>
-        <translation>Der Schlüssel enthält einen Großbuchstaben.</translation>
     </message>
     <message>
         <source>The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.</source>
@@ -517,6 +505,30 @@
     <message>
         <source>Enabled</source>
         <translation>Aktiviert</translation>
+    </message>
+    <message>
+        <source>A route needs upstream, upstream_id, service_id, plugins or script.</source>
+        <translation>Eine Route braucht upstream, upstream_id, service_id, plugins oder script.</translation>
+    </message>
+    <message>
+        <source>Since go-zero 1.9.0, a running instance registers again at once. Older versions do not.</source>
+        <translation>Seit go-zero 1.9.0 registriert sich eine laufende Instanz sofort neu. Ältere Versionen tun das nicht.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the route, unless a global rule handles it.</source>
+        <translation>APISIX antwortet für die Route mit 503, sofern keine globale Regel sie behandelt.</translation>
+    </message>
+    <message>
+        <source>CoreDNS serves the record only for the names above that folder.</source>
+        <translation>CoreDNS liefert den Eintrag nur für die Namen oberhalb dieses Ordners.</translation>
+    </message>
+    <message>
+        <source>A folder of the key has a capital letter.</source>
+        <translation>Ein Ordner des Schlüssels enthält einen Großbuchstaben.</translation>
+    </message>
+    <message>
+        <source>The route has no upstream and no plugin, also not through a service.</source>
+        <translation>Die Route hat weder Upstream noch Plugin, auch nicht über einen Service.</translation>
     </message>
 </context>
 <context>
@@ -985,14 +997,6 @@
         <translation>Geben Sie --encryption-config an, um verschlüsselte Werte zu prüfen.</translation>
     </message>
     <message>
-        <source>There are no keys to check.</source>
-        <translation>Es gibt keine Schlüssel zu prüfen.</translation>
-    </message>
-    <message>
-        <source>Give either one file or folder, or the options of a source.</source>
-        <translation>Geben Sie entweder eine Datei oder einen Ordner an, oder die Optionen einer Quelle.</translation>
-    </message>
-    <message>
         <source>Prints one JSON object per line.</source>
         <translation>Gibt ein JSON-Objekt pro Zeile aus.</translation>
     </message>
@@ -1001,10 +1005,37 @@
         <translation>Gibt die Probleme von Werten und Kubernetes-Objekten aus.</translation>
     </message>
     <message>
-        <source>PATH is a folder of files or an export, which is checked instead of a cluster.
-Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</source>
-        <translation>PATH ist ein Ordner mit Dateien oder ein Export, der statt eines Clusters geprüft wird.
-Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler.</translation>
+        <source>Not checked: other keys of its app were not read.</source>
+        <translation>Nicht geprüft: Andere Schlüssel der App wurden nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>The file was read as a list of keys. To check it as one value, add --files.</source>
+        <translation>Die Datei wurde als Liste von Schlüsseln gelesen. Mit --files wird sie als ein Wert geprüft.</translation>
+    </message>
+    <message>
+        <source>%1 in total: %2 checked, %3 failed, %4 not checked.</source>
+        <translation>Insgesamt %1: %2 geprüft, %3 fehlerhaft, %4 nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Give either files and folders, or the options of a source.</source>
+        <translation>Geben Sie entweder Dateien und Ordner oder die Optionen einer Quelle an.</translation>
+    </message>
+    <message>
+        <source>Give a snapshot or an export alone. To check each file as one value, add --files.</source>
+        <translation>Geben Sie einen Snapshot oder Export allein an. Mit --files wird jede Datei als ein Wert geprüft.</translation>
+    </message>
+    <message>
+        <source>Checks each file as one value, with its path as the key.</source>
+        <translation>Prüft jede Datei als einen Wert, mit ihrem Pfad als Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Also fails for values that cannot be checked, and for comments in .json.</source>
+        <translation>Schlägt auch bei nicht prüfbaren Werten und bei Kommentaren in .json fehl.</translation>
+    </message>
+    <message>
+        <source>One PATH is a folder of files, an export or a snapshot. Several imply --files.
+Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or if some keys could not be read.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -2287,24 +2318,8 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Die Bytes unterscheiden sich, aber der dekodierte Text ist gleich.</translation>
     </message>
     <message>
-        <source>The source shows only some of the keys. Choose those with --prefix.</source>
-        <translation>Die Quelle zeigt nur einen Teil der Schlüssel. Wählen Sie diese mit --prefix.</translation>
-    </message>
-    <message>
-        <source>The v2 API does not list names that begin with “_”.</source>
-        <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
-    </message>
-    <message>
-        <source>Not all keys were compared.</source>
-        <translation>Nicht alle Schlüssel wurden verglichen.</translation>
-    </message>
-    <message>
         <source>Give one snapshot, export or folder with --against.</source>
         <translation>Geben Sie mit --against einen Snapshot, Export oder Ordner an.</translation>
-    </message>
-    <message>
-        <source>The old side: a snapshot, an export or a folder of files.</source>
-        <translation>Die alte Seite: ein Snapshot, ein Export oder ein Ordner mit Dateien.</translation>
     </message>
     <message>
         <source>Prints secrets instead of masks.</source>
@@ -2323,8 +2338,33 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Exit-Status: 0, wenn alle Schlüssel gleich sind, 1 bei Unterschieden, 2 nach einem Fehler oder wenn einige nicht lesbar waren.</translation>
     </message>
     <message>
-        <source>Neither side has any keys to compare.</source>
-        <translation>Keine der beiden Seiten hat Schlüssel zum Vergleichen.</translation>
+        <source>Line ends: %1 (old), %2 (new).</source>
+        <translation>Zeilenenden: %1 (alt), %2 (neu).</translation>
+    </message>
+    <message>
+        <source>Byte order mark: %1 (old), %2 (new).</source>
+        <translation>Byte Order Mark: %1 (alt), %2 (neu).</translation>
+    </message>
+    <message>
+        <source>%1 in total: %2 same, %3 different, %4 not compared.</source>
+        <translation>Insgesamt %1: %2 gleich, %3 verschieden, %4 nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 geht nicht zusammen mit %2.</translation>
+    </message>
+    <message>
+        <source>The old side: a snapshot, an export or a folder of files. - is stdin.</source>
+        <translation>Die alte Seite: ein Snapshot, ein Export oder ein Ordner mit Dateien. - ist stdin.</translation>
+    </message>
+    <message>
+        <source>Only prints the keys that differ.</source>
+        <translation>Gibt nur die Schlüssel aus, die sich unterscheiden.</translation>
+    </message>
+    <message>
+        <source>Prints no differences. The exit status says whether there are any.</source>
+        <translation>Gibt keine Unterschiede aus. Der Exit-Status sagt, ob es welche gibt.</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6263,59 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     </message>
 </context>
 <context>
+    <name>InputAccount</name>
+    <message>
+        <source>Prints the summary to standard output instead of standard error.</source>
+        <translation>Gibt die Zusammenfassung auf der Standardausgabe statt auf der Standardfehlerausgabe aus.</translation>
+    </message>
+    <message>
+        <source>Some keys have no result. Please report this as a bug.</source>
+        <translation>Einige Schlüssel haben kein Ergebnis. Bitte melden Sie das als Fehler.</translation>
+    </message>
+    <message>
+        <source>No key begins with the prefix.</source>
+        <translation>Kein Schlüssel beginnt mit dem Präfix.</translation>
+    </message>
+    <message>
+        <source>%1 more, which --json names: %2</source>
+        <translation>%1 weitere, die --json nennt: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>The prefix leaves out %Ln key(s), such as %1.</source>
+        <translation>
+            <numerusform>Das Präfix lässt %Ln Schlüssel aus, etwa %1.</numerusform>
+            <numerusform>Das Präfix lässt %Ln Schlüssel aus, etwa %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>InputFiles</name>
+    <message>
+        <source>Left out: it belongs to git.</source>
+        <translation>Ausgelassen: gehört zu git.</translation>
+    </message>
+    <message>
+        <source>Not read: it is not a regular file.</source>
+        <translation>Nicht gelesen: keine reguläre Datei.</translation>
+    </message>
+    <message>
+        <source>it is larger than %1</source>
+        <translation>größer als %1</translation>
+    </message>
+    <message>
+        <source>Left out: it matches --exclude.</source>
+        <translation>Ausgelassen: passt zu --exclude.</translation>
+    </message>
+    <message>
+        <source>Not read: it was not found.</source>
+        <translation>Nicht gelesen: nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Not read: %1.</source>
+        <translation>Nicht gelesen: %1.</translation>
+    </message>
+</context>
+<context>
     <name>JobText</name>
     <message>
         <source>Deleting keys</source>
@@ -6288,24 +6381,8 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
     </message>
     <message>
-        <source>The prefix that a folder of files stands for. The default is --prefix.</source>
-        <translation>Das Präfix, für das ein Ordner mit Dateien steht. Standard ist --prefix.</translation>
-    </message>
-    <message>
-        <source>--folder-prefix needs a folder of files, and must overlap with --prefix.</source>
-        <translation>--folder-prefix braucht einen Ordner mit Dateien und muss sich mit --prefix überschneiden.</translation>
-    </message>
-    <message>
         <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
         <translation>%1 enthält nur einen Teil der Schlüssel, wie nach etcdctl get --limit.</translation>
-    </message>
-    <message>
-        <source>%1 is not a regular file, and was not read.</source>
-        <translation>%1 ist keine reguläre Datei und wurde nicht gelesen.</translation>
-    </message>
-    <message>
-        <source>More files were not read.</source>
-        <translation>Weitere Dateien wurden nicht gelesen.</translation>
     </message>
     <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
@@ -6322,6 +6399,38 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>This is neither a snapshot nor a file of keys.</source>
         <translation>Das ist weder ein Snapshot noch eine Datei mit Schlüsseln.</translation>
+    </message>
+    <message>
+        <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
+        <translation>Korrigieren oder entfernen Sie die App-Definition. Ohne sie würden ihre Prüfungen und Maskierungen fehlen.</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>Die Quelle zeigt nur einen Teil der Schlüssel. Wählen Sie diese mit --prefix.</translation>
+    </message>
+    <message>
+        <source>Is put before the keys of a folder or a file. For a folder, the default is --prefix.</source>
+        <translation>Wird den Schlüsseln eines Ordners oder einer Datei vorangestellt. Bei einem Ordner ist --prefix die Vorgabe.</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys and files that match, such as *.md. Can be repeated.</source>
+        <translation>Lässt passende Schlüssel und Dateien aus, etwa *.md. Kann wiederholt werden.</translation>
+    </message>
+    <message>
+        <source>--folder-prefix needs a folder or a file, and must overlap with --prefix.</source>
+        <translation>--folder-prefix braucht einen Ordner oder eine Datei und muss sich mit --prefix überschneiden.</translation>
+    </message>
+    <message>
+        <source>--folder-prefix cannot be used with a snapshot or a data directory.</source>
+        <translation>--folder-prefix kann nicht mit einem Snapshot oder Datenverzeichnis verwendet werden.</translation>
+    </message>
+    <message>
+        <source>%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.</source>
+        <translation>%1 ist abgeschnitten. Im Kopf angekündigte Schlüssel: %2. Vorhandene Schlüssel: %3.</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
     </message>
 </context>
 <context>
@@ -8393,6 +8502,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>This write repairs an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
         <translation>Dieser Schreibvorgang repariert ein Objekt, das der Kubernetes-API-Server nicht lesen kann. Er umgeht den Server, wird also nicht validiert, und Controller reagieren darauf.</translation>
     </message>
+    <message>
+        <source>JSON in strings is expanded, so this view is read-only.</source>
+        <translation>JSON in Strings ist aufgeklappt, daher ist diese Ansicht schreibgeschützt.</translation>
+    </message>
 </context>
 <context>
     <name>OperationText</name>
@@ -9008,6 +9121,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
             <numerusform>Das ändert %Ln Secret.</numerusform>
             <numerusform>Das ändert %Ln Secrets.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Not checked: line %1 is valid %2, but not every parser can read it.</source>
+        <translation>Nicht geprüft: Zeile %1 ist gültiges %2, aber nicht jeder Parser kann sie lesen.</translation>
+    </message>
+    <message>
+        <source>Unresolved merge conflict.</source>
+        <translation>Ungelöster Merge-Konflikt.</translation>
     </message>
 </context>
 <context>
@@ -31733,7 +31854,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Staged changes</source>
-        <translation>Vorgemerkte Änderungen</translation>
+        <translation>Vorgemerkt</translation>
     </message>
     <message numerus="yes">
         <source>%Ln staged change(s)</source>
@@ -34688,6 +34809,10 @@ Nicht verfügbar: %2</translation>
         <source>No problems were found in this value.</source>
         <translation>In diesem Wert wurden keine Probleme gefunden.</translation>
     </message>
+    <message>
+        <source>Expand JSON in Strings</source>
+        <translation>JSON in Strings aufklappen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -35069,6 +35194,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
         <translation>Der Name im Client-Zertifikat, „%1“, ist kein etcd-Benutzer.</translation>
+    </message>
+    <message>
+        <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
+        <translation>Es gibt keine v3-Schlüssel, und die v2-Schlüssel können nicht aus Dateien gelesen werden.</translation>
     </message>
 </context>
 <context>

@@ -252,6 +252,16 @@
     </message>
 </context>
 <context>
+    <name>InputAccount</name>
+    <message numerus="yes">
+        <source>The prefix leaves out %Ln key(s), such as %1.</source>
+        <translation>
+            <numerusform>The prefix leaves out %Ln key, such as %1.</numerusform>
+            <numerusform>The prefix leaves out %Ln keys, such as %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeyText</name>
     <message numerus="yes">
         <source>%1 key(s)</source>

@@ -327,10 +327,6 @@
         <translation>租约有效期间，运行中的实例不会重新注册。</translation>
     </message>
     <message>
-        <source>A running instance registers again at once.</source>
-        <translation>运行中的实例会立即重新注册。</translation>
-    </message>
-    <message>
         <source>A server&apos;s URL has the form http://host:port.</source>
         <translation>服务器 URL 的形式为 http://host:port。</translation>
     </message>
@@ -395,10 +391,6 @@
         <translation>CoreDNS 会改为返回那些记录。</translation>
     </message>
     <message>
-        <source>CoreDNS does not find the record.</source>
-        <translation>CoreDNS 找不到该记录。</translation>
-    </message>
-    <message>
         <source>CoreDNS gives an empty answer.</source>
         <translation>CoreDNS 会返回空应答。</translation>
     </message>
@@ -429,10 +421,6 @@
     <message>
         <source>The entry has no lease.</source>
         <translation>该条目没有租约。</translation>
-    </message>
-    <message>
-        <source>The key has a capital letter.</source>
-        <translation>键中含有大写字母。</translation>
     </message>
     <message>
         <source>The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.</source>
@@ -517,6 +505,30 @@
     <message>
         <source>Enabled</source>
         <translation>已启用</translation>
+    </message>
+    <message>
+        <source>A route needs upstream, upstream_id, service_id, plugins or script.</source>
+        <translation>路由需要 upstream、upstream_id、service_id、plugins 或 script。</translation>
+    </message>
+    <message>
+        <source>Since go-zero 1.9.0, a running instance registers again at once. Older versions do not.</source>
+        <translation>从 go-zero 1.9.0 起，运行中的实例会立即重新注册。更早的版本不会。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the route, unless a global rule handles it.</source>
+        <translation>除非有全局规则处理，否则 APISIX 对该路由返回 503。</translation>
+    </message>
+    <message>
+        <source>CoreDNS serves the record only for the names above that folder.</source>
+        <translation>CoreDNS 只对该文件夹之上的名称返回此记录。</translation>
+    </message>
+    <message>
+        <source>A folder of the key has a capital letter.</source>
+        <translation>键的某个文件夹含有大写字母。</translation>
+    </message>
+    <message>
+        <source>The route has no upstream and no plugin, also not through a service.</source>
+        <translation>该路由没有上游和插件，也未通过服务获得。</translation>
     </message>
 </context>
 <context>
@@ -977,14 +989,6 @@
         <translation>要检查加密的值，请添加 --encryption-config。</translation>
     </message>
     <message>
-        <source>There are no keys to check.</source>
-        <translation>没有可检查的键。</translation>
-    </message>
-    <message>
-        <source>Give either one file or folder, or the options of a source.</source>
-        <translation>请指定一个文件或文件夹，或者指定来源的选项，二者选其一。</translation>
-    </message>
-    <message>
         <source>Prints one JSON object per line.</source>
         <translation>每行输出一个 JSON 对象。</translation>
     </message>
@@ -993,10 +997,37 @@
         <translation>输出值和 Kubernetes 对象的问题。</translation>
     </message>
     <message>
-        <source>PATH is a folder of files or an export, which is checked instead of a cluster.
-Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</source>
-        <translation>PATH 是文件夹或导出文件，将代替集群接受检查。
-退出状态：没有问题为 0，有问题为 1，出错为 2。</translation>
+        <source>Not checked: other keys of its app were not read.</source>
+        <translation>未检查：其所属应用的其他键未被读取。</translation>
+    </message>
+    <message>
+        <source>The file was read as a list of keys. To check it as one value, add --files.</source>
+        <translation>该文件被当作键列表读取。要将其作为一个值检查，请添加 --files。</translation>
+    </message>
+    <message>
+        <source>%1 in total: %2 checked, %3 failed, %4 not checked.</source>
+        <translation>共 %1 个：%2 个已检查，%3 个未通过，%4 个未检查。</translation>
+    </message>
+    <message>
+        <source>Give either files and folders, or the options of a source.</source>
+        <translation>请指定文件和文件夹，或指定来源选项，二者择一。</translation>
+    </message>
+    <message>
+        <source>Give a snapshot or an export alone. To check each file as one value, add --files.</source>
+        <translation>快照或导出文件必须单独指定。要将每个文件作为一个值检查，请添加 --files。</translation>
+    </message>
+    <message>
+        <source>Checks each file as one value, with its path as the key.</source>
+        <translation>将每个文件作为一个值检查，以其路径为键。</translation>
+    </message>
+    <message>
+        <source>Also fails for values that cannot be checked, and for comments in .json.</source>
+        <translation>遇到无法检查的值或 .json 中的注释时也视为失败。</translation>
+    </message>
+    <message>
+        <source>One PATH is a folder of files, an export or a snapshot. Several imply --files.
+Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or if some keys could not be read.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -2274,24 +2305,8 @@ Try &apos;%1 --help&apos;.
         <translation>字节不同，但解码后的文本相同。</translation>
     </message>
     <message>
-        <source>The source shows only some of the keys. Choose those with --prefix.</source>
-        <translation>来源只显示部分键。请用 --prefix 选择这些键。</translation>
-    </message>
-    <message>
-        <source>The v2 API does not list names that begin with “_”.</source>
-        <translation>v2 API 不会列出以“_”开头的名称。</translation>
-    </message>
-    <message>
-        <source>Not all keys were compared.</source>
-        <translation>并非所有键都已比较。</translation>
-    </message>
-    <message>
         <source>Give one snapshot, export or folder with --against.</source>
         <translation>请用 --against 指定一个快照、导出文件或文件夹。</translation>
-    </message>
-    <message>
-        <source>The old side: a snapshot, an export or a folder of files.</source>
-        <translation>旧的一方：快照、导出文件或文件夹。</translation>
     </message>
     <message>
         <source>Prints secrets instead of masks.</source>
@@ -2310,8 +2325,33 @@ Try &apos;%1 --help&apos;.
         <translation>退出状态：所有键相同为 0，有差异为 1，出错或有键无法读取为 2。</translation>
     </message>
     <message>
-        <source>Neither side has any keys to compare.</source>
-        <translation>两侧都没有可比较的键。</translation>
+        <source>Line ends: %1 (old), %2 (new).</source>
+        <translation>行尾：%1（旧），%2（新）。</translation>
+    </message>
+    <message>
+        <source>Byte order mark: %1 (old), %2 (new).</source>
+        <translation>字节顺序标记：%1（旧），%2（新）。</translation>
+    </message>
+    <message>
+        <source>%1 in total: %2 same, %3 different, %4 not compared.</source>
+        <translation>共 %1 个：%2 个相同，%3 个不同，%4 个未比较。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 不能与 %2 同时使用。</translation>
+    </message>
+    <message>
+        <source>The old side: a snapshot, an export or a folder of files. - is stdin.</source>
+        <translation>旧的一方：快照、导出文件或文件夹。- 表示标准输入。</translation>
+    </message>
+    <message>
+        <source>Only prints the keys that differ.</source>
+        <translation>只输出不同的键。</translation>
+    </message>
+    <message>
+        <source>Prints no differences. The exit status says whether there are any.</source>
+        <translation>不输出差异。退出状态表明是否存在差异。</translation>
     </message>
 </context>
 <context>
@@ -6193,6 +6233,58 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     </message>
 </context>
 <context>
+    <name>InputAccount</name>
+    <message>
+        <source>Prints the summary to standard output instead of standard error.</source>
+        <translation>将摘要输出到标准输出，而不是标准错误。</translation>
+    </message>
+    <message>
+        <source>Some keys have no result. Please report this as a bug.</source>
+        <translation>部分键没有结果。请将此报告为缺陷。</translation>
+    </message>
+    <message>
+        <source>No key begins with the prefix.</source>
+        <translation>没有以该前缀开头的键。</translation>
+    </message>
+    <message>
+        <source>%1 more, which --json names: %2</source>
+        <translation>另有 %1 个，--json 会列出其名称：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>The prefix leaves out %Ln key(s), such as %1.</source>
+        <translation>
+            <numerusform>前缀排除了 %Ln 个键，例如 %1。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>InputFiles</name>
+    <message>
+        <source>Left out: it belongs to git.</source>
+        <translation>已排除：属于 git。</translation>
+    </message>
+    <message>
+        <source>Not read: it is not a regular file.</source>
+        <translation>未读取：不是常规文件。</translation>
+    </message>
+    <message>
+        <source>it is larger than %1</source>
+        <translation>大于 %1</translation>
+    </message>
+    <message>
+        <source>Left out: it matches --exclude.</source>
+        <translation>已排除：与 --exclude 匹配。</translation>
+    </message>
+    <message>
+        <source>Not read: it was not found.</source>
+        <translation>未读取：未找到。</translation>
+    </message>
+    <message>
+        <source>Not read: %1.</source>
+        <translation>未读取：%1。</translation>
+    </message>
+</context>
+<context>
     <name>JobText</name>
     <message>
         <source>Deleting keys</source>
@@ -6258,24 +6350,8 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>无法写入输出：%1</translation>
     </message>
     <message>
-        <source>The prefix that a folder of files stands for. The default is --prefix.</source>
-        <translation>文件夹所代表的前缀。默认为 --prefix。</translation>
-    </message>
-    <message>
-        <source>--folder-prefix needs a folder of files, and must overlap with --prefix.</source>
-        <translation>--folder-prefix 需要一个文件夹，并且必须与 --prefix 有重叠。</translation>
-    </message>
-    <message>
         <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
         <translation>%1 只包含部分键，如同 etcdctl get --limit 的输出。</translation>
-    </message>
-    <message>
-        <source>%1 is not a regular file, and was not read.</source>
-        <translation>%1 不是普通文件，未被读取。</translation>
-    </message>
-    <message>
-        <source>More files were not read.</source>
-        <translation>还有更多文件未被读取。</translation>
     </message>
     <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
@@ -6292,6 +6368,38 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>This is neither a snapshot nor a file of keys.</source>
         <translation>这既不是快照，也不是包含键的文件。</translation>
+    </message>
+    <message>
+        <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
+        <translation>请修正或移除该应用定义。没有它，其检查和遮盖将会缺失。</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>来源只显示部分键。请用 --prefix 选择这些键。</translation>
+    </message>
+    <message>
+        <source>Is put before the keys of a folder or a file. For a folder, the default is --prefix.</source>
+        <translation>加在文件夹或文件的键之前。对于文件夹，默认为 --prefix。</translation>
+    </message>
+    <message>
+        <source>Leaves out the keys and files that match, such as *.md. Can be repeated.</source>
+        <translation>排除匹配的键和文件，例如 *.md。可重复指定。</translation>
+    </message>
+    <message>
+        <source>--folder-prefix needs a folder or a file, and must overlap with --prefix.</source>
+        <translation>--folder-prefix 需要一个文件夹或文件，并且必须与 --prefix 有重叠。</translation>
+    </message>
+    <message>
+        <source>--folder-prefix cannot be used with a snapshot or a data directory.</source>
+        <translation>--folder-prefix 不能用于快照或数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.</source>
+        <translation>%1 不完整。文件头声明的键数：%2。实际的键数：%3。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>v2 API 不会列出以“_”开头的名称。</translation>
     </message>
 </context>
 <context>
@@ -8337,6 +8445,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>This write repairs an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
         <translation>此次写入会修复一个 Kubernetes API 服务器无法读取的对象。它绕过该服务器，因此不会经过校验，控制器会据此采取行动。</translation>
     </message>
+    <message>
+        <source>JSON in strings is expanded, so this view is read-only.</source>
+        <translation>字符串中的 JSON 已展开，因此此视图为只读。</translation>
+    </message>
 </context>
 <context>
     <name>OperationText</name>
@@ -8947,6 +9059,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>
             <numerusform>这会更改 %Ln 个机密。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Not checked: line %1 is valid %2, but not every parser can read it.</source>
+        <translation>未检查：第 %1 行是有效的 %2，但并非所有解析器都能读取。</translation>
+    </message>
+    <message>
+        <source>Unresolved merge conflict.</source>
+        <translation>存在未解决的合并冲突。</translation>
     </message>
 </context>
 <context>
@@ -34418,6 +34538,10 @@ Not available: %2</source>
         <source>No problems were found in this value.</source>
         <translation>未在此值中发现问题。</translation>
     </message>
+    <message>
+        <source>Expand JSON in Strings</source>
+        <translation>展开字符串中的 JSON</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -34797,6 +34921,10 @@ Not available: %2</source>
     <message>
         <source>The client certificate&apos;s name, “%1”, is not an etcd user.</source>
         <translation>客户端证书中的名称“%1”不是 etcd 用户。</translation>
+    </message>
+    <message>
+        <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
+        <translation>没有 v3 键，而 v2 键无法从文件中读取。</translation>
     </message>
 </context>
 <context>
