@@ -136,7 +136,8 @@ class Person:
         self.desk.click(*places[-1], button)
 
     def fills(self, field, text):
-        self.clicks(field)
+        # Qt names a combo box by its choice, and the type of a new v2 key is "Key" too.
+        self.clicks(field, "text" if field == "Key" else None)
         self.presses("ctrl+a")
         self.types(text)
 
