@@ -28,7 +28,7 @@ skipped = {'/cbor': b'\xd9\xd9\xf7' + cbor2.dumps({'h': 'db-old'}), '/raw': b'\x
 )py";
 constexpr char escapedSamples[] = R"py(
 etcd.put('/e/city', json.dumps({'city': '\u5317\u4eac'}))
-etcd.put('/e/route1', r'{"uri":"\/api\/orders\/*"}')
+etcd.put('/e/route1', json.dumps({'uri': '/api/orders/' + '*'}, separators=',:').replace('/', r'\/'))
 etcd.put('/e/route2', '{"uri":"/api/orders/v2"}')
 etcd.put('/e/nested', json.dumps({'id': 7, 'config': json.dumps({'city': '\u5317\u4eac', 'ports': [80]})}))
 )py";
