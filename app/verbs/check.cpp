@@ -203,8 +203,10 @@ bool isDumpOfKeys(const QString &argument)
     const RecognisedFile::Kind kind = recogniseFile(path).kind;
     if (kind != Keys)
         return kind == Snapshot || kind == DataDirectory;
-    const std::optional<ImportFormat> format = recogniseFormat(TextInput(path).peek(64 * 1024), path);
-    return format == ImportFormat::Export || format == ImportFormat::EtcdctlJson ||
+    // Other JSON passes for an export without a header, and must not make a hook fail.
+    const QByteArray head = TextInput(path).peek(64 * 1024);
+    const std::optional<ImportFormat> format = recogniseFormat(head, path);
+    return head.startsWith(R"({"format":"etcdscope-export")") || format == ImportFormat::EtcdctlJson ||
            format == ImportFormat::V2Dump;
 }
 

@@ -535,9 +535,10 @@ void VerbSource::findV2Keys(const QByteArrayList &prefixes,
     whenApisAreKnown([this, prefixes, proceed] {
         if (m_session->links().size() < 2)
             return proceed({});
-        m_v2Keys =
-            KeySource::open({.ranges = KeyRanges::prefixes(V2Finder::rooted(prefixes)), .namesOnly = true},
-                            &m_session->links().back()->keys());
+        KeySpace &keys = m_session->links().back()->keys();
+        keys.feed().limitTo(KeyRanges::prefixes(V2Finder::rooted(m_settings.prefixes)));
+        m_v2Keys = KeySource::open(
+            {.ranges = KeyRanges::prefixes(V2Finder::rooted(prefixes)), .namesOnly = true}, &keys);
         letFinish(m_v2Keys->next(), this, [proceed](const Result<SharedPart> &part) {
             const bool isEmpty = part && !*part;
             proceed(isEmpty ? QString()
