@@ -166,7 +166,7 @@ std::shared_ptr<const MessageType> chosenMessage(Coding &coding)
 }
 
 /// Eight bytes are more often a number, such as a time in nanoseconds. A message has a text, or several
-/// fields that ascend from 1. It does not end with a zero, as a small little-endian number does.
+/// fields that ascend closely from 1. It does not end with a zero, as a small little-endian number does.
 bool isMoreThanNumber(const QByteArray &bytes, const std::vector<WireRecord> &records)
 {
     const auto isText = [&bytes](const WireRecord &record) {
@@ -175,7 +175,8 @@ bool isMoreThanNumber(const QByteArray &bytes, const std::vector<WireRecord> &re
                            [](char c) { return c >= ' ' && c < 0x7f; });
     };
     return std::ranges::any_of(records, isText) ||
-           (records.size() > 1 && records.front().number == 1 && records.back().number < 16 &&
+           (records.size() > 1 && records.front().number == 1 &&
+            records.back().number <= 2 * records.size() &&
             std::ranges::is_sorted(records, {}, &WireRecord::number) && bytes.back() != 0);
 }
 

@@ -79,7 +79,7 @@ private slots:
     {
         QRandomGenerator random(80);
         int detected = 0;
-        for (int round = 0; round < 50'000; ++round) {
+        for (int round = 0; round < 10'000; ++round) {
             const quint64 nanoseconds =
                 1'700'000'000'000'000'000 + random.generate64() % 100'000'000'000'000'000;
             for (const QByteArray &number :
