@@ -181,7 +181,7 @@ void readProtobufSchema(Schema &schema, const QFileInfo &file, const QByteArray 
 {
     std::vector<std::string> names;
     pb::SimpleDescriptorDatabase compiled;
-    if (file.suffix() == QLatin1String("proto")) {
+    if (file.suffix().toLower() == QLatin1String("proto")) {
         names.push_back(file.fileName().toStdString());
     } else if (pb::FileDescriptorSet set; set.ParseFromArray(bytes.constData(), int(bytes.size()))) {
         for (const pb::FileDescriptorProto &one : set.file()) {
@@ -206,7 +206,7 @@ void readProtobufSchema(Schema &schema, const QFileInfo &file, const QByteArray 
 
 void readFlatBuffersSchema(Schema &schema, const QFileInfo &file, QByteArray bytes)
 {
-    if (file.suffix() == QLatin1String("fbs")) {
+    if (file.suffix().toLower() == QLatin1String("fbs")) {
         flatbuffers::Parser parser;
         const QByteArray folder = QFile::encodeName(file.absolutePath());
         const char *folders[] = {folder.constData(), nullptr};
