@@ -1035,7 +1035,8 @@
     <message>
         <source>One PATH is a folder of files, an export or a snapshot. Several imply --files.
 Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or if some keys could not be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein PATH ist ein Ordner mit Dateien, ein Export oder ein Snapshot. Bei mehreren gilt --files.
+Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Schlüssel nicht gelesen werden konnten.</translation>
     </message>
 </context>
 <context>

@@ -1027,7 +1027,8 @@
     <message>
         <source>One PATH is a folder of files, an export or a snapshot. Several imply --files.
 Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or if some keys could not be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>单个 PATH 可以是文件夹、导出文件或快照。指定多个时隐含 --files。
+退出状态：没有问题为 0，有问题为 1，出错或部分键无法读取为 2。</translation>
     </message>
 </context>
 <context>
