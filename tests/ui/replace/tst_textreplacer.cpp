@@ -85,7 +85,7 @@ private slots:
                                         one[u"regex"].toBool()};
                 check(before, search, after);
                 QVERIFY2(!QTest::currentTestFailed(), line.constData());
-                const ValueText shown = formattedText(before);
+                const ValueText shown = formattedText(before, {"json"}); // with DEL, it may look binary
                 const QByteArray typed =
                     replacedBytes(shown.text, TextReplacer(search).findInBytes(shown.text).items);
                 QVERIFY2(valueOfText(shown, typed).bytes == after, line.constData());

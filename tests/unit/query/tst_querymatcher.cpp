@@ -351,7 +351,7 @@ private slots:
     void findsAndShowsEscapedJsonAsText()
     {
         const QByteArray value = json("{'c':'\\u5317\\u4eac','u':'\\/a\\/b','n':'[\\'\\\\u00e9\\']'}");
-        for (const QByteArray &form : {value, stored(value, {"text", {"gzip"}})}) {
+        for (const QByteArray &form : {value, value.toBase64()}) {
             for (const char *const text : {"北京", "\"c\": \"北", "\"u\":\"/a/b", "u5317", "é"})
                 QVERIFY2(verdict(typed(text), form) == Yes, text);
             QCOMPARE(verdict(typed("京.,.u", KeyPattern::Kind::RegularExpression), form), Yes);
