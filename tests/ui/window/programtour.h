@@ -18,6 +18,7 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialog>
+#include <QDir>
 #include <QLabel>
 #include <QListWidget>
 #include <QMenu>
@@ -38,6 +39,17 @@ protected:
 
     /// Called for each view. `window` is in front and active.
     virtual void examine(QWidget &window, const QString &view) = 0;
+
+    /// Saves the view in the folder $ETCDSCOPE_PICTURES, if that is set.
+    void savePicture(QWidget &window, const QString &view) const
+    {
+        const QString name = QStringLiteral("%1-%2-%3.png")
+                                 .arg(QLatin1String(QTest::currentDataTag()))
+                                 .arg(m_views, 3, 10, QChar(u'0'))
+                                 .arg(view);
+        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
+            window.grab().save(folder.filePath(name));
+    }
 
     void tour(ThemeChoice theme)
     {

@@ -111,7 +111,11 @@ private slots:
     }
 
 private:
-    void examine(QWidget &window, const QString &view) override { m_audit.examine(window, view); }
+    void examine(QWidget &window, const QString &view) override
+    {
+        savePicture(window, view);
+        m_audit.examine(window, view);
+    }
 
     [[nodiscard]] bool hears(const char *words) const
     {

@@ -77,12 +77,7 @@ class TestLanguages : public QObject, private ProgramTour
             if (!m_faults.contains(fault) && !QTest::qWaitFor(isMended, 200))
                 m_faults.insert(fault, view);
         }
-        const QString name = QStringLiteral("%1-%2-%3.png")
-                                 .arg(QLatin1String(QTest::currentDataTag()))
-                                 .arg(m_views, 3, 10, QChar(u'0'))
-                                 .arg(view);
-        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
-            window.grab().save(folder.filePath(name));
+        savePicture(window, view);
     }
 
     QMap<QString, QString> m_faults; // with the view
