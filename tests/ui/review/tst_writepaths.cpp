@@ -230,6 +230,18 @@ private slots:
         QVERIFY(!problems("copyProblems").contains("/x1"));
     }
 
+    void thePreviewJudgesFilesAsCheckDoes()
+    {
+        QVERIFY(QDir().mkpath(path("judged")));
+        writeFile(path("judged/comment.json"), "{\"a\": 1 // c\n}\n");
+        writeFile(path("judged/comma.json"), "{\"a\": 1, // \"b\": 2\n}\n");
+        writeFile(path("judged/merged.properties"), "a=1\n<<<<<<< HEAD\n");
+        QVERIFY(previewFolder(path("judged")));
+        ETCDSCOPE_SOON(problems("copyProblems").contains("comma.json: Not valid JSON") &&
+                       problems("copyProblems").contains("merged.properties: Unresolved merge conflict"));
+        QVERIFY(!problems("copyProblems").contains("comment.json"));
+    }
+
 private:
     void inEditor()
     {
