@@ -129,8 +129,8 @@ void KeyFooter::updateStatus()
     }
     // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
     const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? 2 : facts.size();
-    const QString gap(isNarrow(*this) ? 2 : 4, u' ');
-    if (isNarrow(*this) && facts.size() > 2)
+    const QString gap(inFirstLine < facts.size() ? 2 : 4, u' ');
+    if (inFirstLine < facts.size())
         facts.swapItemsAt(1, 2); // the two longest get a line each
     m_status->setText(facts.first(inFirstLine).join(gap));
     m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));
