@@ -24,12 +24,13 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
     , m_typed(pattern.kind == KeyPattern::Kind::RegularExpression
                   ? TextPattern::expression(pattern.text, pattern.matchCase, budget)
                   : TextPattern::substring(pattern.text.toUtf8(), pattern.matchCase, budget))
+    , m_hasBackslash(pattern.text.contains(u'\\'))
 {
     constexpr size_t maxWords = 8;
     if (pattern.kind == KeyPattern::Kind::RegularExpression)
         return;
     const QByteArray typed = pattern.text.toUtf8();
-    m_maySpanTokens = typed.contains('"') || typed.contains('\\');
+    m_maySpanTokens = typed.contains('"') || m_hasBackslash;
     if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
         m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
     if (typed.contains('\\') || typed.contains('|')) // a layout makes up words after these, such as |2
@@ -116,9 +117,9 @@ QueryVerdict PlainTextSearch::inJson(QueriedValue &value)
 
 QueryVerdict PlainTextSearch::inFormattedJson(QByteArrayView json)
 {
-    const QueryVerdict found = inLayoutOf(json);
-    if (found == QueryVerdict::Yes || !m_maySpanTokens || !hasOptionalEscapes(json))
-        return found;
+    if (!m_maySpanTokens || !hasOptionalEscapes(json))
+        return inLayoutOf(json);
+    const QueryVerdict found = m_hasBackslash ? inLayoutOf(json) : QueryVerdict::No;
     const UnescapedJson unescaped(json.toByteArray());
     return eitherVerdict(found,
                          eitherVerdict(inText(asStdView(unescaped.text())), inLayoutOf(unescaped.text())));

@@ -42,6 +42,7 @@ private:
     TextPattern m_typed;
     std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
     std::vector<TextPattern> m_words;
+    bool m_hasBackslash; // so it may spell out an escape
     bool m_isOneWord = false;
     bool m_maySpanTokens = true; // otherwise a match in JSON lies in one scalar, which has no escapes
 };
