@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/problemscan.h"
 
-#include "core/kubernetes/valuemarks.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/storedappproblems.h"
 #include "core/validation/validator.h"
@@ -12,7 +11,8 @@ namespace {
 
 Problems allProblemsOf(QueriedValue &value, const StoredAppProblems *apps, CheckMode mode)
 {
-    if (isEncrypted(value.bytes()) && value.obstacle() == QueryVerdict::Encrypted)
+    // The validator misses this under a rule with another format. The mark spares other values a decoding.
+    if (value.bytes().startsWith("k8s:enc:") && value.obstacle() == QueryVerdict::Encrypted)
         return {{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}}};
     Problems problems = checkedProblems(value.bytes().toByteArray(), value.chosenEncoding(), mode);
     if (!apps)
