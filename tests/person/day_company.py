@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Other people and programs write at the same time."""
+from desk import wait_until
+
 
 def see_what_others_write(me):
     me.has("a", "1")
@@ -73,6 +75,8 @@ def resolve_conflicts_with_both_at_hand(me):
     everything = me.window.outline()
     assert "mine" in everything and "theirs" in everything, everything
     me.clicks("Result", "text")
+    # A click passes through the window manager, and a key may overtake it.
+    wait_until(lambda: me.window.find("Result", "text").focused, "the result does not get the focus")
     me.replaces_all("mine and theirs")
     me.saves()
     me.expects("key", "mine and theirs")
