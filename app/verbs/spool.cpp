@@ -92,6 +92,16 @@ std::optional<SnapshotFault> spool(const QString &path, RawFile &file, const Sna
     return fault;
 }
 
+/// Where an open file can be opened again by its descriptor. Empty on systems without such a folder.
+QString folderOfDescriptors()
+{
+#ifdef Q_OS_LINUX
+    return QStringLiteral("/proc/self/fd/");
+#else
+    return {};
+#endif
+}
+
 } // namespace
 
 FileOpening spoolingOf(const QString &path)
@@ -108,7 +118,7 @@ FileOpening spoolingOf(const QString &path)
 
 bool PipeCopy::canCopy(const QString &path)
 {
-    return spoolingOf(path) && QFileInfo::exists(QStringLiteral("/proc/self/fd"));
+    return spoolingOf(path) && QFileInfo::exists(folderOfDescriptors());
 }
 
 std::optional<SnapshotFault> PipeCopy::fill(const QString &pipe)
@@ -118,7 +128,7 @@ std::optional<SnapshotFault> PipeCopy::fill(const QString &pipe)
 
 QString PipeCopy::path() const
 {
-    return QStringLiteral("/proc/self/fd/%1").arg(file.descriptor());
+    return folderOfDescriptors() + QString::number(file.descriptor());
 }
 
 QString nameOfInput(const QString &path)
