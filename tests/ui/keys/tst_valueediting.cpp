@@ -60,7 +60,7 @@ private slots:
         f->type(u"x"_s);
         f->press(Qt::Key_G, Qt::ControlModifier);
         f->type(u"219:7\r"_s);
-        QTRY_COMPARE(status(), u"Ln 219, Col 7 Spaces: 4 UTF-8 CRLF"_s);
+        QTRY_COMPARE(status(), u"Ln 219, Col 7 UTF-8 Spaces: 4 CRLF"_s);
         f->type(u"y"_s);
         QTRY_VERIFY(f->footer().startsWith(u"2 line"));
         f->press(Qt::Key_G, Qt::ControlModifier);
