@@ -13,6 +13,7 @@ etcdscope_room(
   paststore.h
   restoring.cpp
   restoring.h
+  visit.h
   USES
   base
   store
