@@ -80,6 +80,9 @@ struct Profile
     bool autoOpen = false;       ///< open when the program starts
     bool keepWork = true;     ///< save drafts and journal on disk (0600); false in a new production profile
     bool keepSecrets = false; ///< that work may have the values of Kubernetes Secrets
+    /// Without `keepWork`, save the journal alone, and only if a keychain can encrypt it.
+    bool keepHistory = false;
+    bool keepVisits = true; ///< save the cluster ID, revision and time of recent visits
 
     /// The address comes from an imported file or a link, and the user has not saved the profile since. Such
     /// an address gets only secrets that the user typed for this profile.

@@ -307,6 +307,10 @@ QJsonObject profileToJson(const Profile &profile)
     };
     if (!profile.compression)
         json.insert(text("compression"), false);
+    if (profile.keepHistory)
+        json.insert(text("keepHistory"), true);
+    if (!profile.keepVisits)
+        json.insert(text("keepVisits"), false);
     return json;
 }
 
@@ -364,6 +368,8 @@ Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
     profile.keepWork = !profile.environment.isProduction(); // where nothing is said
     fields.read("keepWork", profile.keepWork, false);
     fields.read("keepSecrets", profile.keepSecrets, false);
+    fields.read("keepHistory", profile.keepHistory, false);
+    fields.read("keepVisits", profile.keepVisits, false);
     fields.read("fromOthers", profile.isFromOthers, true);
     return profile;
 }

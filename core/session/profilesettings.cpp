@@ -83,6 +83,8 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
     settings.readOnly = profile.readOnly;
     settings.keepWork = profile.keepWork;
     settings.keepSecrets = profile.keepSecrets;
+    settings.keepHistory = profile.keepHistory;
+    settings.keepVisits = profile.keepVisits;
     settings.profile = profile.id;
     settings.isFromOthers = profile.isFromOthers;
     return settings;
@@ -115,6 +117,8 @@ Profile profileOf(const SessionSettings &settings)
     profile.readOnly = settings.readOnly;
     profile.keepWork = settings.keepWork;
     profile.keepSecrets = settings.keepSecrets;
+    profile.keepHistory = settings.keepHistory;
+    profile.keepVisits = settings.keepVisits;
     profile.isFromOthers = settings.isFromOthers;
     return profile;
 }

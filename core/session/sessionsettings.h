@@ -41,6 +41,8 @@ struct SessionSettings
     bool quorumReads = false;  ///< see Session::setQuorumReads()
     bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk
     bool keepSecrets = false;  ///< as Profile::keepSecrets
+    bool keepHistory = false;  ///< as Profile::keepHistory
+    bool keepVisits = true;    ///< as Profile::keepVisits
     QUuid profile = {};        ///< null = opened by its address, without a profile
     bool isFromOthers = false; ///< as Profile::isFromOthers
     bool loadsKeys = true;     ///< false = opening only asks for the status of the cluster
