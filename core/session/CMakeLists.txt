@@ -9,6 +9,7 @@ etcdscope_room(
   clustersources.h
   link.cpp
   link.h
+  logmark.h
   memberversions.cpp
   memberversions.h
   profilesettings.cpp

@@ -32,31 +32,28 @@ V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, Services services, const
     });
     const LiveFeed &feed = keys().feed();
     connect(&feed, &LiveFeed::stateChanged, this, [this] { m_wasInterrupted = true; });
-    connect(&feed, &LiveFeed::historyReplaced, this, [this] { m_mark.reset(); });
+    connect(&feed, &LiveFeed::historyReplaced, this, [this] { m_marked.reset(); });
     connect(&feed, &LiveFeed::gapBridged, &pulse(), &StorePulse::beat);
 }
 
 V3Link::~V3Link() = default;
 
-/// To the feed, a backup that was restored with --bump-revision looks like a compaction. But each revision
-/// takes a raft entry, so within one history the revision cannot grow by more than the raft index does.
+/// To the feed, a backup that was restored with --bump-revision looks like a compaction.
 void V3Link::compareWithLog(const MemberStatus &status)
 {
     LiveFeed &feed = keys().feed();
-    if (status.appliedIndex <= 0 || status.leaderId == 0 || feed.state() == LiveFeed::State::Idle ||
+    if (!LogMark::canUse(status) || feed.state() == LiveFeed::State::Idle ||
         feed.state() == LiveFeed::State::Failed)
         return;
-    const qint64 revisions = m_mark ? status.position.value - m_mark->status.position.value : 0;
-    // A member that lags proves nothing, because it has no newer revision.
-    if (m_wasInterrupted && revisions > 0 && revisions > status.raftIndex - m_mark->leastIndex) {
-        m_mark.reset();
+    if (m_wasInterrupted && m_marked && m_mark.isContradictedBy(status)) {
+        m_marked.reset();
         feed.replaceHistory();
     }
-    // A member reads its revision before its applied index, and may apply entries in between.
-    constexpr qint64 margin = 10'000;
-    const bool isSameMember = m_mark && m_mark->status.memberId == status.memberId;
-    m_mark = LogMark{status, isSameMember ? std::min(m_mark->status.appliedIndex, status.appliedIndex)
-                                          : status.appliedIndex - margin};
+    const bool isSameMember = m_marked && m_marked->memberId == status.memberId;
+    m_mark = {.revision = status.position.value,
+              .leastIndex = isSameMember ? std::min(m_marked->appliedIndex, status.appliedIndex)
+                                         : status.appliedIndex - LogMark::margin};
+    m_marked = status;
     m_wasInterrupted = feed.state() != LiveFeed::State::Live;
 }
 

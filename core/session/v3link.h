@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/session/link.h"
+#include "core/session/logmark.h"
 
 namespace etcdscope {
 
@@ -32,18 +33,12 @@ protected:
     bool addEndpoint(const QUrl &endpoint) override;
 
 private:
-    /// A revision that the cluster has had.
-    struct LogMark
-    {
-        MemberStatus status;
-        qint64 leastIndex = 0; ///< the raft entries up to here had been applied at that revision
-    };
-
     void compareWithLog(const MemberStatus &status);
     void tryExpiredToken();
 
     const std::shared_ptr<ClusterChannel> m_channel;
-    std::optional<LogMark> m_mark;
+    std::optional<MemberStatus> m_marked; // the status of m_mark
+    LogMark m_mark;
     bool m_wasInterrupted = false; // since m_mark was taken
 };
 
