@@ -2,6 +2,7 @@
 #include "ui/workspace/clocktext.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <optional>
 
@@ -14,12 +15,29 @@ struct ClockWords
     Q_DECLARE_TR_FUNCTIONS(ClockWords)
 };
 
+/// "Tue 18:04" within a week before `today`, and otherwise with its date.
+QString weekdayText(qint64 time, QDate today)
+{
+    const QDate day = QDateTime::fromMSecsSinceEpoch(time).date();
+    if (!today.isValid() || day > today || day.daysTo(today) > 6)
+        return momentText(time, TimeDetail::Minutes, {});
+    return QLocale().dayName(day.dayOfWeek(), QLocale::ShortFormat) + u' ' +
+           clockText(time, TimeDetail::Minutes);
+}
+
 /// `form` has a place for each end. The day is named once if both are on the same day.
 QString spanOfTimesText(const QString &form, const RevisionClock::Times &times, QDate today)
 {
     if (times.earliest / 1'000 == times.latest / 1'000)
         return momentText(times.latest, today);
     const QDate firstDay = QDateTime::fromMSecsSinceEpoch(times.earliest).date();
+    constexpr qint64 wideSpan = 3'600'000; // milliseconds; as between two visits, where seconds say nothing
+    if (times.latest - times.earliest >= wideSpan) {
+        if (firstDay != QDateTime::fromMSecsSinceEpoch(times.latest).date())
+            return form.arg(weekdayText(times.earliest, today), weekdayText(times.latest, today));
+        return form.arg(momentText(times.earliest, TimeDetail::Minutes, today),
+                        clockText(times.latest, TimeDetail::Minutes));
+    }
     return form.arg(momentText(times.earliest, today), momentText(times.latest, firstDay));
 }
 
