@@ -5,13 +5,17 @@
 #include "ui/widgets/palette.h"
 #include "ui/workspace/clocktext.h"
 
+#include <QHelpEvent>
+#include <QKeyEvent>
 #include <QPaintEvent>
 #include <QPainter>
 #include <QPalette>
 #include <QSignalBlocker>
+#include <QToolTip>
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace etcdscope {
 
@@ -35,12 +39,85 @@ void RevisionSlider::present(HistorySpan span, qint64 revision, std::vector<qint
     setRange(0, int((span.newest - span.oldest) / m_stride));
     setPageStep(std::max(maximum() / 20, 1));
     setValue(int((revision - span.oldest) / m_stride));
-    setAccessibleDescription(withRevisionTime(formatNumber(revision), m_clock, revision));
+    describe();
+}
+
+void RevisionSlider::setVisits(std::vector<Visit> visits)
+{
+    m_visits = std::move(visits);
+    describe();
+}
+
+void RevisionSlider::describe()
+{
+    QStringList parts{withRevisionTime(formatNumber(revision()), m_clock, revision()), visitText(revision())};
+    if (std::ranges::any_of(m_visits, [this](const Visit &visit) { return isShown(visit); }))
+        parts += tr("Ctrl+Left, Ctrl+Right: previous or next visit");
+    parts.removeAll(QString());
+    setAccessibleDescription(parts.join(u'\n'));
     update();
+}
+
+bool RevisionSlider::isShown(const Visit &visit) const
+{
+    return visit.applies() && visit.revision >= m_span.oldest && visit.revision <= m_span.newest;
+}
+
+const Visit *RevisionSlider::visitNear(int x) const
+{
+    const Visit *nearest = nullptr;
+    int reach = 6; // pixels
+    for (const Visit &visit : m_visits) {
+        if (isShown(visit) && std::abs(xOf(visit.revision) - x) < reach) {
+            nearest = &visit;
+            reach = std::abs(xOf(visit.revision) - x);
+        }
+    }
+    return nearest;
+}
+
+QString RevisionSlider::visitText(qint64 revision) const
+{
+    const auto visit = std::ranges::find_if(
+        m_visits, [&](const Visit &one) { return isShown(one) && one.revision == revision; });
+    return visit == m_visits.end()
+               ? QString()
+               : tr("Visit: %1, revision %2")
+                     .arg(momentText(visit->time, TimeDetail::Minutes), formatNumber(revision));
+}
+
+bool RevisionSlider::event(QEvent *event)
+{
+    const auto *help = event->type() == QEvent::ToolTip ? static_cast<QHelpEvent *>(event) : nullptr;
+    const Visit *const visit = help ? visitNear(help->x()) : nullptr;
+    if (!visit)
+        return TimeSlider::event(event);
+    QToolTip::showText(
+        help->globalPos(),
+        visitText(visit->revision) + u'\n' + tr("Ctrl+Left, Ctrl+Right: previous or next visit"), this);
+    return true;
+}
+
+void RevisionSlider::keyPressEvent(QKeyEvent *event)
+{
+    const int direction = event->key() == Qt::Key_Left ? -1 : event->key() == Qt::Key_Right ? 1 : 0;
+    if (direction == 0 || !event->modifiers().testFlag(Qt::ControlModifier))
+        return TimeSlider::keyPressEvent(event);
+    std::optional<qint64> steps;
+    for (const Visit &visit : m_visits) {
+        const qint64 distance = direction * ((visit.revision - m_span.oldest) / m_stride - value());
+        if (isShown(visit) && distance > 0)
+            steps = std::min(distance, steps.value_or(distance));
+    }
+    setValue(value() + direction * int(steps.value_or(0)));
+    describe();
 }
 
 int RevisionSlider::valueAt(int x) const
 {
+    // The ends of the line stay within reach, whatever marks are near them.
+    if (const Visit *visit = x > left() && x < left() + length() ? visitNear(x) : nullptr)
+        return int((visit->revision - m_span.oldest) / m_stride);
     return qRound(std::clamp(double(x - left()) / length(), 0.0, 1.0) * maximum());
 }
 
@@ -59,7 +136,9 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     if (m_span.newest == 0)
         return;
     painter.setPen(toneText(palette(), Tone::Muted));
-    const QString time = isSliderDown() ? revisionTimeText(m_clock, revision()) : QString();
+    QString time = visitText(revision());
+    if (time.isEmpty() && isSliderDown())
+        time = revisionTimeText(m_clock, revision());
     if (m_seesChanges)
         painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
                          time.isEmpty() ? tr("Bars: changes since connecting") : time);
@@ -74,6 +153,13 @@ void RevisionSlider::paintEvent(QPaintEvent *)
         painter.fillRect(x, lineY() - 3, barStep - 2, -std::max(highestBar * count / most, 2),
                          x > handle ? accent() : blended(palette().color(QPalette::Base), accent(), 0.4));
     paintLine(painter, left(), handle, left() + length());
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette().text());
+    for (const Visit &visit : m_visits) {
+        const QPoint tip(xOf(visit.revision), lineY() + 3);
+        if (isShown(visit))
+            painter.drawPolygon(QPolygon({tip, tip + QPoint(5, 7), tip + QPoint(-5, 7)}));
+    }
 
     const int room = fontMetrics().horizontalAdvance(formatNumber(m_span.newest)) + 48;
     qint64 tick = 1;

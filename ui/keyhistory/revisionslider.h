@@ -2,12 +2,15 @@
 #pragma once
 
 #include "core/history/historyspan.h"
+#include "core/history/visit.h"
 #include "ui/keyhistory/timeslider.h"
 
 #include <QWidget>
 
 #include <vector>
 
+class QEvent;
+class QKeyEvent;
 class QPaintEvent;
 
 namespace etcdscope {
@@ -29,19 +32,31 @@ public:
     void setSeesChanges(bool sees) { m_seesChanges = sees; }
     /// While the handle is dragged, the caption has its time. `clock` is borrowed.
     void setClock(const RevisionClock *clock) { m_clock = clock; }
+    /// Marks the visits that apply. The handle snaps to a mark, and Ctrl+Left and Ctrl+Right go to the next
+    /// one.
+    void setVisits(std::vector<Visit> visits);
     /// Where the handle is.
     [[nodiscard]] qint64 revision() const { return m_span.oldest + sliderPosition() * m_stride; }
 
 private:
+    bool event(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     [[nodiscard]] int valueAt(int x) const override;
     [[nodiscard]] int xOf(qint64 revision) const;
+    [[nodiscard]] bool isShown(const Visit &visit) const;
+    /// The visit whose mark is at `x`, or null.
+    [[nodiscard]] const Visit *visitNear(int x) const;
+    /// Empty unless a visit has ended at `revision`.
+    [[nodiscard]] QString visitText(qint64 revision) const;
+    void describe();
     [[nodiscard]] int left() const { return m_span.oldest > 1 ? width() / 10 : 24; }
     [[nodiscard]] int length() const { return std::max(width() - 24 - left(), 1); }
 
     HistorySpan m_span;
     qint64 m_stride = 1; // revisions for each value
     std::vector<qint64> m_changes;
+    std::vector<Visit> m_visits; // newest first
     const RevisionClock *m_clock = nullptr;
     bool m_seesChanges = true;
 };
