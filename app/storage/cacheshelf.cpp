@@ -9,6 +9,7 @@
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinestore.h"
+#include "core/timeline/visitlog.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
@@ -28,6 +29,7 @@ namespace {
 
 constexpr QLatin1String cacheEnding("names");
 constexpr QLatin1String timelineEnding("timeline");
+constexpr QLatin1String visitsEnding("visits");
 
 QUuid profileOf(const QFileInfo &file)
 {
@@ -73,11 +75,27 @@ QString timelineProblemText(TimelineStore::Problem problem)
     return {};
 }
 
+QString visitsProblemText(VisitLog::Problem problem)
+{
+    switch (problem) {
+    case VisitLog::Problem::Damaged:
+        return CacheShelf::tr("The saved visits could not be read, so their file was renamed.");
+    case VisitLog::Problem::Newer:
+        return CacheShelf::tr(
+            "The saved visits are from a newer version of Etcdscope, so their file was renamed.");
+    case VisitLog::Problem::NotWritten:
+        return CacheShelf::tr("This visit cannot be saved to disk.");
+    }
+    return {};
+}
+
 /// A program that is killed while it writes may leave a file with a longer ending.
 bool isLeftOver(const QFileInfo &file)
 {
     const QString ending = file.completeSuffix();
     if (ending.endsWith(u".lock")) // its owner removes it, or else the next one
+        return false;
+    if (ending == visitsEnding)
         return false;
     const bool isWhole = ending == cacheEnding || ending == timelineEnding ||
                          file.suffix().startsWith(u"damaged") || file.suffix().startsWith(u"newer");
@@ -90,6 +108,7 @@ CacheShelf::CacheShelf(const QString &stateFolder, const ProfileStore &profiles,
     : QObject(parent)
     , m_folder(QDir(stateFolder).filePath(QStringLiteral("names")))
     , m_timelines(QDir(stateFolder).filePath(QStringLiteral("timelines")))
+    , m_visits(QDir(stateFolder).filePath(QStringLiteral("visits")))
     , m_preferences(QDir(stateFolder).filePath(QStringLiteral("preferences")))
     , m_profiles(profiles)
 {
@@ -146,6 +165,8 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
         m_stores.insert(settings.profile, store);
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
         view.showIgnoredCache(flawText(flaw), detail);
+        if (flaw == IndexCache::Flaw::OtherHistory && view.observers().visits())
+            view.observers().visits()->noteOtherHistory();
     });
     connect(store, &TimelineStore::problemFound, &view,
             [&view](TimelineStore::Problem problem, const QString &detail) {
@@ -155,16 +176,49 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
             });
 }
 
+void CacheShelf::keepVisits(SessionView &view)
+{
+    const SessionSettings &settings = view.session().settings();
+    view.observers().keepVisitsIn(QDir(m_visits).filePath(shelfName(settings) + u'.' + visitsEnding));
+    connect(&view.session(), &Session::opened, &view, [this, &view, id = settings.profile] {
+        VisitLog *const log = view.observers().visits();
+        if (!log)
+            return;
+        m_logs.insert(id, log);
+        if (const auto profile = m_profiles.profile(id); !profile || !profile->keepVisits)
+            log->withdrawConsent(); // while the tab was connecting
+        connect(log, &VisitLog::problemFound, &view,
+                [&view](VisitLog::Problem problem, const QString &detail) {
+                    view.messages().show("visits file", {.severity = Severity::Warning,
+                                                         .text = visitsProblemText(problem),
+                                                         .details = detail});
+                });
+    });
+}
+
 void CacheShelf::tidy(const QStringList &unwanted)
 {
     m_removed += std::exchange(m_known, {});
     m_consenting.clear();
+    QSet<QUuid> visited;
     for (const Profile &profile : m_profiles.profiles()) {
         m_known.insert(profile.id);
         m_removed.remove(profile.id);
         if (profile.keepWork)
             m_consenting.insert(profile.id);
+        if (profile.keepVisits)
+            visited.insert(profile.id);
     }
+    for (auto one = m_logs.cbegin(); one != m_logs.cend(); ++one) {
+        if (*one && !visited.contains(one.key()))
+            (*one)->withdrawConsent();
+    }
+    QThreadPool::globalInstance()->start([folder = m_visits, visited] {
+        for (const QFileInfo &file : QDir(folder).entryInfoList(QDir::Files)) {
+            if (isLeftOver(file) || !visited.contains(profileOf(file)))
+                QFile::remove(file.filePath());
+        }
+    });
     for (auto one = m_caches.cbegin(); one != m_caches.cend(); ++one) {
         if (*one && !m_consenting.contains(one.key()))
             (*one)->withdrawConsent();

@@ -15,12 +15,13 @@ class ProfileStore;
 class Session;
 class SessionView;
 class TimelineStore;
+class VisitLog;
 struct SessionSettings;
 
 /// The folders with the key names and the timelines of all connections, a file for each; see IndexCache and
 /// TimelineStore. A file is deleted as soon as its connection keeps nothing on disk or is removed, and after
 /// 30 days without a change. The shelf also deletes the recent keys of such a connection, and the preferences
-/// of a removed one.
+/// of a removed one. The visits of a connection stay until it is removed or turns them off.
 class CacheShelf final : public QObject
 {
     Q_OBJECT
@@ -38,6 +39,9 @@ public:
     /// Gives the view the store of its timeline, before its session has opened. Lets the view say why
     /// `cache`, from provide(), was not used, and what is wrong with the file of the timeline.
     void equip(SessionView &view, const IndexCache &cache);
+    /// Lets a saved connection record its visit, and the view report a bad file. Call it before the session
+    /// has opened.
+    void keepVisits(SessionView &view);
 
 private:
     /// Also deletes the files whose names begin with one of `unwanted`.
@@ -45,6 +49,7 @@ private:
 
     const QString m_folder;
     const QString m_timelines;   // a folder
+    const QString m_visits;      // a folder
     const QString m_preferences; // a folder
     const ProfileStore &m_profiles;
     QSet<QUuid> m_removed;
@@ -52,6 +57,7 @@ private:
     QSet<QUuid> m_consenting;
     QMultiHash<QUuid, QPointer<IndexCache>> m_caches; // by profile
     QMultiHash<QUuid, QPointer<TimelineStore>> m_stores;
+    QMultiHash<QUuid, QPointer<VisitLog>> m_logs;
 };
 
 } // namespace etcdscope

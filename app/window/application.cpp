@@ -594,6 +594,8 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
                                  : m_window->addSession(std::move(session), page);
     if (cache)
         m_caches->equip(*view, *cache);
+    if (isKept)
+        m_caches->keepVisits(*view);
     if (m_restore)
         m_restore->sessionShown(*view);
     if (isKept)

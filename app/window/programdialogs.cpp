@@ -61,7 +61,7 @@ QFileInfoList keptFiles(const QString &stateFolder, const char *shelf, const cha
 /// Leaves the work of the sessions that are open, in any process.
 void deleteKept(const QString &stateFolder)
 {
-    for (const QFileInfo &file : keptFiles(stateFolder, "names", "*"))
+    for (const QFileInfo &file : keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "visits", "*"))
         removeFile(file.filePath());
     for (const QFileInfo &file : keptFiles(stateFolder, "work", "*.work.copy")) {
         if (WorkKeeper::remove(file.dir().filePath(file.completeBaseName())))
@@ -80,7 +80,8 @@ qint64 keptBytes(const QString &stateFolder)
     qint64 bytes = 0;
     for (const QFileInfo &file :
          keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "work", "*.work") +
-             keptFiles(stateFolder, "work", "*.wal") + keptFiles(stateFolder, "work", "*.copy"))
+             keptFiles(stateFolder, "work", "*.wal") + keptFiles(stateFolder, "work", "*.copy") +
+             keptFiles(stateFolder, "visits", "*"))
         bytes += file.size();
     return bytes;
 }

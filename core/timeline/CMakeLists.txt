@@ -28,6 +28,8 @@ etcdscope_room(
   samehistory.h
   savedtimeline.cpp
   savedtimeline.h
+  savedvisits.cpp
+  savedvisits.h
   sessionobservers.cpp
   sessionobservers.h
   surgedetector.cpp
@@ -43,6 +45,8 @@ etcdscope_room(
   timelinerecorder.h
   timelinestore.cpp
   timelinestore.h
+  visitlog.cpp
+  visitlog.h
   writeobserver.cpp
   writeobserver.h
   USES

@@ -7,6 +7,7 @@
 #include "core/session/session.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/timeline/timelinestore.h"
+#include "core/timeline/visitlog.h"
 #include "core/usage/sessionusage.h"
 
 namespace etcdscope {
@@ -28,8 +29,12 @@ SessionUsage *SessionObservers::usage()
 
 TimelineRecorder *SessionObservers::recorder()
 {
-    if (!m_recorder && m_session.monitor())
+    if (!m_recorder && m_session.monitor()) {
         m_recorder = std::make_unique<TimelineRecorder>(m_session, usage(), m_timelineStore.get());
+        if (VisitLog *const log = visits())
+            QObject::connect(m_recorder.get(), &TimelineRecorder::otherHistoryFound, log,
+                             &VisitLog::noteOtherHistory);
+    }
     return m_recorder.get();
 }
 
@@ -37,6 +42,15 @@ void SessionObservers::keepTimelineIn(std::unique_ptr<TimelineStore> store)
 {
     Q_ASSERT(!m_recorder && !m_timelineStore);
     m_timelineStore = std::move(store);
+}
+
+VisitLog *SessionObservers::visits()
+{
+    const SessionSettings &settings = m_session.settings();
+    Link *const link = m_session.linkOf(Api::V3);
+    if (!m_visits && link && !settings.profile.isNull() && !m_session.snapshot())
+        m_visits = std::make_unique<VisitLog>(*link, settings.keepVisits ? m_visitsPath : QString());
+    return m_visits.get();
 }
 
 ApiServerPrefixes &SessionObservers::apiServerPrefixes(KeySpace &keys)

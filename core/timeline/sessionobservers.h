@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QtGlobal>
+#include <QString>
 
 #include <map>
 #include <memory>
@@ -15,6 +15,7 @@ class Session;
 class SessionUsage;
 class TimelineRecorder;
 class TimelineStore;
+class VisitLog;
 
 /// Owns the services that the pages of a session share. Each is created at its first use, which requires an
 /// open session. The owner of the session owns this object, and destroys it before the session.
@@ -34,6 +35,10 @@ public:
     [[nodiscard]] bool isRecording() const { return m_recorder != nullptr; }
     /// Saves the timeline in `store`. Call it at most once, before recorder().
     void keepTimelineIn(std::unique_ptr<TimelineStore> store);
+    /// Null unless the session is that of a saved connection, and has a v3 link.
+    [[nodiscard]] VisitLog *visits();
+    /// Names the file of the visits. Call it before visits(). Without a file, visits are turned off.
+    void keepVisitsIn(const QString &path) { m_visitsPath = path; }
     /// `keys` belongs to a link of the session.
     [[nodiscard]] ApiServerPrefixes &apiServerPrefixes(KeySpace &keys);
     /// Null unless the session is that of a data directory.
@@ -46,6 +51,8 @@ private:
     std::unique_ptr<TimelineRecorder> m_recorder; // borrows m_usage and m_timelineStore
     std::map<const KeySpace *, std::unique_ptr<ApiServerPrefixes>> m_prefixes;
     std::unique_ptr<OutcomeMatching> m_matching;
+    QString m_visitsPath;
+    std::unique_ptr<VisitLog> m_visits;
 };
 
 } // namespace etcdscope

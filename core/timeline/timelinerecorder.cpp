@@ -75,6 +75,7 @@ public:
         connect(&*keeper, &TimelineKeeper::loaded, &q, [this] { look(); });
         connect(&*keeper, &TimelineKeeper::otherHistoryFound, &q, [this](const HistoryWitness &witness) {
             observer.noteOtherHistory(witness.revision, witness.seenAt, presentMoment());
+            emit q.otherHistoryFound();
             confirmSoon();
         });
     }

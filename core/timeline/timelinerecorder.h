@@ -38,6 +38,8 @@ public:
 
 signals:
     void keptChanged();
+    /// The saved timeline is of another cluster, or from before a restore.
+    void otherHistoryFound();
 
 private:
     class Private;

@@ -46,7 +46,7 @@ etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnap
                             salvage snapshotrecords treesurvey)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
-etcdscope_sanitized_sources(timeline savedtimeline)
+etcdscope_sanitized_sources(timeline savedtimeline savedvisits)
 etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows

@@ -2,6 +2,7 @@
 #include "core/edit/savedwork.h"
 #include "core/keys/indexfile.h"
 #include "core/timeline/savedtimeline.h"
+#include "core/timeline/savedvisits.h"
 #include "core/transfer/copyjob.h"
 #include "core/watch/watchevent.h"
 #include "places.h"
@@ -177,6 +178,21 @@ private slots:
         parseMutations(file.sliced(head.size() + sha256Size), [&](const QByteArray &body) {
             const Result<SavedTimeline> read = SavedTimeline::fromBytes(head + withSha256(body));
             if (read && !SavedTimeline::fromBytes(read->toBytes()))
+                QTest::qFail("what was read cannot be saved again", __FILE__, __LINE__);
+            return bool(read);
+        });
+    }
+
+    void savedVisits()
+    {
+        SavedVisit visit;
+        visit.id = {};
+        visit.scope = "12345678";
+        const QByteArray file = SavedVisits{{visit, visit}}.toBytes();
+        const QByteArray head = firstLine(file);
+        parseMutations(file.sliced(head.size() + sha256Size), [&](const QByteArray &body) {
+            const Result<SavedVisits> read = SavedVisits::fromBytes(head + withSha256(body));
+            if (read && !SavedVisits::fromBytes(read->toBytes()))
                 QTest::qFail("what was read cannot be saved again", __FILE__, __LINE__);
             return bool(read);
         });

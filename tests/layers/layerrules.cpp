@@ -284,7 +284,7 @@ const QList<Forbidden> &forbiddenEverywhere()
          QStringLiteral("no sleeping outside of tests")},
         {QRegularExpression(QStringLiteral(
              R"(\bfindChild(?:ren)?\s*<\s*(?:const\s+)?(?:WriteGuard|AppChecker|Apps|AppRules|)"
-             R"(ApiServerPrefixes|OutcomeMatching|TimelineStore|OpenTabs|DecryptionAction|)"
+             R"(ApiServerPrefixes|OutcomeMatching|TimelineStore|VisitLog|OpenTabs|DecryptionAction|)"
              R"(EditorActions)\b)")),
          serviceRule()},
     };

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The file is a line with its format, the SHA-256 of the rest, and the visits as QDataStream writes them.
+#include "core/timeline/savedvisits.h"
+
+#include <QCryptographicHash>
+#include <QDataStream>
+#include <QIODevice>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr QByteArrayView visitsFormat = "etcdscope visits ";
+constexpr int visitsVersion = 1;
+
+/// The numbers of a visit that are never negative, in the order of the file.
+template<class T> auto numbersOfVisit(T &visit)
+{
+    return std::array{
+        &visit.revision,          &visit.time,          &visit.first.revision, &visit.first.seenBy,
+        &visit.first.notBeyondAt, &visit.last.revision, &visit.last.seenBy,    &visit.last.notBeyondAt,
+        &visit.log.revision};
+}
+
+} // namespace
+
+void SavedVisits::merge(const SavedVisit &own, const QSet<QUuid> &restored)
+{
+    const auto known = std::ranges::find(visits, own.id, &SavedVisit::id);
+    if (known == visits.end() && own.revision > 0)
+        visits.insert(visits.begin(), own);
+    else if (known != visits.end() && known->history != Visit::History::Restored &&
+             known->revision <= own.revision)
+        *known = own;
+    for (SavedVisit &visit : visits) {
+        if (restored.contains(visit.id))
+            visit.history = Visit::History::Restored;
+    }
+    // Cut first, so that a clock that was set back cannot push out the new visit.
+    visits.resize(std::min(visits.size(), maxVisits));
+    std::ranges::stable_sort(visits, std::greater(), &SavedVisit::time);
+}
+
+QByteArray SavedVisits::toBytes() const
+{
+    QByteArray body;
+    QDataStream stream(&body, QIODevice::WriteOnly);
+    stream.setVersion(QDataStream::Qt_6_4);
+    for (const SavedVisit &visit : visits) {
+        stream << visit.id << visit.clusterId << visit.log.term << visit.log.leastIndex
+               << visit.keyCount.value_or(-1) << visit.scope << (visit.history == Visit::History::Restored);
+        for (const qint64 *number : numbersOfVisit(visit))
+            stream << *number;
+    }
+    return visitsFormat.toByteArray() + QByteArray::number(visitsVersion) + '\n' +
+           QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+}
+
+Result<SavedVisits> SavedVisits::fromBytes(const QByteArray &bytes)
+{
+    constexpr qsizetype checksumSize = 32;
+    constexpr qint64 largest = qint64(1) << 61; // so that no later sum overflows
+    const QByteArray line = bytes.left(64).split('\n').front();
+    const int version = line.startsWith(visitsFormat) ? line.sliced(visitsFormat.size()).toInt() : 0;
+    if (version > visitsVersion)
+        return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
+    if (version < 1)
+        return Error::local(QStringLiteral("not a file of visits"));
+    const QByteArray body = bytes.mid(line.size() + 1 + checksumSize);
+    if (bytes.mid(line.size() + 1, checksumSize) !=
+        QCryptographicHash::hash(body, QCryptographicHash::Sha256))
+        return Error::local(QStringLiteral("checksum mismatch"));
+
+    QDataStream stream(body);
+    stream.setVersion(QDataStream::Qt_6_4);
+    SavedVisits saved;
+    while (!stream.atEnd()) {
+        SavedVisit &visit = saved.visits.emplace_back();
+        qint64 keyCount = 0;
+        bool isRestored = false;
+        stream >> visit.id >> visit.clusterId >> visit.log.term >> visit.log.leastIndex >> keyCount >>
+            visit.scope >> isRestored;
+        bool isValid = visit.log.leastIndex >= -LogMark::margin && visit.log.leastIndex < largest;
+        for (qint64 *number : numbersOfVisit(visit)) {
+            stream >> *number;
+            isValid = isValid && *number >= 0 && *number < largest;
+        }
+        if (!isValid || stream.status() != QDataStream::Ok || saved.visits.size() > maxVisits)
+            return Error::local(QStringLiteral("the contents are not valid"));
+        visit.keyCount = keyCount >= 0 ? std::optional(keyCount) : std::nullopt;
+        visit.history = isRestored ? Visit::History::Restored : Visit::History::Unchecked;
+    }
+    return saved;
+}
+
+} // namespace etcdscope
