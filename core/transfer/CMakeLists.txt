@@ -27,6 +27,14 @@ etcdscope_room(
   foldermemory.h
   folderwriter.cpp
   folderwriter.h
+  ignore/ignorerules.cpp
+  ignore/ignorerules.h
+  ignore/ruledcomparison.cpp
+  ignore/ruledcomparison.h
+  ignore/ruledvalue.cpp
+  ignore/ruledvalue.h
+  ignore/wordpairs.cpp
+  ignore/wordpairs.h
   import/bundlereader.cpp
   import/csvlayout.cpp
   import/csvlayout.h

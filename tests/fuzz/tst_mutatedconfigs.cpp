@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/ignore/ruledvalue.h"
 #include "core/validation/validator.h"
 #include "core/values/configfields.h"
 #include "tests/fuzz/mutations.h"
@@ -40,6 +41,26 @@ private slots:
         row("ini", "; c\n[db]\nhost = \"é\" ; c\nport: 1\nflag\nl =\n  a \\\nb\n");
         row("properties", "# c\na.b = \\u00e9\\\n  x\n#---\nc\\ d:1\n");
         row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\nD='a\\'b'\nE=`a\nb`\nF\nG: 1\n");
+    }
+
+    void ignoredPartsSpliceIntoTheirOwnValue_data() { placesStayInsideTheText_data(); }
+
+    void ignoredPartsSpliceIntoTheirOwnValue()
+    {
+        QFETCH(const QByteArray, format);
+        QFETCH(const QByteArray, seed);
+        const IgnoreRules rules =
+            IgnoreRules::read({}, QStringLiteral("host, l, a.b, b, db, r"), QStringLiteral("x=é"), true);
+        const Encoding encoding{.format = format,
+                                .secrets = std::make_shared<const SecretRules>(
+                                    SecretPatterns{.fields = {QStringLiteral("c"), QStringLiteral("t")}})};
+        parseMutations(seed, [&](const QByteArray &text) {
+            const RuledValue value(text, encoding, encoding, rules);
+            (void)rules.words.neutral(value.outline({}));
+            if (std::ranges::all_of(value.parts(), [&](const auto &part) { return value.find(part.id); }))
+                [&] { QCOMPARE(value.spliced(value, rules.words, 1), text); }();
+            return value.isUnderstood();
+        });
     }
 
     void placesStayInsideTheText()

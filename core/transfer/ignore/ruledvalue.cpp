@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/ignore/ruledvalue.h"
+
+#include "core/query/fieldfinder.h"
+#include "core/query/valuefields.h"
+#include "core/values/configfields.h"
+#include "core/values/maskedlines.h"
+#include "core/values/notation.h"
+#include "core/values/secret.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <span>
+
+namespace etcdscope {
+
+namespace {
+
+template<class Visit> void forEachField(const DecodedValue &value, const IgnoreRules &rules, Visit visit)
+{
+    FieldTree tree;
+    tree.read(value.datum, value.encoding.format == "xml");
+    for (const FieldPath &path : rules.fields) {
+        FieldFinder finder(path);
+        for (const quint32 at : finder.find(tree, false))
+            visit(tree[at]);
+    }
+}
+
+/// The tree of the text in which the editor shows a binary format.
+Datum treeOfText(const ValueText &shown)
+{
+    Coding coding(shown.text);
+    Datum tree = shown.syntax == TextSyntax::Notation ? parseNotation(coding)
+                                                      : decoderOfSyntax(shown.syntax).decode(coding);
+    return coding.ok() ? std::move(tree) : Datum();
+}
+
+} // namespace
+
+/// Collects the parts of one text. They may overlap.
+class RuledValue::Finder
+{
+public:
+    const ValueText &shown;
+    const IgnoreRules &rules;
+    std::vector<SecretSpan> secrets = {};
+    std::set<const Datum *> fields = {};
+    std::vector<Part> parts = {};
+
+    /// With `isIgnored`, all of `node` is.
+    void walk(const Datum &node, Part place, bool isIgnored)
+    {
+        isIgnored = isIgnored || fields.contains(&node);
+        place.span = {node.begin, node.end};
+        while (place.span.end > node.begin &&
+               QByteArrayView(" \r\n").contains(shown.text[place.span.end - 1]))
+            --place.span.end; // a block of YAML reaches to the next token
+        if (isIgnored && (node.isScalar() || (!place.isSecret && isInOnePiece(node)))) {
+            place.datum = node;
+            return parts.push_back(std::move(place));
+        }
+        if (node.isScalar())
+            return addSecrets(node, std::move(place));
+        const bool isMap = node.kind == Datum::Kind::Map;
+        const Datum *const kind = rules.secrets ? node.find("kind") : nullptr;
+        for (size_t i = isMap ? 1 : 0; i < node.items.size(); i += isMap ? 2 : 1) {
+            const QByteArray name = isMap ? node.items[i - 1].bytes() : QByteArray();
+            const bool isData =
+                (kind && kind->text == "Secret" && (name == "data" || name == "stringData")) ||
+                (rules.secrets && name.endsWith("/last-applied-configuration") &&
+                 looksLikeSecret(node.items[i].bytes()));
+            walk(node.items[i],
+                 {.field = place.field + (isMap && !place.field.isEmpty() ? "." : "") + name,
+                  .id = place.id + '\n' + (isMap ? name : labelOf(node, i)),
+                  .isSecret = place.isSecret || isData,
+                  .nameBegin = isMap ? qsizetype(node.items[i - 1].begin) : -1},
+                 isIgnored || isData);
+        }
+    }
+
+    /// A secret inside a text is known by the word before it.
+    void addPiece(SecretSpan span, const Part &place)
+    {
+        const QByteArray &text = shown.text;
+        qsizetype begin = span.begin;
+        for (const bool isWord : {false, true}) {
+            while (begin > place.span.begin && isWordByte(text[begin - 1]) == isWord)
+                --begin;
+        }
+        parts.push_back({span, place.field, place.id + '\n' + text.sliced(begin, span.begin - begin), true});
+    }
+
+private:
+    /// A section of INI or TOML has the place of its heading, and the repeated elements of XML may lie apart.
+    [[nodiscard]] bool isInOnePiece(const Datum &node) const
+    {
+        if (shown.syntax == TextSyntax::Toml)
+            return shown.text.mid(node.begin, 2) != "[[" && node.kind == Datum::Kind::List;
+        return shown.syntax != TextSyntax::Ini && shown.syntax != TextSyntax::Xml;
+    }
+
+    [[nodiscard]] std::span<const SecretSpan> secretsOf(const Datum &node) const
+    {
+        const auto first = std::ranges::upper_bound(secrets, qsizetype(node.begin), {}, &SecretSpan::end);
+        return {first,
+                std::ranges::lower_bound(first, secrets.end(), qsizetype(node.end), {}, &SecretSpan::begin)};
+    }
+
+    void addSecrets(const Datum &node, Part place)
+    {
+        const char first = node.begin < node.end ? shown.text[node.begin] : '\0';
+        const qsizetype quotes = first == '"' || first == '\'' ? 1 : 0;
+        for (const SecretSpan span : secretsOf(node)) {
+            if (span.begin <= place.span.begin + quotes && span.end >= place.span.end - quotes)
+                return parts.push_back({place.span, place.field, place.id, true, -1, node});
+            // The same bytes mean something else in other quotes, or with another indentation.
+            const bool hasLines = shown.text.sliced(span.begin, span.end - span.begin).contains('\n');
+            const qsizetype indent = hasLines ? span.begin - shown.text.lastIndexOf('\n', span.begin) : 0;
+            addPiece(span, {place.span, place.field, place.id + QByteArray(quotes + indent, first)});
+        }
+    }
+
+    /// An item of a list may have moved. So it is known by its name, or else by its other strings.
+    [[nodiscard]] QByteArray labelOf(const Datum &list, size_t index) const
+    {
+        const auto textOf = [this](const Datum *member) {
+            const bool isUsable = member && !fields.contains(member) && secretsOf(*member).empty();
+            return isUsable && member->isScalar() ? QByteArray(member->bytes() + ' ') : QByteArray();
+        };
+        const Datum &item = list.items[index];
+        QByteArray label = textOf(item.find("name")) + textOf(item.find("id")) +
+                           textOf(findField(item, {"metadata", "name"}));
+        const bool usesStrings = label.isEmpty() && item.kind == Datum::Kind::Map && list.items.size() > 1;
+        for (size_t i = 1; usesStrings && i < item.items.size(); i += 2)
+            label += item.items[i].kind == Datum::Kind::Text ? textOf(&item.items[i]) : QByteArray();
+        return label.isEmpty() ? QByteArray::number(index) + '/' + QByteArray::number(list.items.size())
+                               : label + textOf(item.find("kind"));
+    }
+};
+
+RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const Encoding &ofOtherSide,
+                       const IgnoreRules &rules)
+{
+    DecodedValue decoded = decodeFields(value, encoding);
+    const std::optional<DecodedValue> expanded = expandedFields(decoded, encoding.format.isEmpty(), {});
+    forEachField(expanded ? *expanded : decoded, rules, [this](const FieldTree::Node &node) {
+        m_fieldValues += node.datum ? notationLine(*node.datum) : QByteArrayView(node.text).toByteArray();
+    });
+    std::ranges::sort(m_fieldValues);
+    const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
+    m_isText = decoder.isText;
+    if (!m_isText) {
+        m_shown = textOfValue(value, encoding);
+        decoded.datum = treeOfText(m_shown);
+    }
+    if (m_isText || decoded.datum.isScalar())
+        m_shown = {decoded, decoded.layers.last(), decoder.syntax};
+
+    Finder finder{m_shown, rules};
+    for (const Encoding &side : {encoding, ofOtherSide}) {
+        if (rules.secrets)
+            std::ranges::copy(side.secrets->secretsIn(side.key, {}, m_shown.text),
+                              std::back_inserter(finder.secrets));
+    }
+    finder.secrets = unitedSpans(std::move(finder.secrets));
+    forEachField(decoded, rules,
+                 [&finder](const FieldTree::Node &node) { finder.fields.insert(node.datum); });
+    const bool hasTree = !decoded.error && !decoded.datum.isScalar();
+    if (hasTree)
+        finder.walk(decoded.datum, {}, false);
+    for (const SecretSpan span : finder.secrets) // in comments, and in a text without fields
+        finder.addPiece(span, {});
+
+    std::ranges::stable_sort(finder.parts, {},
+                             [](const Part &part) { return std::pair(part.span.begin, -part.span.end); });
+    for (Part &part : finder.parts) {
+        if (!m_parts.empty() && part.span.begin < m_parts.back().span.end) {
+            m_isUnderstood = m_isUnderstood && part.span.end <= m_parts.back().span.end;
+            continue;
+        }
+        part.id = rules.words.neutral(part.id);
+        m_byId.emplace(part.id, m_parts.size());
+        m_parts.push_back(std::move(part));
+    }
+    const bool missesField = !hasTree && std::ranges::any_of(rules.fields, [this](const FieldPath &path) {
+        return m_shown.text.toLower().contains(path.last().toLower());
+    });
+    const bool missesSecret =
+        rules.secrets && m_parts.empty() &&
+        (hasSecretParts(value, encoding) || (!hasTree && isAnySecret(encoding.key, value)));
+    if (decoded.error || decoded.decryptionProblem || missesField || missesSecret)
+        m_isUnderstood = false;
+}
+
+QByteArray RuledValue::bytesOf(const Part &part) const
+{
+    return m_shown.text.sliced(part.span.begin, part.span.end - part.span.begin);
+}
+
+const RuledValue::Part *RuledValue::find(const QByteArray &id) const
+{
+    return m_byId.count(id) == 1 ? &m_parts[m_byId.find(id)->second] : nullptr;
+}
+
+QByteArray RuledValue::outline(const RuledValue &other) const
+{
+    constexpr QByteArrayView separators(" ,\t\r\n");
+    const QByteArray &text = m_shown.text;
+    QByteArray result;
+    qsizetype done = 0;
+    for (const Part &part : m_parts) {
+        const bool isCut = !part.isSecret && part.nameBegin >= done && m_shown.syntax != TextSyntax::Xml &&
+                           !other.m_byId.contains(part.id);
+        result += text.mid(done, std::max(done, isCut ? part.nameBegin : part.span.begin) - done);
+        done = std::max(done, part.span.end);
+        if (!isCut) {
+            result += part.datum && m_shown.syntax != TextSyntax::Xml ? "\"‹ignored›\"" : "‹ignored›";
+            continue;
+        }
+        // A member takes the separator before it along, and the first member the one after it.
+        qsizetype end = result.size();
+        while (end > 0 && separators.contains(result[end - 1]))
+            --end;
+        const bool isFirst = end == 0 || result[end - 1] == '{' || result[end - 1] == '-';
+        result.truncate(isFirst ? result.size() : end);
+        while (isFirst && done < text.size() && separators.contains(text[done]))
+            ++done;
+    }
+    return result + text.sliced(done);
+}
+
+std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words,
+                                              size_t side) const
+{
+    QByteArray text;
+    qsizetype done = 0;
+    for (const Part &part : m_parts) {
+        text += words.translated(m_shown.text.sliced(done, part.span.begin - done), side) +
+                target.bytesOf(*target.find(part.id));
+        done = part.span.end;
+    }
+    text += words.translated(m_shown.text.sliced(done), side);
+    if (text == m_shown.text)
+        return m_shown.value.layers.first();
+    if (!m_isText && !m_shown.isEditable)
+        return std::nullopt;
+    const EncodedValue value = m_isText ? valueOfContent(m_shown.value, text) : valueOfText(m_shown, text);
+    return value.error ? std::nullopt : std::optional(value.bytes);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/ignore/ignorerules.h"
+#include "core/values/secretrules.h"
+#include "core/values/valuetext.h"
+
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// A value as a text, with the places of its ignored fields and secrets. The text of a binary format is that
+/// of the editor. Make it on a worker.
+class RuledValue final
+{
+public:
+    struct Part
+    {
+        SecretSpan span = {};
+        QByteArray field = {}; ///< its path, for messages
+        QByteArray id = {};    ///< is the same for its counterpart in another value
+        bool isSecret = false;
+        qsizetype nameBegin = -1;        ///< of a field that is a member of a map
+        std::optional<Datum> datum = {}; ///< empty for a piece of a string
+    };
+
+    /// A key that does not exist.
+    RuledValue() = default;
+    /// Whatever `encoding` or `ofOtherSide` calls a secret is one. Both need their Encoding::secrets.
+    RuledValue(const QByteArray &value, const Encoding &encoding, const Encoding &ofOtherSide,
+               const IgnoreRules &rules);
+
+    [[nodiscard]] const std::vector<Part> &parts() const { return m_parts; } ///< in order, without overlap
+    [[nodiscard]] QByteArray bytesOf(const Part &part) const;
+    /// Null unless exactly one part has this id.
+    [[nodiscard]] const Part *find(const QByteArray &id) const;
+    /// False if the value may have ignored parts that parts() lacks.
+    [[nodiscard]] bool isUnderstood() const { return m_isUnderstood; }
+    [[nodiscard]] QString format() const { return encodingName(m_shown.value.encoding); }
+    /// The sorted values of the ignored fields as a query sees them, also behind aliases and in nested JSON.
+    [[nodiscard]] const QByteArrayList &fieldValues() const { return m_fieldValues; }
+
+    /// The text with a mark in place of each part. Fields that `other` lacks are left out.
+    [[nodiscard]] QByteArray outline(const RuledValue &other) const;
+    /// Returns the value with the parts of `target`, which must have them all, and with the words of its
+    /// side. Empty if the format cannot be written.
+    [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
+                                                    size_t side) const;
+
+private:
+    class Finder;
+
+    ValueText m_shown;
+    std::vector<Part> m_parts;
+    std::multimap<QByteArray, size_t> m_byId;
+    QByteArrayList m_fieldValues;
+    bool m_isText = false;
+    bool m_isUnderstood = true;
+};
+
+} // namespace etcdscope

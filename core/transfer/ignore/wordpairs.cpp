@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/ignore/wordpairs.h"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+namespace etcdscope {
+
+bool isWordByte(char byte)
+{
+    return uchar(byte) >= 0x80 || std::isalnum(uchar(byte)) != 0;
+}
+
+size_t WordPairs::Match::side() const
+{
+    if (pair->lead[0] * pair->lead[1] >= 0)
+        return noSide;
+    return pair->lead[0] > 0 ? word : 1 - word;
+}
+
+bool WordPairs::add(const QByteArray &one, const QByteArray &other)
+{
+    const auto isTaken = [&](const Pair &pair) {
+        return std::ranges::count(pair.words, one) + std::ranges::count(pair.words, other) > 0;
+    };
+    if (one.isEmpty() || other.isEmpty() || one == other || std::ranges::any_of(m_pairs, isTaken))
+        return false;
+    m_pairs.push_back({{one, other}});
+    return true;
+}
+
+std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
+{
+    std::vector<Match> matches;
+    for (qsizetype at = 0; at < text.size() && !isEmpty(); ++at) {
+        const bool followsEscape =
+            at > 1 && text[at - 2] == '\\' && QByteArrayView("nrt").contains(text[at - 1]);
+        if (at > 0 && isWordByte(text[at - 1]) && !followsEscape)
+            continue;
+        Match longest;
+        for (const Pair &pair : m_pairs) {
+            for (const Match match : {Match{at, &pair, 0}, Match{at, &pair, 1}}) {
+                const qsizetype end = at + match.text().size();
+                if (QByteArrayView(text).sliced(at).startsWith(match.text()) &&
+                    (end == text.size() || !isWordByte(text[end])) &&
+                    (!longest.pair || longest.text().size() < match.text().size()))
+                    longest = match;
+            }
+        }
+        if (longest.pair) {
+            matches.push_back(longest);
+            at += longest.text().size() - 1;
+        }
+    }
+    return matches;
+}
+
+void WordPairs::learn(size_t side, const QByteArray &text)
+{
+    for (const Match &match : find(text))
+        m_pairs[size_t(match.pair - m_pairs.data())].lead[side] += match.word == 0 ? 1 : -1;
+}
+
+template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Spell spell) const
+{
+    QByteArray result;
+    qsizetype done = 0;
+    for (const Match &match : find(text)) {
+        result += text.sliced(done, match.at - done) + spell(match);
+        done = match.at + match.text().size();
+    }
+    return result + text.sliced(done);
+}
+
+QByteArray WordPairs::translated(const QByteArray &text, size_t toSide) const
+{
+    return respelled(text, [toSide](const Match &match) {
+        return match.pair->words[match.side() == 1 - toSide ? 1 - match.word : match.word];
+    });
+}
+
+QByteArray WordPairs::neutral(const QByteArray &text) const
+{
+    return respelled(text, [](const Match &match) -> QByteArray {
+        return match.pair->words[0] + "↔" + match.pair->words[1];
+    });
+}
+
+bool WordPairs::areAlike(const std::array<QByteArray, 2> &texts) const
+{
+    const auto fit = [](const Match &one, const Match &other) {
+        return one.word == other.word || one.side() == 0;
+    };
+    return neutral(texts[0]) == neutral(texts[1]) && std::ranges::equal(find(texts[0]), find(texts[1]), fit);
+}
+
+bool WordPairs::hasOnlyOwnWords(size_t side, const QByteArray &text) const
+{
+    return std::ranges::all_of(find(text), [side](const Match &match) { return match.side() == side; });
+}
+
+QByteArray WordPairs::ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const
+{
+    std::set<const Pair *> misplaced;
+    for (const size_t side : {0, 1}) {
+        for (const Match &match : find(texts[side])) {
+            if (match.side() != side)
+                misplaced.insert(match.pair);
+        }
+    }
+    for (const Match &match : find(texts[from])) {
+        if (match.side() != 1 - from && misplaced.contains(match.pair))
+            return match.text();
+    }
+    return {};
+}
+
+} // namespace etcdscope
