@@ -12,6 +12,8 @@ etcdscope_room(
   exportpagefolder.cpp
   folderplanview.cpp
   folderplanview.h
+  ignoreform.cpp
+  ignoreform.h
   importoptions.cpp
   importoptions.h
   importtext.cpp

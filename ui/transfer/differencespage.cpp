@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/differencespage.h"
 
+#include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "ui/review/comparepage.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/transfer/ignoreform.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
@@ -22,6 +24,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QStringList>
+#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -32,6 +35,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
     : SurveyPage(QStringLiteral("differences"), places, parent)
     , m_deletes(new QCheckBox(tr("Also stage &deletions of selected keys missing on the other side"), this))
     , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
+    , m_ignored(new NoteLine(Glyph::Information, QStringLiteral("differencesIgnored"), this))
     , m_open(addButton(tr("Side by Side"), "SideBySide"))
     , m_toLeft(addButton({}, "ToLeft"))
     , m_toRight(addButton({}, "ToRight"))
@@ -44,6 +48,10 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
              session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_deletes->setObjectName(QStringLiteral("differencesDelete"));
+    m_ignore = new IgnoreForm(*m_source, *m_destination, this);
+    addBelowForms(m_ignore);
+    card().add(m_ignore->switchLine());
+    card().add(m_ignored);
     card().add(m_salvaged);
     card().add(m_deletes);
     setButtonRole(*m_compare, ButtonRole::Main);
@@ -63,7 +71,13 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
     connect(m_toLeft, &QPushButton::clicked, this, [this] { stageFor(*m_source); });
     connect(m_toRight, &QPushButton::clicked, this, [this] { stageFor(*m_destination); });
     connect(m_list, &PairList::selectionChanged, this, &DifferencesPage::offerStaging);
+    connect(m_ignore, &IgnoreForm::changed, this, &DifferencesPage::refresh);
     refresh();
+}
+
+DifferencesPage::~DifferencesPage()
+{
+    dropResult();
 }
 
 void DifferencesPage::present(const TransferRequest &request)
@@ -90,8 +104,9 @@ bool DifferencesPage::hasFolder() const
 
 QString DifferencesPage::problem() const
 {
-    return m_source->isFolder() && m_destination->isFolder() ? tr("Only one side can be a folder of files.")
-                                                             : SurveyPage::problem();
+    if (m_source->isFolder() && m_destination->isFolder())
+        return tr("Only one side can be a folder of files.");
+    return m_ignore->problem().isEmpty() ? SurveyPage::problem() : m_ignore->problem();
 }
 
 QString DifferencesPage::salvagedSides() const
@@ -109,16 +124,62 @@ QString DifferencesPage::salvagedSides() const
     return lines.join(u' ');
 }
 
+void DifferencesPage::dropResult()
+{
+    if (m_isDropped)
+        *m_isDropped = true;
+    if (m_result) // freeing takes long
+        QThreadPool::globalInstance()->start([former = std::exchange(m_result, nullptr)] {});
+}
+
 void DifferencesPage::refresh()
+{
+    if (!m_ignore) // the forms are still being set up
+        return;
+    dropResult();
+    if (m_ignore->rules().concernValues()) // another tab may have turned them on
+        showSideBySide(false);
+    const Survey *const found = survey();
+    if (!found || !m_ignore->problem().isEmpty())
+        return showResult();
+    const RuledComparison::Input input{.rows = found->rows(),
+                                       .rules = m_ignore->rules(),
+                                       .prefixes = {found->mapping().from, found->mapping().to},
+                                       .formats = formats(),
+                                       .hasAllKeys = found->hasAllRows() && found->notCompared() == 0 &&
+                                                     !found->choice().isFiltered() &&
+                                                     !m_source->hasSelection(),
+                                       .comparesExpiry = !hasFolder()};
+    m_isDropped = std::make_shared<std::atomic<bool>>();
+    const auto apply = [input, isDropped = m_isDropped] {
+        return std::make_shared<const RuledComparison>(input, *isDropped);
+    };
+    const auto take = [this, isDropped = m_isDropped](const std::shared_ptr<const RuledComparison> &result) {
+        if (*isDropped)
+            return;
+        m_result = result;
+        showResult();
+    };
+    if (input.rules.isEmpty())
+        return take(apply());
+    showResult();
+    status().setText(tr("Applying the ignore rules…"));
+    inBackground(this, apply, take);
+}
+
+void DifferencesPage::showResult()
 {
     using enum KeyPair::Standing;
     const Survey *const found = survey();
+    const QString ignored = m_result ? IgnoreForm::ignoredText(m_result->counts()) : QString();
+    const bool isSame = m_result && m_result->rows().isEmpty() && found->hasAllRows();
+    m_ignored->setText(isSame ? QString() : ignored);
     m_compare->setVisible(!isWorking());
     setObjection(*m_compare, problem());
     m_deletes->setChecked(false); // it is asked for each comparison
     m_salvaged->setText(salvagedSides());
-    if (!found) {
-        const bool isBegun = isWorking() || m_source->hasSelection() ||
+    if (!m_result) {
+        const bool isBegun = found || isWorking() || m_source->hasSelection() ||
                              !m_source->choice().query.isEmpty(); // the card needs the room
         m_list->showNothing(isBegun ? QString() : tr("Compare two folders or clusters"),
                             isBegun ? QString()
@@ -132,23 +193,29 @@ void DifferencesPage::refresh()
     m_list->setRightOlder(isPast(*m_destination) && !isPast(*m_source));
     const PairCounts &counts = found->counts();
     const bool isSwapped = m_destination->isFolder();
-    std::pair only{counts.of(New) + counts.of(Unfit), found->onlyInDestination()};
+    const RuledComparison::Counts &ruled = m_result->counts();
+    std::pair only{counts.of(New) + counts.of(Unfit) + ruled.only[0],
+                   found->onlyInDestination() + ruled.only[1]};
     if (isSwapped)
         std::swap(only.first, only.second);
-    QStringList facts{tr("%1 same").arg(formatNumber(counts.of(Same))),
-                      tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting))),
-                      tr("%1 only left").arg(formatNumber(only.first)),
-                      tr("%1 only right").arg(formatNumber(only.second))};
+    QStringList facts{
+        tr("%1 same").arg(formatNumber(counts.of(Same))),
+        tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting) + ruled.different)),
+        tr("%1 only left").arg(formatNumber(only.first)), tr("%1 only right").arg(formatNumber(only.second))};
+    if (!m_ignore->rules().isEmpty())
+        facts += tr("%1 ignored").arg(formatNumber(ruled.hidden));
     if (found->notCompared() > 0)
         facts += tr("%1 not compared (skipped files)").arg(formatNumber(found->notCompared()));
     if (!found->hasAllRows())
-        facts += tr("%1 are listed").arg(formatNumber(found->rows().size()));
+        facts += tr("%1 are listed").arg(formatNumber(m_result->rows().size()));
     status().setText(facts.join(QStringLiteral(" · ")));
-    const bool isSame = found->rows().isEmpty() && found->hasAllRows();
     const bool hasQuery = found->choice().isFiltered();
     if (isSame && found->notCompared() > 0)
-        m_list->showNothing(tr("No differences found"),
-                            tr("Keys that correspond to skipped files were not compared."));
+        m_list->showNothing(
+            tr("No differences found"),
+            (tr("Keys that correspond to skipped files were not compared.") + u' ' + ignored).trimmed());
+    else if (isSame && !ignored.isEmpty())
+        m_list->showNothing(tr("No differences"), ignored);
     else if (isSame && hasQuery && counts.all() == 0)
         m_list->showNothing(tr("No keys"), tr("No key matches the query on either side."));
     else if (isSame && hasQuery)
@@ -166,7 +233,7 @@ void DifferencesPage::refresh()
                                 ? tr("Neither side has a key with its prefix.")
                                 : tr("Both sides have the same names and values, and the same keys expire."));
     else
-        m_list->showComparison(found->rows(), found->mapping(), isSwapped);
+        m_list->showComparison(m_result, found->mapping(), isSwapped);
     offerStaging();
 }
 
@@ -182,7 +249,7 @@ void DifferencesPage::offerStaging()
     m_toLeft->setText(hasOneName ? tr("Stage on Left") : tr("Stage in %1").arg(nameOf(*m_source)));
     m_toRight->setText(hasOneName ? tr("Stage on Right") : tr("Stage in %1").arg(nameOf(*m_destination)));
     for (const auto &[button, side] : {std::pair{m_toLeft, m_source}, {m_toRight, m_destination}}) {
-        button->setVisible(survey() && !survey()->rows().isEmpty() && side->keys() &&
+        button->setVisible(m_result && !m_result->rows().isEmpty() && side->keys() &&
                            side->keys()->store().features().changes);
         setObjection(*button, !m_list->hasSelection()       ? tr("Select the keys to copy first.")
                               : side->choice().at.isValid() ? tr("Past revisions are read-only.")
@@ -194,11 +261,16 @@ void DifferencesPage::offerStaging()
     const bool writesLeft = isWritable(m_toLeft, m_source);
     const bool writesRight = isWritable(m_toRight, m_destination);
     // A folder of files is always the source of the survey. A salvaged side may just have lost its keys.
-    m_deletes->setVisible(
-        survey() && salvagedSides().isEmpty() &&
-        (((writesRight || (writesLeft && hasFolder())) && survey()->onlyInDestination() > 0) ||
-         (writesLeft && !hasFolder() && survey()->counts().of(KeyPair::Standing::New) > 0)));
-    m_open->setVisible(survey() && m_list->current() && !hasFolder() && !m_source->choice().at.isValid() &&
+    m_deletes->setVisible(m_result && salvagedSides().isEmpty() &&
+                          (((writesRight || (writesLeft && hasFolder())) &&
+                            survey()->onlyInDestination() + m_result->counts().only[1] > 0) ||
+                           (writesLeft && !hasFolder() &&
+                            survey()->counts().of(KeyPair::Standing::New) + m_result->counts().only[0] > 0)));
+    setObjection(*m_open,
+                 m_ignore->rules().concernValues()
+                     ? tr("Side by Side stages changes without the ignore rules. Turn them off first.")
+                     : QString());
+    m_open->setVisible(m_result && m_list->current() && !hasFolder() && !m_source->choice().at.isValid() &&
                        !m_destination->choice().at.isValid());
 }
 
@@ -239,16 +311,25 @@ void DifferencesPage::showSideBySide(bool isShown)
 
 void DifferencesPage::stageFor(const PlaceForm &side)
 {
-    const auto changes = [rows = m_list->selected(), isForSource = &side == m_source && !hasFolder(),
-                          deletes = m_deletes->isChecked(),
-                          origin = originOf(&side == m_source ? *m_destination : *m_source)] {
-        return changesOfComparison(rows, isForSource, deletes, origin);
-    };
-    stage(*side.place(), changes,
-          hasFolder() ? tr("Nothing was staged: the cluster cannot store these files, or the keys have no "
-                           "file and deletions are turned off.")
-                      : tr("Nothing was staged: these keys cannot be copied in this direction, and deletions "
-                           "are turned off."));
+    const bool isForSource = &side == m_source && !hasFolder();
+    const bool deletes = m_deletes->isChecked();
+    const ValueOrigin origin = originOf(&side == m_source ? *m_destination : *m_source);
+    const QString ifNone =
+        hasFolder() ? tr("Nothing was staged: the cluster cannot store these files, or the keys have no "
+                         "file and deletions are turned off.")
+                    : tr("Nothing was staged: these keys cannot be copied in this direction, and deletions "
+                         "are turned off.");
+    inBackground(
+        this,
+        [=, result = m_result, rows = m_list->selected()] {
+            return result->promote(rows, isForSource ? 0 : 1, deletes);
+        },
+        [=, this, place = *side.place()](const RuledComparison::Promotion &promotion) {
+            message().dismiss();
+            stage(
+                place, [=] { return changesOfComparison(promotion.rows, isForSource, deletes, origin); },
+                ifNone, IgnoreForm::refusedText(promotion.refusals));
+        });
 }
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/pairlist.h"
 
+#include "core/transfer/ignore/ruledcomparison.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/values/linecache.h"
@@ -39,11 +40,13 @@ public:
         });
     }
 
-    void setRows(const QList<SharedPair> &pairs)
+    void setRows(const QList<SharedPair> &pairs, const std::shared_ptr<const RuledComparison> &ruled = {})
     {
         beginResetModel();
         m_lines->clear();
-        QThreadPool::globalInstance()->start([former = std::exchange(rows, pairs)] {}); // freeing takes long
+        // Freeing takes long.
+        QThreadPool::globalInstance()->start(
+            [former = std::exchange(rows, pairs), whole = std::exchange(m_ruled, ruled)] {});
         endResetModel();
     }
 
@@ -85,8 +88,15 @@ public:
         }
     }
 
+    [[nodiscard]] const std::array<QByteArray, 2> *outlinesOf(const KeyPair &pair) const
+    {
+        return m_ruled ? m_ruled->outlinesOf(pair) : nullptr;
+    }
+
     [[nodiscard]] std::optional<QByteArray> valueOf(const KeyPair &pair, bool isLeft) const
     {
+        if (const auto *const outlines = outlinesOf(pair))
+            return (*outlines)[isLeft == isSwapped];
         if ((isLeft != isSwapped) != pair.isReversed)
             return pair.source.value;
         return pair.there ? std::optional(pair.there->value) : std::nullopt;
@@ -97,6 +107,8 @@ public:
         const Encoding own =
             (pair.isReversed ? destinationRules : sourceRules).ruleOf(pair.source.key).encoding;
         const Encoding other = (pair.isReversed ? sourceRules : destinationRules).ruleOf(pair.name).encoding;
+        if (outlinesOf(pair)) // they are decoded already
+            return Encoding().withKeysOf(own);
         return (own.isAutomatic() && !pair.isReversed ? other : own)
             .withKeysOf(own.encryptionKeys || !other.encryptionKeys ? own : other);
     }
@@ -142,11 +154,11 @@ public:
     FormatRules destinationRules;
 
 private:
-    [[nodiscard]] static QString difference(const KeyPair &pair)
+    [[nodiscard]] QString difference(const KeyPair &pair) const
     {
-        return !pair.hasOtherExpiry                     ? PairList::tr("value differs")
-               : pair.there->value == pair.source.value ? PairList::tr("TTL differs")
-                                                        : PairList::tr("value and TTL differ");
+        return !pair.hasOtherExpiry                          ? PairList::tr("value differs")
+               : valueOf(pair, true) == valueOf(pair, false) ? PairList::tr("TTL differs")
+                                                             : PairList::tr("value and TTL differ");
     }
 
     [[nodiscard]] QString effect(const KeyPair &pair) const
@@ -186,6 +198,7 @@ private:
     }
 
     LineCache *m_lines;
+    std::shared_ptr<const RuledComparison> m_ruled; // null for a copy
 };
 
 namespace {
@@ -266,12 +279,13 @@ void PairList::showCopy(const QList<SharedPair> &rows, const CopyChoices &choice
     showRows();
 }
 
-void PairList::showComparison(const QList<SharedPair> &rows, const Mapping &mapping, bool isSwapped)
+void PairList::showComparison(const std::shared_ptr<const RuledComparison> &comparison,
+                              const Mapping &mapping, bool isSwapped)
 {
     m_model->isSwapped = isSwapped;
     m_model->choices.reset();
     m_model->mapping = mapping;
-    m_model->setRows(rows);
+    m_model->setRows(comparison->rows(), comparison);
     m_table->setCurrentIndex(m_model->index(0, 0));
     showRows();
 }

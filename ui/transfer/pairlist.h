@@ -15,6 +15,7 @@ namespace etcdscope {
 class EmptyView;
 class PairModel;
 class RowTable;
+class RuledComparison;
 class ValueChangeView;
 
 /// The keys in which two places differ, with both values side by side. Below them is the difference of the
@@ -38,7 +39,8 @@ public:
     /// Shows a preview: the names in the destination, and what a copy would do.
     void showCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
     /// Shows a comparison: the names without their prefixes. The source is the left side, unless `isSwapped`.
-    void showComparison(const QList<SharedPair> &rows, const Mapping &mapping, bool isSwapped = false);
+    void showComparison(const std::shared_ptr<const RuledComparison> &comparison, const Mapping &mapping,
+                        bool isSwapped = false);
 
     [[nodiscard]] QList<SharedPair> selected() const;
     /// Null if there is no current row.

@@ -100,8 +100,8 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
         FormatRules ofFile; // masked like the cluster on the other side
         if (from || to)
             ofFile.setSecrets((from ? from : to)->preferences().rules().secrets());
-        m_list->setFormats(from ? from->preferences().rules() : ofFile,
-                           to ? to->preferences().rules() : ofFile);
+        m_formats = {from ? from->preferences().rules() : ofFile, to ? to->preferences().rules() : ofFile};
+        m_list->setFormats(m_formats[0], m_formats[1]);
     };
     takeRules();
     m_extent = extent;
@@ -218,15 +218,21 @@ void SurveyPage::stop()
 }
 
 void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes,
-                       const QString &ifNone)
+                       const QString &ifNone, const QString &refused)
 {
-    inBackground(this, changes, [this, keys = place.keys, ifNone](const StagedChanges &made) {
+    inBackground(this, changes, [this, keys = place.keys, ifNone, refused](const StagedChanges &made) {
         const std::optional<Place> open = m_places.find(keys);
         if (!open)
             return;
         StagedChanges fresh = made;
         const qint64 leftOut = keys->pending().addUnstaged(fresh);
-        if (made.isEmpty())
+        QStringList staged{tr("Staged %Ln key(s).", nullptr, int(fresh.size()))};
+        if (leftOut > 0)
+            staged += PendingText::skipped(leftOut);
+        if (!refused.isEmpty())
+            message().showMessage(Severity::Warning,
+                                  made.isEmpty() ? refused : QString(staged.join(u' ') + u' ' + refused));
+        else if (made.isEmpty())
             message().showMessage(
                 Severity::Note,
                 !ifNone.isEmpty()
@@ -234,8 +240,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
                     : tr("Nothing was staged. These keys cannot be copied in this direction, and "
                          "a copy never deletes keys."));
         else if (leftOut > 0)
-            message().showMessage(Severity::Warning, tr("Staged %Ln key(s).", nullptr, int(fresh.size())) +
-                                                         u' ' + PendingText::skipped(leftOut));
+            message().showMessage(Severity::Warning, staged.join(u' '));
         else
             OpenPlaces::lead(*open, ToStage());
     });

@@ -8,6 +8,7 @@
 #include <QDeadlineTimer>
 #include <functional>
 
+#include <array>
 #include <memory>
 
 namespace etcdscope {
@@ -47,7 +48,11 @@ protected:
     /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
     virtual void surveyEnded(const Survey & /*ended*/) {}
     /// Makes the changes on a worker, stages them, and leads to them. `ifNone` says why there may be none.
-    void stage(const Place &place, const std::function<StagedChanges()> &changes, const QString &ifNone = {});
+    /// If `refused` says what was left out, the page stays and shows that.
+    void stage(const Place &place, const std::function<StagedChanges()> &changes, const QString &ifNone = {},
+               const QString &refused = {});
+    /// Of the survey's source and destination. A file is masked like the cluster on the other side.
+    [[nodiscard]] const std::array<FormatRules, 2> &formats() const { return m_formats; }
 
     void stop() override;
     void showEvent(QShowEvent *event) override;
@@ -64,6 +69,7 @@ private:
     [[nodiscard]] QString summary() const;
 
     std::unique_ptr<Survey> m_survey;
+    std::array<FormatRules, 2> m_formats;
     bool m_isSurveyed = false;
     bool m_isOutdated = false;
     QDeadlineTimer m_quickUntil; // a survey that ends later is not repeated unasked

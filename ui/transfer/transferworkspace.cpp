@@ -71,7 +71,9 @@ void TransferWorkspace::addPlaces()
             continue;
         auto *const target = new WriteTarget(m_tab.session, this, link->api());
         connect(target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
-        m_places->add({&keys, target, this});
+        const QUuid profile = m_tab.session.settings().profile;
+        m_places->add(
+            {&keys, target, this, profile.isNull() ? target->name().toUtf8() : profile.toByteArray()});
         connect(&keys, &KeySpace::workKept, this, [this, &keys] { lookForCopy(keys); });
         lookForCopy(keys);
         if (link->api() == Api::V3) {

@@ -22,5 +22,5 @@ etcdscope_tests(
   etcdscope_proto
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(ui_review CLASSES resolving takingacross LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES resolving promoting takingacross LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_review CLASSES writepaths appwrites LABELS ui integration TIMEOUT 400)

@@ -47,6 +47,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             {"save in the external editor", 7, &TestRandomWalk::saveExternally},
             {"replace in keys", 2, &TestRandomWalk::replaceInKeys},
             {"export and import the folder", 2, &TestRandomWalk::transferFolder},
+            {"promote with ignore rules", 2, &TestRandomWalk::promote},
             {"apply", 7, &TestRandomWalk::applyStage},
             {"unstage", 3, &TestRandomWalk::unstage},
             {"settle a staged conflict", 3, &TestRandomWalk::settleConflict},
@@ -357,6 +358,39 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             count("import");
     }
 
+    /// The source differs from the key in one change, and in a field, a secret and a word that are ignored.
+    void promote(const QByteArray &key)
+    {
+        const QByteArray before = stored.contains(key) ? stored[key].value : QByteArray();
+        const QByteArray former = walk::tokenOf(before, "other");
+        if (former.isEmpty() || !before.contains("\"swap\": \"swap-") || !before.contains("\"file\"") ||
+            keys().pending().hasValue(key) || keys().stage().find(key))
+            return;
+        const QByteArray wanted = QByteArray(before).replace(former, unwritten.next(former));
+        const QByteArray source = "/s/" + key.sliced(3);
+        putAsOther(
+            source,
+            QByteArray(wanted).replace("swap-", "own-").replace("Zq", "Zq7").replace("\"file", "\"stg"),
+            stored[key].expires, stored[key].lease);
+        noteForeignChange(Author::Other);
+        const bool isCompared =
+            run("view.transfer") && press("transferDifferences") && w->type("leftPrefix", "/s/") &&
+            w->type("rightPrefix", "/w/") && w->type("ignoreFields", "swap") &&
+            w->type("ignoreWords", "file=stg") &&
+            (visible<QCheckBox>("ignoreSecrets")->isChecked() || press("ignoreSecrets")) &&
+            press("differencesStart") &&
+            soon([&] { return !w->row("differencesRows", key.sliced(3) + "|value", true).isEmpty(); }, 2'000);
+        if (isCompared && press("differencesToRight")) {
+            soon([&] { return keys().stage().find(key) || says("differencesMessage", key); }, 2'000);
+            const SharedChange change = keys().stage().find(key);
+            if (change ? change->write.value != wanted : !walk::isBroken(before))
+                fail("a promotion has not kept what is ignored", change ? change->write.value : key);
+            count(change ? "promote" : "refuse a promotion");
+        }
+        isV2 ? walk::curl(*server, "/v2/keys/s?recursive=true", "-X DELETE") : ctl("del " + source);
+        noteForeignChange(Author::Other);
+    }
+
     void applyStage(const QByteArray &) { WalkSheets::apply(); }
 
     void unstage(const QByteArray &key)
@@ -490,7 +524,7 @@ private slots:
             report += what + ' ' + QByteArray::number(times) + "; ";
         printf("%s\n", report.constData());
         for (const char *const what : {"type", "cell", "external save", "save", "apply", "rename", "resolve",
-                                       "restore", "undo", "import"})
+                                       "restore", "undo", "import", "promote"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_qba), what);
     }
 };
