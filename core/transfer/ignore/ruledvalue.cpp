@@ -17,7 +17,8 @@ namespace etcdscope {
 
 namespace {
 
-template<class Visit> void forEachField(const DecodedValue &value, const IgnoreRules &rules, Visit visit)
+template<class Visit>
+void visitIgnoredFields(const DecodedValue &value, const IgnoreRules &rules, Visit visit)
 {
     FieldTree tree;
     tree.read(value.datum, value.encoding.format == "xml");
@@ -145,7 +146,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
 {
     DecodedValue decoded = decodeFields(value, encoding);
     const std::optional<DecodedValue> expanded = expandedFields(decoded, encoding.format.isEmpty(), {});
-    forEachField(expanded ? *expanded : decoded, rules, [this](const FieldTree::Node &node) {
+    visitIgnoredFields(expanded ? *expanded : decoded, rules, [this](const FieldTree::Node &node) {
         m_fieldValues += node.datum ? notationLine(*node.datum) : QByteArrayView(node.text).toByteArray();
     });
     std::ranges::sort(m_fieldValues);
@@ -165,8 +166,8 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
                               std::back_inserter(finder.secrets));
     }
     finder.secrets = unitedSpans(std::move(finder.secrets));
-    forEachField(decoded, rules,
-                 [&finder](const FieldTree::Node &node) { finder.fields.insert(node.datum); });
+    visitIgnoredFields(decoded, rules,
+                       [&finder](const FieldTree::Node &node) { finder.fields.insert(node.datum); });
     const bool hasTree = !decoded.error && !decoded.datum.isScalar();
     if (hasTree)
         finder.walk(decoded.datum, {}, false);
