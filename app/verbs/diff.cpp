@@ -8,6 +8,7 @@
 #include "core/preferences/preferences.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/sourcediff.h"
+#include "ui/text/unifiedtext.h"
 
 #include <QCommandLineParser>
 #include <QProcessEnvironment>
@@ -103,24 +104,8 @@ private:
 
     [[nodiscard]] static QByteArray textOf(const UnequalKey &key, const FormatRules &rules)
     {
-        const UnifiedDiff diff = UnifiedDiff::of(key, rules);
-        const QString name = printable(key.key);
-        QString head = u"--- %1\n+++ %2\n"_s.arg(key.values[0] ? name : u"/dev/null"_s,
-                                                 key.values[1] ? name : u"/dev/null"_s);
-        if (diff.isSameText || diff.isBinary)
-            head += (diff.isBinary ? tr("Binary values differ.")
-                                   : tr("The bytes differ, but the decoded text is the same.")) +
-                    u'\n';
-        const auto note = [](const QString &sentence, const std::array<QByteArray, 2> &sides) -> QByteArray {
-            return sentence.arg(QString::fromLatin1(sides[0]), QString::fromLatin1(sides[1])).toUtf8() +
-                   "\n"_ba;
-        };
-        QByteArray text = head.toUtf8() + diff.hunks;
-        if (!diff.lineEnds[0].isEmpty())
-            text += note(tr("Line ends: %1 (old), %2 (new)."), diff.lineEnds);
-        if (!diff.byteOrderMarks[0].isEmpty())
-            text += note(tr("Byte order mark: %1 (old), %2 (new)."), diff.byteOrderMarks);
-        return text;
+        return unifiedText(UnifiedDiff::of(key, rules), key.values[0] ? key.key : QByteArray(),
+                           key.values[1] ? key.key : QByteArray());
     }
 
     [[nodiscard]] static QByteArray jsonOf(const UnequalKey &key, const FormatRules &rules)

@@ -8,15 +8,15 @@ namespace etcdscope {
 
 namespace {
 
-QByteArray unifiedHunks(const Difference &diff)
+QByteArray unifiedHunks(const Difference &diff, bool isPatch)
 {
     const auto range = [](LineRange lines) -> QByteArray {
         return QByteArray::number(lines.first + (lines.count > 0 ? 1 : 0)) + ',' +
                QByteArray::number(lines.count);
     };
     // Most values lack the last line feed, so that is only worth a line where the sides disagree.
-    const bool marksEnd = !diff.left.isEmpty() && !diff.right.isEmpty() &&
-                          diff.left.endsWith('\n') != diff.right.endsWith('\n');
+    const bool marksEnd = isPatch || (!diff.left.isEmpty() && !diff.right.isEmpty() &&
+                                      diff.left.endsWith('\n') != diff.right.endsWith('\n'));
     QByteArray text;
     for (const DifferenceHunk &hunk : hunksOf(diff)) {
         text += "@@ -" + range(hunk.left) + " +" + range(hunk.right) + " @@\n";
@@ -61,6 +61,34 @@ void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, Unif
         diff.lineEnds = ends;
 }
 
+/// An empty value fits no format.
+ValuePair withoutFormatsOfEmpty(ValuePair pair)
+{
+    for (size_t side = 0; side < pair.values.size(); ++side) {
+        if (pair.values[side].isEmpty())
+            pair.encodings[side] = {};
+    }
+    return pair;
+}
+
+UnifiedDiff unifiedDiffOf(const ValuePair &pair, const Difference &plain, bool existsOnBothSides,
+                          bool isPatch)
+{
+    UnifiedDiff diff;
+    if (existsOnBothSides)
+        noteInvisibleChanges(pair, plain, diff);
+    if (plain.isEmpty()) {
+        diff.isSameText = existsOnBothSides;
+        return diff;
+    }
+    const std::optional<Difference> masked = maskedDifference(plain, pair);
+    const Difference &shown = masked ? *masked : plain;
+    diff.hunks = unifiedHunks(shown, isPatch);
+    diff.isBinary = shown.binary;
+    diff.isMasked = masked.has_value();
+    return diff;
+}
+
 } // namespace
 
 void SourceDiff::Side::moveTo(qsizetype index)
@@ -102,25 +130,19 @@ std::vector<UnequalKey> SourceDiff::add(size_t side, SharedPart part)
 UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
 {
     const Encoding encoding = rules.ruleOf(key.key).encoding;
-    ValuePair pair;
-    for (size_t side = 0; side < key.values.size(); ++side) {
-        pair.values[side] = key.values[side].value_or(QByteArray());
-        pair.encodings[side] = pair.values[side].isEmpty() ? Encoding() : encoding; // it fits no format
-    }
-    const Difference plain = pair.difference();
-    UnifiedDiff diff;
-    if (key.values[0] && key.values[1])
-        noteInvisibleChanges(pair, plain, diff);
-    if (plain.isEmpty()) {
-        diff.isSameText = key.values[0] && key.values[1];
-        return diff;
-    }
-    const std::optional<Difference> masked = maskedDifference(plain, pair);
-    const Difference &shown = masked ? *masked : plain;
-    diff.hunks = unifiedHunks(shown);
-    diff.isBinary = shown.binary;
-    diff.isMasked = masked.has_value();
-    return diff;
+    const ValuePair pair = withoutFormatsOfEmpty(
+        {{key.values[0].value_or(QByteArray()), key.values[1].value_or(QByteArray())}, {encoding, encoding}});
+    return unifiedDiffOf(pair, pair.difference(), key.values[0] && key.values[1], false);
+}
+
+UnifiedDiff UnifiedDiff::patchOf(const ValuePair &pair, bool existsOnBothSides)
+{
+    const auto &[left, right] = pair.encodings;
+    if (left == right && (left.key == right.key || !left.encryptionKeys))
+        return unifiedDiffOf(pair, readableDifference(pair.values[0], pair.values[1], left),
+                             existsOnBothSides, true);
+    const ValuePair decoded = withoutFormatsOfEmpty(pair);
+    return unifiedDiffOf(decoded, decoded.difference(), existsOnBothSides, true);
 }
 
 } // namespace etcdscope

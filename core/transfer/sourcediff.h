@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/transfer/keysource.h"
+#include "core/values/valuepair.h"
 
 #include <array>
 
@@ -50,6 +51,9 @@ struct UnifiedDiff
 
     /// Masks what FormatRules::secrets() asks for. A changed secret is a changed line. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);
+    /// The same, but plain text is compared as it is stored, and each missing last line feed is marked. So
+    /// `patch` accepts the hunks. `existsOnBothSides` tells an empty value from a missing key.
+    [[nodiscard]] static UnifiedDiff patchOf(const ValuePair &pair, bool existsOnBothSides);
 };
 
 } // namespace etcdscope

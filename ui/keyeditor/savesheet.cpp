@@ -14,6 +14,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/values/diffcopier.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/diffrows.h"
@@ -21,6 +22,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/rowtextview.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
@@ -87,6 +89,10 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
+    DiffCopier::offerIn({this, m_difference->rows()}, [this] {
+        return ComparedValues::of(m_write.expected ? std::optional(m_write.expected->value) : std::nullopt,
+                                  m_write.value, m_encoding);
+    });
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
     addHeader();
     target.showText(this, [this](const QString &) { nameButton(); });

@@ -13,6 +13,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/values/diffcopier.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
@@ -126,6 +127,11 @@ ComparePage::ComparePage(QWidget *parent)
     for (const size_t i : {0, 1})
         connect(m_sides[i].rows->verticalScrollBar(), &QScrollBar::valueChanged,
                 m_sides[1 - i].rows->verticalScrollBar(), &QScrollBar::setValue);
+    DiffCopier::offerIn({this, m_sides[0].rows, m_sides[1].rows}, [this] {
+        const size_t older = isRightOlder() ? 1 : 0;
+        return ComparedValues{{m_sides[older].value(), m_sides[1 - older].value()},
+                              {m_pair.encodings[older], m_pair.encodings[1 - older]}};
+    });
     auto *const clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, [this] {
         for (Side &side : m_sides) {
@@ -236,6 +242,14 @@ void ComparePage::read(Side &side)
     });
 }
 
+bool ComparePage::isRightOlder() const
+{
+    const auto isSnapshot = [this](const Side &side) {
+        return keysOf(side) && !keysOf(side)->store().features().changes;
+    };
+    return isSnapshot(m_sides[1]) && !isSnapshot(m_sides[0]);
+}
+
 void ComparePage::compare()
 {
     m_taking.cancel();
@@ -258,13 +272,9 @@ void ComparePage::compare()
         }
     }
     updateTaking();
-    const auto isSnapshot = [this](const Side &side) {
-        return keysOf(side) && !keysOf(side)->store().features().changes;
-    };
     inBackground(
         this,
-        [pair = m_pair, shows = m_secret->showsValues(),
-         isRightOlder = isSnapshot(m_sides[1]) && !isSnapshot(m_sides[0])] {
+        [pair = m_pair, shows = m_secret->showsValues(), isRightOlder = isRightOlder()] {
             return compareValues(pair, shows, isRightOlder);
         },
         [this](const KeyComparison &compared) {

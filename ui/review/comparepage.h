@@ -82,6 +82,7 @@ private:
     [[nodiscard]] QLayout *build(Side &side, const QString &name, const QStringList &words);
     [[nodiscard]] KeySpace *keysOf(const Side &side) const;
     [[nodiscard]] qint64 indexedRevision(const Side &side) const;
+    [[nodiscard]] bool isRightOlder() const;
     void read(Side &side);
     void compare();
 

@@ -10,6 +10,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/values/diffcopier.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
@@ -142,6 +143,12 @@ QWidget *ResolvePage::buildPanes()
     using enum Resolution::Choice;
     m_sides[0]->setObjectName(QStringLiteral("resolveMineRows"));
     m_sides[1]->setObjectName(QStringLiteral("resolveTheirRows"));
+    for (RowTextView *const side : m_sides) {
+        DiffCopier::offerIn({side}, [this, isMine = side == m_sides[0]] {
+            return ComparedValues::of(m_draft.base.value, isMine ? m_draft.value : m_theirs.value,
+                                      m_valueEncoding);
+        });
+    }
     auto *const sides = new QSplitter;
     sides->addWidget(titledPane(tr("Mine"), new CutLabel(this),
                                 {newChoice(tr("Accept Mine"), "resolveMine", Mine, Qt::ALT | Qt::Key_Left)},
@@ -214,6 +221,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
     m_message->dismiss();
     m_key->setText(shortName(mine.key));
     m_draft = mine;
+    m_valueEncoding = encoding;
     if (!isSameDraft) {
         m_isBegun = false;
         m_isMerging = true;

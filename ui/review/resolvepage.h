@@ -88,6 +88,7 @@ private:
     const StoreFeatures m_features;
     Draft m_draft;
     Entry m_theirs;
+    Encoding m_valueEncoding;
     Conflicts m_conflicts;
     qsizetype m_current = 0;
     bool m_isBegun = false;

@@ -2,6 +2,7 @@
 #include "ui/review/reviewsection.h"
 
 #include "core/base/onworker.h"
+#include "ui/values/diffcopier.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -110,6 +111,12 @@ RowTextView *ReviewSection::addSide()
     auto *const side = new RowTextView(this);
     side->setObjectName(QStringLiteral("reviewRows"));
     side->setAccessibleName(tr("Diff"));
+    DiffCopier::offerIn({side}, [this] {
+        ComparedValues shown = ComparedValues::of(m_item.before, m_item.after, m_source.encoding);
+        shown.encodings[0].key = m_item.key;
+        shown.encodings[1].key = m_item.newName.isEmpty() ? m_item.key : m_item.newName;
+        return shown;
+    });
     m_sides->addWidget(side, 1);
     m_head->raise();
     return side;

@@ -118,6 +118,8 @@ etcdscope_room(
   themechoice.h
   timeline/eventtext.cpp
   timeline/eventtext.h
+  unifiedtext.cpp
+  unifiedtext.h
   usage/culpritsentence.cpp
   usage/usagesentences.cpp
   usage/usagesentences.h

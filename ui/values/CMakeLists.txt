@@ -5,6 +5,8 @@ etcdscope_room(
   credentialtext.h
   credentialview.cpp
   credentialview.h
+  diffcopier.cpp
+  diffcopier.h
   encryptionchooser.cpp
   encryptionchooser.h
   exittext.cpp
@@ -64,6 +66,7 @@ etcdscope_room(
   kubernetes
   preferences
   query
+  transfer
   widgets
   ui_workspace
   ui_text

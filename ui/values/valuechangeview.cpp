@@ -4,6 +4,7 @@
 #include "core/base/onworker.h"
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
+#include "ui/values/diffcopier.h"
 #include "ui/values/secretbutton.h"
 #include "ui/values/secretcover.h"
 #include "ui/values/valueeditor.h"
@@ -60,6 +61,10 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     connect(m_rows, &RowTextView::changeRequested, this, [this](bool forward) {
         if (const int row = m_rows->nextChange(forward); row >= 0)
             m_rows->goToRow(row);
+    });
+    DiffCopier::offerIn({this, m_rows}, [this] {
+        return ComparedValues::of(m_isReversed ? m_after : m_before, m_isReversed ? m_before : m_after,
+                                  m_encoding);
     });
     arrange();
 }

@@ -71,12 +71,18 @@ bool MaskCopier::showMenu(const QContextMenuEvent &event)
     const bool isByMouse = event.reason() == QContextMenuEvent::Mouse && !cursor.hasSelection();
     const QByteArray secret = secretAt(
         isByMouse ? m_view.cursorForPosition(m_view.viewport()->mapFromGlobal(event.globalPos())) : cursor);
-    if (secret.isEmpty() && !hasMask(cursor))
+    const bool isAtMask = !secret.isEmpty() || hasMask(cursor);
+    if (!isAtMask && m_view.actions().isEmpty())
         return false;
-    auto *const menu = new QMenu(&m_view);
+    auto *const menu = isAtMask ? new QMenu(&m_view) : m_view.createStandardContextMenu();
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("&Copy Value"), this, [this, secret] { copy(secret); })->setEnabled(!secret.isEmpty());
-    menu->addAction(tr("Select &All"), &m_view, &QPlainTextEdit::selectAll);
+    if (isAtMask) {
+        menu->addAction(tr("&Copy Value"), this, [this, secret] { copy(secret); })
+            ->setEnabled(!secret.isEmpty());
+        menu->addAction(tr("Select &All"), &m_view, &QPlainTextEdit::selectAll);
+    }
+    menu->addSeparator();
+    menu->addActions(m_view.actions());
     menu->popup(event.globalPos());
     return true;
 }

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/encoding.h"
+
+#include <array>
+#include <optional>
+
+namespace etcdscope {
+
+struct UnifiedDiff;
+
+/// The old and the new side of a diff.
+struct ComparedValues
+{
+    std::array<std::optional<QByteArray>, 2> values = {}; ///< std::nullopt = the key does not exist
+    std::array<Encoding, 2> encodings = {};               ///< each with its key
+
+    [[nodiscard]] static ComparedValues of(std::optional<QByteArray> before, std::optional<QByteArray> after,
+                                           const Encoding &encoding)
+    {
+        return {{std::move(before), std::move(after)}, {encoding, encoding}};
+    }
+};
+
+/// Returns two lines with the keys, the hunks, and notes on what the hunks do not show, in UTF-8. Pass an
+/// empty key for a side that does not exist.
+[[nodiscard]] QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey,
+                                     const QByteArray &newKey);
+
+} // namespace etcdscope

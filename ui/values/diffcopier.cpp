@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/values/diffcopier.h"
+
+#include "core/base/onworker.h"
+#include "core/transfer/sourcediff.h"
+#include "core/values/secretrules.h"
+#include "ui/values/exittext.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+
+namespace etcdscope {
+
+namespace {
+
+struct CopiedDiff
+{
+    QString text;
+    int keys = 0;
+    bool isMasked = false;
+    ValueExit exit;
+};
+
+CopiedDiff copiedDiffOf(const std::vector<ComparedValues> &keys, bool reveals)
+{
+    CopiedDiff copied;
+    for (const auto &[values, encodings] : keys) {
+        if (values[0] == values[1])
+            continue;
+        ValuePair pair{{values[0].value_or(QByteArray()), values[1].value_or(QByteArray())}, encodings};
+        for (Encoding &encoding : pair.encodings)
+            encoding.secrets = std::make_shared<const SecretRules>(
+                encoding.secrets ? encoding.secrets->patterns() : SecretPatterns(), reveals);
+        for (size_t side = 0; reveals && side < values.size(); ++side)
+            copied.exit.passExact(pair.values[side], pair.encodings[side]);
+        const UnifiedDiff diff = UnifiedDiff::patchOf(pair, values[0] && values[1]);
+        copied.text += QString::fromUtf8(unifiedText(diff, values[0] ? encodings[0].key : QByteArray(),
+                                                     values[1] ? encodings[1].key : QByteArray()));
+        copied.isMasked = copied.isMasked || diff.isMasked;
+        ++copied.keys;
+    }
+    return copied;
+}
+
+} // namespace
+
+DiffCopier::DiffCopier(QWidget *parent)
+    : QObject(parent)
+{
+}
+
+void DiffCopier::offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown)
+{
+    auto *const copier = new DiffCopier(widgets.first());
+    const auto add = [&](const QString &text, const char *name, Secrets secrets, const QKeySequence &keys) {
+        auto *const action = new QAction(text, copier);
+        action->setObjectName(QLatin1String(name));
+        action->setShortcut(keys);
+        action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
+        connect(action, &QAction::triggered, copier, [=] { copier->copy({shown()}, secrets); });
+        for (QWidget *const widget : widgets)
+            widget->addAction(action);
+    };
+    add(tr("Copy &Diff"), "copyDiff", Secrets::Masked, Qt::CTRL | Qt::SHIFT | Qt::Key_C);
+    add(tr("Copy Diff with &Secrets"), "copyDiffWithSecrets", Secrets::Clear, {});
+}
+
+void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets)
+{
+    m_comparing = onWorker(
+        this, [keys = std::move(keys), secrets] { return copiedDiffOf(keys, secrets == Secrets::Clear); },
+        [this](const CopiedDiff &copied) {
+            auto *const owner = static_cast<QWidget *>(parent());
+            if (copied.keys == 0)
+                return Workspace::say(owner, tr("Nothing was copied: there is no difference"));
+            const QString note = copied.isMasked ? tr("Copied the diff of %Ln key(s), with secrets masked",
+                                                      nullptr, copied.keys)
+                                                 : tr("Copied the diff of %Ln key(s)", nullptr, copied.keys);
+            Workspace::say(owner, copyValues(copied.text, copied.exit, note));
+        });
+}
+
+} // namespace etcdscope
