@@ -23,6 +23,8 @@
 #include "core/playground/etcdprogram.h"
 #include "core/playground/playgroundfolder.h"
 #include "core/profiles/profileimport.h"
+#include "core/session/clusterlink.h"
+#include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
@@ -68,6 +70,23 @@ constexpr std::chrono::milliseconds startPageTime(300);
 void complain(const QString &text)
 {
     printText(stderr, QStringLiteral("etcdscope: %1\n").arg(text));
+}
+
+/// Goes to the key or folder of the link, as soon as the session has its API.
+void showLinkedItem(SessionView &view, const EtcdLink &link)
+{
+    const Api api = link.isV2 ? Api::V2 : Api::V3;
+    const bool isReady = std::ranges::any_of(
+        view.session().links(), [&](const Link *one) { return !link.isV2 || one->api() == api; });
+    Workspace *const keys = view.workspace(ToKey::page);
+    if (!isReady || !keys)
+        QObject::connect(
+            &view.session(), &Session::statusChanged, &view, [&view, link] { showLinkedItem(view, link); },
+            Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
+    else if (link.key)
+        Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
+    else if (!link.prefix.isEmpty())
+        Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
 }
 
 } // namespace
@@ -316,15 +335,55 @@ void Application::askLink(const QString &text)
     }
     SessionSettings settings;
     settings.endpoints = link->endpoints;
-    const auto production = m_profiles->productionAt(settings);
-    LinkPrompt::show(*m_window, *link, production ? profileTitle(*production) : QString(),
-                     [this, link = *link] { openLink(link); });
+    auto production = link->via.isEmpty() ? m_profiles->productionAt(settings) : std::nullopt;
+    QList<Answer> saved;
+    const auto profiles = m_profiles->store.profiles();
+    for (const Profile &profile : profiles) {
+        if (const auto own = sessionSettings(profile); !own || !leadsTo(*link, *own))
+            continue;
+        const bool isProduction = profile.environment.isProduction();
+        if (isProduction)
+            production = profile;
+        saved.insert(isProduction ? 0 : saved.size(),
+                     {tr("Open “%1”").arg(profileTitle(profile).replace(u'&', QLatin1String("&&"))),
+                      "linkOpenSaved", [this, id = profile.id, link = *link] { openLinkIn(id, link); },
+                      ButtonRole::Ordinary});
+    }
+    constexpr qsizetype maxOffers = 3; // more buttons do not fit
+    LinkPrompt::show(
+        *m_window, *link, production ? profileTitle(*production) : QString(),
+        [this, link = *link] { openLink(link); }, saved.mid(0, maxOffers));
+}
+
+/// Only the key comes from the link. The connection keeps its own addresses and limits.
+void Application::openLinkIn(const QUuid &id, const EtcdLink &link)
+{
+    const auto arrive = [this, id, link] {
+        if (SessionView *const view = viewOf(id))
+            showLinkedItem(*view, link);
+    };
+    if (viewOf(id)) {
+        showConnection(id);
+        arrive();
+    } else if (RestoredPage *const page = m_restore ? m_restore->pageOf(id) : nullptr) {
+        connect(page, &QObject::destroyed, this, arrive, Qt::QueuedConnection); // its session replaces it
+        showConnection(id);
+    } else {
+        m_profiles->connections.prepare(id, {}, m_window.get(),
+                                        [this, arrive](const SessionSettings &settings) {
+                                            openSettings(settings, Prompting::Allowed);
+                                            arrive();
+                                        });
+    }
 }
 
 void Application::openLink(const EtcdLink &link)
 {
     SessionSettings settings;
     settings.endpoints = link.endpoints;
+    settings.api = link.isV2 ? Profile::ApiChoice::V2 : Profile::ApiChoice::Auto;
+    settings.basePath = link.basePath;
+    settings.versionPrefix = link.versionPrefix;
     if (!link.prefix.isEmpty())
         settings.prefixes = {link.prefix};
     settings.readOnly = true;
@@ -347,14 +406,19 @@ void Application::openNamed(const QString &name)
     failErrand(text, {});
 }
 
-/// In the tab where it is open, or else in a new one.
-void Application::showConnection(const QUuid &id)
+SessionView *Application::viewOf(const QUuid &id) const
 {
     const auto views = m_window->sessions();
     const auto open = std::ranges::find_if(
         views, [&id](SessionView *view) { return view->session().settings().profile == id; });
-    if (open != views.end())
-        m_window->bringToFront(*open);
+    return open == views.end() ? nullptr : *open;
+}
+
+/// In the tab where it is open, or else in a new one.
+void Application::showConnection(const QUuid &id)
+{
+    if (SessionView *const open = viewOf(id))
+        m_window->bringToFront(open);
     else if (RestoredPage *page = m_restore ? m_restore->pageOf(id) : nullptr)
         m_window->showTab(int(m_window->tabs().indexOf(page)));
     else

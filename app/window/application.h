@@ -70,6 +70,8 @@ private:
     void openUnsaved(const Profile &way, const std::optional<QString> &password);
     void askLink(const QString &text);
     void openLink(const EtcdLink &link);
+    void openLinkIn(const QUuid &id, const EtcdLink &link);
+    [[nodiscard]] SessionView *viewOf(const QUuid &id) const;
     SessionView *openByAddress(SessionSettings settings, Prompting prompting = Prompting::Allowed);
     void openNamed(const QString &name);
     void showConnection(const QUuid &id);

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/etcdlink.h"
 
+#include "core/net/pathprefix.h"
+
+#include <QMap>
+
 #include <algorithm>
 #include <cctype>
 
@@ -24,6 +28,28 @@ std::optional<QByteArray> decoded(QStringView text)
 }
 
 } // namespace
+
+QString EtcdLink::toString() const
+{
+    QByteArrayList hosts;
+    const QList<QUrl> urls = endpoints.urls();
+    for (const QUrl &url : urls)
+        hosts += EndpointSet::hostAndPort(url);
+    QByteArray text = (isSecure() ? "etcds://" : "etcd://") + hosts.join(',');
+    if (key) // browsers would resolve "/../"
+        text += '/' + key->toPercentEncoding(key->startsWith('.') || key->contains("/.") ? "" : "/");
+    QByteArrayList query;
+    const auto add = [&query](const char *name, const QByteArray &value) {
+        if (!value.isEmpty())
+            query += name + value.toPercentEncoding("/");
+    };
+    add("api=", isV2 ? "v2" : "");
+    add("base-path=", basePath.toUtf8());
+    add("version-prefix=", versionPrefix.toUtf8());
+    add("via=", via.toUtf8());
+    add("prefix=", prefix);
+    return QString::fromUtf8(query.isEmpty() ? text : QByteArray(text + '?' + query.join('&')));
+}
 
 bool EtcdLink::isLink(const QString &text)
 {
@@ -75,16 +101,29 @@ std::optional<EtcdLink> EtcdLink::parse(const QString &text, Fault *fault)
         if (!link.key)
             return refused(Fault::Encoding);
     }
-    if (!query.isEmpty()) {
-        if (!query.startsWith(u"prefix=") || query.contains(u'&'))
+    QMap<QByteArray, QByteArray> parameters;
+    const auto parts = query.split(u'&', Qt::SkipEmptyParts);
+    for (const QStringView part : parts) {
+        const qsizetype equals = part.indexOf(u'=');
+        if (equals < 0 || parameters.contains(part.first(equals).toUtf8()))
             return refused(Fault::Query);
-        if (link.key)
-            return refused(Fault::KeyAndPrefix);
-        const auto prefix = decoded(query.mid(7));
-        if (!prefix)
+        const auto value = decoded(part.mid(equals + 1));
+        if (!value)
             return refused(Fault::Encoding);
-        link.prefix = *prefix;
+        parameters.insert(part.first(equals).toUtf8(), *value);
     }
+    if (link.key && parameters.contains("prefix"))
+        return refused(Fault::KeyAndPrefix);
+    link.prefix = parameters.take("prefix");
+    link.via = QString::fromUtf8(parameters.take("via"));
+    const QByteArray api = parameters.take("api");
+    const auto basePath = parsePathPrefix(QString::fromUtf8(parameters.take("base-path")));
+    const auto versionPrefix = parsePathPrefix(QString::fromUtf8(parameters.take("version-prefix")));
+    if (!parameters.isEmpty() || !basePath || !versionPrefix || (!api.isEmpty() && api != "v2"))
+        return refused(Fault::Query);
+    link.isV2 = !api.isEmpty();
+    link.basePath = *basePath;
+    link.versionPrefix = *versionPrefix;
     return link;
 }
 

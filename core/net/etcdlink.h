@@ -14,13 +14,21 @@ namespace etcdscope {
 /// A link to a cluster, a key or a prefix: `etcd://host:port[,host:port]/key` or
 /// `etcd://host:port?prefix=keys%20below`; with `etcds://` for TLS. Everything after the first slash is the
 /// key, byte for byte, percent-encoded where needed. So the key `/app` is written `etcd://host:port//app` or
-/// `etcd://host:port/%2Fapp`.
+/// `etcd://host:port/%2Fapp`. The query may also have `api=v2`, `base-path`, `version-prefix` and `via`.
 struct EtcdLink
 {
     EndpointSet endpoints;
     std::optional<QByteArray> key;
     QByteArray prefix; ///< empty = all keys
+    bool isV2 = false;
+    QString basePath = {};      ///< as Profile::basePath
+    QString versionPrefix = {}; ///< as Profile::versionPrefix
+    /// The far end of a tunnel, if the endpoints mean another cluster anywhere else. It only selects among
+    /// saved connections: a link never starts a tunnel of its own.
+    QString via = {};
 
+    /// The text that parse() reads, if it is not too long. No endpoint may be a socket.
+    [[nodiscard]] QString toString() const;
     [[nodiscard]] bool isSecure() const { return endpoints.current().scheme() == QLatin1String("https"); }
 
     [[nodiscard]] static bool isLink(const QString &text);
@@ -33,7 +41,7 @@ struct EtcdLink
         Hosts,        ///< no host, or a host that cannot be parsed
         Fragment,     ///< contains '#', which must be written %23 in a key
         Encoding,     ///< a '%' without two hexadecimal digits after it
-        Query,        ///< a query other than ?prefix=
+        Query,        ///< an unknown, repeated or invalid parameter
         KeyAndPrefix, ///< both a key and a prefix
     };
 

@@ -5,6 +5,8 @@ etcdscope_room(
   clientendpoints.h
   clockprobe.cpp
   clockprobe.h
+  clusterlink.cpp
+  clusterlink.h
   clustersources.cpp
   clustersources.h
   link.cpp

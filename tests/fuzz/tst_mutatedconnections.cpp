@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/net/etcdlink.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/profiles/profiledocument.h"
 #include "core/profiles/profileimport.h"
@@ -43,6 +44,13 @@ private slots:
                 return ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
             });
         }
+    }
+
+    void links()
+    {
+        parseMutations(
+            QByteArray("etcds://a:1,[::1]:2//k%00?api=v2&base-path=/e&version-prefix=/v&via=b"),
+            [](const QByteArray &text) { return EtcdLink::parse(QString::fromUtf8(text)).has_value(); });
     }
 
     void ourOwnFile()

@@ -2,7 +2,6 @@
 #include "ui/window/linkprompt.h"
 
 #include "core/base/printable.h"
-#include "ui/workspace/question.h"
 
 namespace etcdscope {
 
@@ -19,7 +18,7 @@ QString shortened(const QByteArray &bytes)
 } // namespace
 
 void LinkPrompt::show(QWidget &window, const EtcdLink &link, const QString &production,
-                      const std::function<void()> &open)
+                      const std::function<void()> &open, QList<Answer> saved)
 {
     QStringList hosts;
     const auto urls = link.endpoints.urls();
@@ -28,6 +27,10 @@ void LinkPrompt::show(QWidget &window, const EtcdLink &link, const QString &prod
     QStringList lines{tr("Hosts: %1").arg(hosts.join(QStringLiteral(", "))),
                       link.isSecure() ? tr("Encrypted: yes, with TLS")
                                       : tr("Encrypted: no, others on the network can read everything")};
+    if (!link.via.isEmpty())
+        lines += tr("Tunnel: %1").arg(shortened(link.via.toUtf8()));
+    if (const QString path = link.basePath + link.versionPrefix; !path.isEmpty())
+        lines += tr("Path: %1").arg(shortened(path.toUtf8()));
     if (link.key)
         lines += tr("Key: %1").arg(shortened(*link.key));
     else if (!link.prefix.isEmpty())
@@ -35,11 +38,19 @@ void LinkPrompt::show(QWidget &window, const EtcdLink &link, const QString &prod
     if (!production.isEmpty())
         lines += tr("Production: yes, same cluster as the connection “%1”").arg(production);
     lines += QString();
-    lines += tr("The session opens read-only.");
+    if (!saved.isEmpty())
+        lines += tr("You have a saved connection to this address. It opens with its own login and settings.");
+    else if (link.via.isEmpty())
+        lines += tr("The session opens read-only.");
+    else
+        lines += tr("To open this link, first save a connection with this tunnel and address.");
+    if (link.via.isEmpty())
+        saved += {tr("Open Read-Only"), "linkOpen", open,
+                  saved.isEmpty() ? ButtonRole::Main : ButtonRole::Ordinary};
     ask(window, {.name = "linkPrompt",
                  .title = tr("Open this cluster from a link?"),
                  .text = lines.join(QLatin1Char('\n')),
-                 .answers = {{tr("Open Read-Only"), "linkOpen", open, ButtonRole::Main}},
+                 .answers = saved,
                  .cancel = {.name = "linkCancel"}});
 }
 
@@ -63,7 +74,8 @@ QString LinkPrompt::refusal(EtcdLink::Fault fault)
         return tr(
             "The link contains “%” without two hexadecimal digits. If it belongs to the key, write %25.");
     case Fault::Query:
-        return tr("Only “?prefix=” is supported in links. If “?” belongs to the key, write %3F.");
+        return tr(
+            "The link has an unknown or invalid parameter after “?”. If “?” belongs to the key, write %3F.");
     case Fault::KeyAndPrefix:
         return tr("The link has both a key and a prefix. Remove one of them.");
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/net/etcdlink.h"
+#include "ui/workspace/question.h"
 
 #include <QCoreApplication>
 
@@ -18,9 +19,10 @@ class LinkPrompt final
 
 public:
     /// Shows the hosts, TLS and the key, and calls `open` if the user agrees. `production` is the name of the
-    /// production connection that the link leads to; empty when there is none.
+    /// production connection that the link leads to; empty when there is none. `saved` are the answers that
+    /// open a saved connection instead. A link through a tunnel has only those.
     static void show(QWidget &window, const EtcdLink &link, const QString &production,
-                     const std::function<void()> &open);
+                     const std::function<void()> &open, QList<Answer> saved = {});
 
     /// Returns why a link cannot be opened, and what a valid link looks like.
     [[nodiscard]] static QString refusal(EtcdLink::Fault fault);

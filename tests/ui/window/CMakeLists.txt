@@ -105,7 +105,7 @@ etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIME
 etcdscope_test_classes(ui_window CLASSES importwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES resultswindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES usagebreakdown usagewindow LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES copydiff LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES copydiff copylink LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES editoractions frame LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)

@@ -2,6 +2,7 @@
 #include "core/net/etcdlink.h"
 #include "tests/support/testclass.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -69,6 +70,11 @@ private slots:
         row("etcd://h?prefix=%", Fault::Encoding);
         row("etcd://h?value=1", Fault::Query);
         row("etcd://h?prefix=a&put=b", Fault::Query);
+        row("etcd://h?prefix=a&prefix=b", Fault::Query);
+        row("etcd://h?prefix", Fault::Query);
+        row("etcd://h?api=v4", Fault::Query);
+        row("etcd://h?base-path=/a/../b", Fault::Query);
+        row("etcd://h?version-prefix=v2", Fault::Query);
         row("etcd://h/a?prefix=b", Fault::KeyAndPrefix);
     }
     void isRefused()
@@ -78,6 +84,42 @@ private slots:
         Fault fault = Fault::TooLong;
         QVERIFY(!EtcdLink::parse(text, &fault));
         QCOMPARE(int(fault), int(why));
+    }
+    void isWrittenAsPeopleWriteIt()
+    {
+        for (const char *text :
+             {"etcd://h:2379//app/key", "etcds://a:1,[::1]:2?prefix=/app/", "etcd://h:1/a%2F..%2Fb",
+              "etcd://h:4001//a%20b?api=v2&base-path=/etcd&version-prefix=/old&via=bastion"})
+            QCOMPARE(EtcdLink::parse(QLatin1String(text))->toString(), QLatin1String(text));
+    }
+    void anyLinkIsReadAsItWasWritten()
+    {
+        const QStringList hosts =
+            QStringLiteral("a a.b:1 10.0.0.4:443 [::1]:80 [fe80::1%eth0] bücher.example").split(u' ');
+        const QStringList paths = QStringLiteral(",,/etcd,/a%20b/c&d=e,/ü").split(u',');
+        for (int seed = 0; seed < 2'000 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
+             ++seed) {
+            QRandomGenerator random(seed);
+            const auto pick = [&random](const auto &list) { return list.at(random.bounded(list.size())); };
+            QByteArray bytes;
+            for (int left = 1 + random.bounded(12); left > 0; --left)
+                bytes += random.bounded(2) ? char(random.bounded(256)) : pick(QByteArray("//..%?#&=@+ ,"));
+            const QString scheme = random.bounded(2) ? QStringLiteral("https://") : QStringLiteral("http://");
+            EtcdLink link;
+            link.endpoints = *EndpointSet::parse({scheme + pick(hosts), scheme + pick(hosts)});
+            (random.bounded(2) ? link.key.emplace() : link.prefix) = bytes;
+            link.isV2 = random.bounded(2);
+            link.basePath = pick(paths);
+            link.versionPrefix = pick(paths);
+            link.via = pick(paths);
+            const QString text = link.toString();
+            const auto read = EtcdLink::parse(text);
+            QVERIFY2(read && read->endpoints.urls() == link.endpoints.urls() && read->key == link.key &&
+                         read->prefix == link.prefix && read->isV2 == link.isV2 &&
+                         read->basePath == link.basePath && read->versionPrefix == link.versionPrefix &&
+                         read->via == link.via,
+                     qPrintable(text));
+        }
     }
     void endlessOnesAreNotRead()
     {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
+#include "core/net/unixendpoint.h"
+#include "core/session/clusterlink.h"
+#include "core/session/session.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keys/clipboard/keycopier.h"
 #include "ui/keys/clipboard/keymimedata.h"
@@ -69,6 +72,31 @@ void pasteRows(const KeyContext &context)
         context.say(KeyCommands::tr("Copy or cut keys in this window first."));
 }
 
+QString whyNoLink(const KeyContext &context)
+{
+    if (!context.link.endpoints())
+        return KeyCommands::tr("A snapshot has no address to link to.");
+    if (context.session.settings().isTemporary)
+        return KeyCommands::tr("The playground ends with its tab, so a link would not work.");
+    if (std::ranges::any_of(context.session.settings().endpoints.urls(), isSocket))
+        return KeyCommands::tr("A link cannot lead to a Unix socket.");
+    return context.hasSeveral ? KeyCommands::tr("Select one key or folder.") : QString();
+}
+
+void copyLink(const KeyContext &context)
+{
+    const SessionSettings &settings = context.session.settings();
+    EtcdLink link = linkToCluster(settings, context.link.api() == Api::V2);
+    if (const QUrl used = context.link.endpoint(); settings.olderEndpoints.contains(used))
+        link.endpoints.add(used);
+    (context.target.isKey() ? link.key.emplace() : link.prefix) = context.target.bytes;
+    const QString text = link.toString();
+    if (!EtcdLink::parse(text))
+        return context.say(KeyCommands::tr("Nothing was copied: the key is too long for a link"));
+    QGuiApplication::clipboard()->setText(text);
+    context.say(KeyCommands::tr("Copied the link"));
+}
+
 } // namespace
 
 QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
@@ -102,6 +130,14 @@ QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
          .places = {MenuBar, KeyMenus},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, false); }},
+        {.id = "keys.copyLink",
+         .text = tr("Copy Link"),
+         .terms = tr("share, URL"),
+         .scope = Scope::Lists,
+         .section = MenuSection::CopyKey,
+         .places = {KeyMenus},
+         .whyNot = [](const KeyContext &c) { return whyNoLink(c).isEmpty() ? needsRow(c) : whyNoLink(c); },
+         .run = copyLink},
         {.id = "keys.cut",
          .text = tr("Cut Key"),
          .shortcut = QKeySequence::Cut,
