@@ -259,14 +259,7 @@ void KeyInput::fail(const TransferFailure &failure)
 {
     if (m_source)
         return m_console.fail(m_source->failureText(failure.error));
-    QString cause = importFaultText(failure.import);
-    if (failure.cause == TransferFailure::Cause::RepeatedKey)
-        cause = tr("The key %1 appears twice, with different values or TTLs.").arg(printable(failure.key));
-    else if (failure.cause == TransferFailure::Cause::Changed)
-        cause = tr("It has changed while it was being read.");
-    else if (failure.import.cause == ImportFault::Cause::UnknownFormat) // the window offers a choice
-        cause = tr("This is neither a snapshot nor a file of keys.");
-    m_console.fail(nameOfInput(m_request.paths.first()) + u": "_s + cause);
+    m_console.fail(nameOfInput(m_request.paths.first()) + u": "_s + keyFileFailureText(failure));
 }
 
 } // namespace etcdscope

@@ -3,16 +3,26 @@ etcdscope_room(
   SOURCES
   historyspan.cpp
   historyspan.h
+  indexscan.cpp
+  indexscan.h
   keyhistory.cpp
   keyhistory.h
   keytimeline.cpp
   keytimeline.h
+  lastchange.cpp
+  lastchange.h
+  pastchange.cpp
+  pastchange.h
   pastcomparison.cpp
   pastcomparison.h
+  pastentries.cpp
+  pastentries.h
   paststore.cpp
   paststore.h
   restoring.cpp
   restoring.h
+  revisioncomparison.cpp
+  revisioncomparison.h
   visit.h
   USES
   base

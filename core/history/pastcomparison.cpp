@@ -1,32 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/history/pastcomparison.h"
 
-#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/history/indexscan.h"
 #include "core/history/paststore.h"
 #include "core/store/readsteps.h"
 
-#include <QByteArrayView>
-
+#include <iterator>
 #include <utility>
-#include <vector>
 
 namespace etcdscope {
 
 PastComparison::PastComparison(KeySpace &present, KeySpace &past, KeyRanges ranges, Position then,
-                               Position now)
+                               Position now, CompactedState earlier)
     : m_present(present)
     , m_past(past)
     , m_ranges(std::move(ranges))
-    , m_then(then)
     , m_now(now)
+    , m_earlier(std::move(earlier))
+    , m_count(past.store())
+    , m_entries(std::make_shared<PastEntries>(
+          PastEntries{.since = m_earlier.at.isValid() ? m_earlier.at.value : then.value,
+                      .readAt = then.value,
+                      .isCacheComplete = m_earlier.areNamesOfThen,
+                      .keysSince = m_earlier.keyCount}))
 {
-    connect(&m_slicer, &Slicer::finished, this, &PastComparison::readValues);
     connect(&m_patience, &QTimer::timeout, this, &PastComparison::useIndexes);
+    connect(&m_lagging, &QTimer::timeout, this, &PastComparison::listPresent);
     m_patience.setSingleShot(true);
-    if (then >= now || m_ranges.isEmpty())
-        QTimer::singleShot(0, this, [this] { end(StagedChanges()); });
-    else if (now.value - then.value <= mostWatched && present.feed().ranges() == KeyRanges(KeyRange::all()))
+    if (m_entries->since >= now.value || m_ranges.isEmpty())
+        QTimer::singleShot(0, this, [this] { end(PastChanges{.now = m_now}); });
+    else if (!m_earlier.at.isValid() && now.value - then.value <= mostWatched &&
+             present.feed().ranges() == KeyRanges(KeyRange::all()))
         watch();
     else
         m_patience.start(0);
@@ -34,10 +41,15 @@ PastComparison::PastComparison(KeySpace &present, KeySpace &past, KeyRanges rang
 
 PastComparison::~PastComparison() = default;
 
+qint64 PastComparison::progress() const
+{
+    return m_lookedAt + m_past.feed().loadedKeys() + (m_listed ? m_listed->feed().loadedKeys() : 0);
+}
+
 /// Only a watch of all keys has an event at every revision, and so shows when it has reached the present.
 void PastComparison::watch()
 {
-    m_stream = m_present.store().watch({.since = m_then, .valueBytes = 0});
+    m_stream = m_present.store().watch({.since = {m_entries->since}, .valueBytes = 0});
     connect(m_stream.get(), &ChangeStream::received, this, &PastComparison::takeChanges);
     connect(m_stream.get(), &ChangeStream::finished, this, &PastComparison::useIndexes);
     m_patience.start(1'000);
@@ -51,13 +63,14 @@ void PastComparison::takeChanges()
         return useIndexes();
     for (qsizetype i = 0; i < batch.size(); ++i) {
         if (m_ranges.contains(batch.key(i)))
-            m_keys.insert(batch.key(i).toByteArray());
+            std::ignore = add(batch.key(i));
     }
     batch.clear();
     if (m_stream->resumePosition() < m_now)
         return;
     stopWatching();
-    readValues();
+    m_hasAllKeys = true;
+    readPast();
 }
 
 void PastComparison::stopWatching()
@@ -73,67 +86,175 @@ void PastComparison::stopWatching()
 void PastComparison::useIndexes()
 {
     stopWatching();
+    m_keys.clear(); // the count needs each key either here or in m_unchanged
+    m_unread.clear();
     m_usesIndexes = true;
-    connect(&m_past.feed(), &LiveFeed::stateChanged, this, &PastComparison::compareWhenLoaded);
     emit pastNeeded();
+    awaitPresent();
 }
 
-void PastComparison::compareWhenLoaded()
+/// The session's index saves a listing. It is worth waiting for while it is being read, and for a moment
+/// while its watch is behind.
+void PastComparison::awaitPresent()
 {
-    KeySpace &present = m_listed ? *m_listed : m_present;
-    const LiveFeed &loading = m_listed ? m_listed->feed() : m_past.feed();
-    if (loading.state() == LiveFeed::State::Failed && !std::exchange(m_isComparing, true))
-        return end(*loading.lastError());
-    if (m_isComparing || !loading.isComplete())
-        return;
-    if (!m_listed && (!present.feed().isComplete() || present.feed().position() < m_now)) {
-        m_listed = std::make_unique<KeySpace>(std::make_unique<PastStore>(m_present.store(), m_now),
-                                              m_present.index().separator());
-        connect(&m_listed->feed(), &LiveFeed::stateChanged, this, &PastComparison::compareWhenLoaded);
-        return m_listed->feed().start(m_ranges);
-    }
-    m_isComparing = true;
-    m_next = m_ranges.hull().begin;
-    m_slicer.start([this, &present] { return compareSome(present.index()); });
+    constexpr int longestLag = 500; // milliseconds
+    using enum LiveFeed::State;
+    const LiveFeed &feed = m_present.feed();
+    stopWaiting();
+    if (feed.isComplete() && feed.position() >= m_now)
+        return scanPresent();
+    const bool isBehind = feed.isComplete() && feed.state() == Live;
+    const bool isReading =
+        feed.mode() == LoadMode::Everything &&
+        (feed.state() == Loading || feed.state() == CatchingUp || feed.state() == Comparing);
+    if (!isBehind && !isReading)
+        return listPresent();
+    m_awaited = &feed;
+    connect(&feed, &LiveFeed::stateChanged, this, &PastComparison::awaitPresent);
+    connect(&feed, &LiveFeed::positionChanged, this, [this, &feed] {
+        if (feed.position() >= m_now)
+            awaitPresent();
+    });
+    if (isBehind)
+        m_lagging.start(longestLag);
 }
 
-bool PastComparison::compareSome(const KeyIndex &present)
+void PastComparison::listPresent()
 {
-    const KeyRange hull = m_ranges.hull();
-    int left = 500;
-    (m_isInPast ? m_past.index() : present)
-        .visit(QByteArray(m_next), [&](QByteArrayView key, const KeyIndex::Row &row) {
-            if (!hull.contains(key) || --left == 0) {
-                m_next = key.toByteArray();
-                return false;
-            }
-            const auto same = m_isInPast ? present.find(key) : std::nullopt;
-            if (m_isInPast ? !same || present.row(*same).isGoing
-                           : row.modRevision > m_then.value && m_ranges.contains(key))
-                m_keys.insert(key.toByteArray());
+    m_listed = std::make_unique<KeySpace>(std::make_unique<PastStore>(m_present.store(), m_now),
+                                          m_present.index().separator());
+    whenLoaded(*m_listed, &PastComparison::scanPresent);
+}
+
+void PastComparison::stopWaiting()
+{
+    m_lagging.stop();
+    if (const LiveFeed *const feed = std::exchange(m_awaited, nullptr))
+        feed->disconnect(this);
+}
+
+void PastComparison::whenLoaded(KeySpace &keys, Step next)
+{
+    LiveFeed &feed = keys.feed();
+    const auto look = [this, &feed, next] {
+        if (feed.state() != LiveFeed::State::Failed && !feed.isComplete())
+            return;
+        stopWaiting();
+        follow(answered<void>(feed.isComplete() ? Result<void>() : *feed.lastError()), next);
+    };
+    stopWaiting();
+    m_awaited = &feed;
+    if (feed.state() == LiveFeed::State::Idle && !feed.isComplete())
+        feed.start(m_ranges);
+    connect(&feed, &LiveFeed::stateChanged, this, look);
+    look();
+}
+
+void PastComparison::scanPresent()
+{
+    const auto visit = [this](QByteArrayView key, const KeyIndex::Row &row) {
+        ++m_lookedAt;
+        m_unchanged += row.modRevision <= m_entries->since ? 1 : 0;
+        return row.modRevision <= m_entries->since || add(key);
+    };
+    follow(scanIndex(present().index(), m_ranges, visit),
+           m_earlier.names ? &PastComparison::scanCachedNames : &PastComparison::readPast);
+}
+
+void PastComparison::scanCachedNames()
+{
+    const auto visit = [this](QByteArrayView key, const KeyIndex::Row &row) {
+        ++m_lookedAt;
+        if ((!m_earlier.areNamesOfThen && row.modRevision > m_entries->since) || isUnchanged(key))
             return true;
-        });
-    if (left == 0)
-        return m_keys.size() <= mostRestored;
-    m_next = hull.begin;
-    return !std::exchange(m_isInPast, true);
+        m_entries->cached[key.toByteArray()] = row.lease.idIfKnown() != 0;
+        return add(key);
+    };
+    follow(scanIndex(*m_earlier.names, m_ranges, visit), &PastComparison::readPast);
 }
 
-void PastComparison::readValues()
+void PastComparison::readPast()
 {
-    if (m_keys.size() > mostRestored)
-        return end(Error{.kind = ErrorKind::TooLarge});
-    const auto keys = std::make_shared<std::vector<QByteArray>>(m_keys.begin(), m_keys.end());
-    m_reading = chained<StagedChanges>(
-        readKeys(m_past.store(), *keys), this, [this, keys](Result<std::vector<Entry>> then) {
-            return then
-                       ? changesTowards(m_present.store(), *keys, std::move(*then), LeaseMatch::SameId, m_now)
-                       : answered<StagedChanges>(then.error());
-        });
-    m_reading.then(this, [this](const Result<StagedChanges> &changes) { end(changes); });
+    follow(withoutValue(readKeys(m_past.store(), std::exchange(m_unread, {})),
+                        [this](const std::vector<Entry> &read) {
+                            std::ranges::copy(read, std::back_inserter(m_entries->past));
+                        }),
+           m_hasAllKeys ? &PastComparison::readPresent : &PastComparison::countPast);
 }
 
-void PastComparison::end(const Result<StagedChanges> &changes)
+/// If the unchanged and the changed keys are all that there were, none was deleted.
+void PastComparison::countPast()
+{
+    std::vector<KeyCount::Part> parts;
+    for (const KeyRange &range : m_ranges)
+        parts.push_back({range, {m_entries->readAt}});
+    connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
+        if (error || m_count.keys() != m_unchanged + qint64(m_entries->past.size()))
+            return whenLoaded(m_past, &PastComparison::scanPast);
+        m_entries->keysAtReading = m_count.keys();
+        readPresent();
+    });
+    m_count.start(std::move(parts));
+}
+
+void PastComparison::scanPast()
+{
+    m_hasAllKeys = true;
+    m_entries->keysAtReading = m_past.index().keyCount();
+    const auto visit = [this](QByteArrayView key, const KeyIndex::Row &) {
+        return isUnchanged(key) || add(key);
+    };
+    follow(scanIndex(m_past.index(), m_ranges, visit), &PastComparison::readPast);
+}
+
+void PastComparison::readPresent()
+{
+    m_work = withoutValue(readKeys(m_present.store(), {m_keys.begin(), m_keys.end()}, m_now),
+                          [this](const std::vector<Entry> &read) { m_entries->present = read; });
+    m_work.then(this, [this](const Result<void> &read) {
+        if (!read)
+            return end(read.error());
+        m_work = onWorker(
+            this, [entries = m_entries] { return entries->judge(); },
+            [this](PastChanges changes) {
+                changes.now = m_now;
+                end(changes);
+            });
+    });
+}
+
+/// False once there are too many.
+bool PastComparison::add(QByteArrayView key)
+{
+    if (const auto [added, isNew] = m_keys.insert(key.toByteArray()); isNew)
+        m_unread.push_back(*added);
+    return m_keys.size() <= mostRestored;
+}
+
+bool PastComparison::isUnchanged(QByteArrayView key) const
+{
+    const KeyIndex &index = present().index();
+    const std::optional<RowRef> found = index.find(key);
+    if (!found)
+        return false;
+    const KeyIndex::Row row = index.row(*found);
+    return !row.isGoing && row.modRevision <= m_entries->since;
+}
+
+void PastComparison::follow(Call<void> work, Step next)
+{
+    m_work = std::move(work);
+    m_work.then(this, [this, next](const Result<void> &done) {
+        if (!done)
+            end(done.error());
+        else if (m_keys.size() > mostRestored)
+            end(Error{.kind = ErrorKind::TooLarge});
+        else
+            (this->*next)();
+    });
+}
+
+void PastComparison::end(const Result<PastChanges> &changes)
 {
     if (!m_usesIndexes)
         emit pastNeeded();

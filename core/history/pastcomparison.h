@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/slicer.h"
+#include "core/history/pastentries.h"
 #include "core/history/restoring.h"
+#include "core/keys/keycount.h"
 #include "core/store/keyranges.h"
 
 #include <QObject>
@@ -15,12 +16,22 @@ namespace etcdscope {
 
 class KeyIndex;
 class KeySpace;
+class LiveFeed;
 
-/// Finds what restoring an earlier revision would change.
+/// What is known of a revision that has been compacted.
+struct CompactedState
+{
+    Position at = {};                           ///< invalid = nothing is compacted
+    std::optional<qint64> keyCount = {};        ///< in the ranges that are compared
+    std::shared_ptr<const KeyIndex> names = {}; ///< of `at` or of a later revision; may be null
+    bool areNamesOfThen = false;
+};
+
+/// Finds the keys that have changed since an earlier revision.
 ///
-/// First it needs the keys that may differ. If the revision is near, a watch names them. Otherwise the keys
-/// of that time are compared with the present ones by their revisions. Then it reads both values of these
-/// keys.
+/// First it needs the keys that may differ. If the revision is near, a watch names them. Otherwise their
+/// revisions in the index do, and the keys of that time are listed only if a count shows that some were
+/// deleted. Then it reads both values of these keys.
 class PastComparison final : public QObject
 {
     Q_OBJECT
@@ -30,43 +41,64 @@ public:
     /// For a watch from this far back, the server holds up other clients' writes for some milliseconds.
     static constexpr qint64 mostWatched = 2'000;
 
-    /// Starts at once. `past` is on a PastStore at `then`, and loads `ranges` when pastNeeded() asks for it.
-    /// Both key spaces are borrowed.
-    PastComparison(KeySpace &present, KeySpace &past, KeyRanges ranges, Position then, Position now);
+    /// Starts at once. `past` is on a PastStore at `then`, and is loaded if that is needed. Both key spaces
+    /// are borrowed. With `earlier`, the changes are those since that state, as far as they can be known.
+    PastComparison(KeySpace &present, KeySpace &past, KeyRanges ranges, Position then, Position now,
+                   CompactedState earlier = {});
     ~PastComparison() override;
 
+    /// How many keys were looked at so far.
+    [[nodiscard]] qint64 progress() const;
+
 signals:
-    /// Emitted once, from the event loop: the past may be loaded now. A watch is over sooner than the
-    /// server's first answer to that.
+    /// Emitted once, from the event loop: whoever shows the past may load it now. A watch is over sooner than
+    /// the server's first answer to that.
     void pastNeeded();
     /// Emitted once. TooLarge: more than mostRestored keys differ, or their values have more than 64 MiB.
-    void finished(const etcdscope::Result<etcdscope::StagedChanges> &changes);
+    void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
 
 private:
+    using Step = void (PastComparison::*)();
+
     void watch();
     void takeChanges();
     void stopWatching();
     void useIndexes();
-    void compareWhenLoaded();
-    [[nodiscard]] bool compareSome(const KeyIndex &present);
-    void readValues();
-    void end(const Result<StagedChanges> &changes);
+    void awaitPresent();
+    void listPresent();
+    void stopWaiting();
+    void whenLoaded(KeySpace &keys, Step next);
+    void scanPresent();
+    void scanCachedNames();
+    void readPast();
+    void countPast();
+    void scanPast();
+    void readPresent();
+    [[nodiscard]] bool add(QByteArrayView key);
+    [[nodiscard]] bool isUnchanged(QByteArrayView key) const;
+    [[nodiscard]] KeySpace &present() const { return m_listed ? *m_listed : m_present; }
+    void follow(Call<void> work, Step next);
+    void end(const Result<PastChanges> &changes);
 
     KeySpace &m_present;
     KeySpace &m_past;
     const KeyRanges m_ranges;
-    const Position m_then;
     const Position m_now;
+    const CompactedState m_earlier;
     std::unique_ptr<ChangeStream> m_stream;
     std::unique_ptr<KeySpace> m_listed; // the present, where the session has not loaded all of it
-    QTimer m_patience;
-    Slicer m_slicer;
+    const LiveFeed *m_awaited = nullptr;
+    QTimer m_patience; // with the watch
+    QTimer m_lagging;  // while the session's index is behind
+    KeyCount m_count;
     std::set<QByteArray> m_keys;
-    QByteArray m_next;
-    bool m_isInPast = false; // the comparison goes through the present keys first
+    std::vector<QByteArray> m_unread; // of m_keys, in the past
+    const std::shared_ptr<PastEntries> m_entries;
+    qint64 m_unchanged = 0;
+    qint64 m_lookedAt = 0;
     bool m_usesIndexes = false;
-    bool m_isComparing = false;
-    Call<StagedChanges> m_reading;
+    bool m_hasAllKeys = false;
+    Call<void> m_work;
 };
 
 } // namespace etcdscope

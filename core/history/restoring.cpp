@@ -46,18 +46,42 @@ StagedChanges changesBetween(const std::vector<Entry> &present, const std::vecto
         sides[entry.key].second = &entry;
     StagedChanges changes;
     for (const auto &[key, both] : sides) {
-        const auto [now, then] = both;
-        if (isLockKey(now) || isLockKey(then))
-            continue;
-        if (std::optional<Write> write = writeTowards(now, then, match)) {
-            write->isVerbatim = true;
-            changes += sharedChange({std::move(*write)});
-        }
+        const std::optional<PastChange> change = pastChangeOf(both.second, both.first, match);
+        if (change && change->rollback)
+            changes += change->rollback;
     }
     return changes;
 }
 
 } // namespace
+
+std::optional<PastChange> pastChangeOf(const Entry *then, const Entry *now, LeaseMatch match)
+{
+    using enum PastChange::Kind;
+    std::optional<Write> write = then || now ? writeTowards(now, then, match) : std::nullopt;
+    if (!write)
+        return std::nullopt;
+    write->isVerbatim = true;
+    const auto copyOf = [](const Entry *entry) { return entry ? std::optional(*entry) : std::nullopt; };
+    const PastChange::Kind kindIfItExisted = now ? Changed : Deleted;
+    return PastChange{.key = write->key,
+                      .kind = then ? kindIfItExisted : Created,
+                      .then = copyOf(then),
+                      .now = copyOf(now),
+                      .isLeased = (!then || then->lease != 0) && (!now || now->lease != 0),
+                      .rollback = isLockKey(now) || isLockKey(then) ? nullptr : sharedChange({*write})};
+}
+
+PastChange uncertainChangeOf(const QByteArray &key, const Entry *now, bool isKnownToHaveExisted)
+{
+    if (!now)
+        return {.key = key, .kind = PastChange::Kind::Deleted};
+    PastChange change = *pastChangeOf(nullptr, now, LeaseMatch::SameId);
+    change.kind = isKnownToHaveExisted ? PastChange::Kind::Changed : PastChange::Kind::MaybeCreated;
+    if (isKnownToHaveExisted)
+        change.rollback = nullptr;
+    return change;
+}
 
 Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray> &keys,
                                    std::vector<Entry> wanted, LeaseMatch match, Position now)

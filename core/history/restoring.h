@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/stage/stagedchange.h"
+#include "core/history/pastchange.h"
 #include "core/store/keystore.h"
 
 #include <vector>
@@ -16,6 +16,12 @@ enum class LeaseMatch {
     SameId,   ///< for the past of the same cluster
     AnyLease, ///< for entries that may be of another cluster: only having a lease or a time to live counts
 };
+
+/// Compares two states of one key. A side is null if the key does not exist there. Empty if they are equal.
+[[nodiscard]] std::optional<PastChange> pastChangeOf(const Entry *then, const Entry *now, LeaseMatch match);
+/// The same for a key that may have existed then, with a value that is not known.
+[[nodiscard]] PastChange uncertainChangeOf(const QByteArray &key, const Entry *now,
+                                           bool isKnownToHaveExisted);
 
 /// Returns the changes that make `keys` as `wanted` has them. Keys that are missing there are deleted. Both
 /// are in byte order. It reads the keys at `now`; invalid = newest.

@@ -35,6 +35,7 @@ public:
     IndexCache(const QString &path, std::function<QByteArray()> user, QObject *parent = nullptr);
     ~IndexCache() override;
 
+    [[nodiscard]] const QString &path() const { return m_path; }
     [[nodiscard]] bool isReading() const { return m_isReading; }
     /// Whether take() may still hand something over.
     [[nodiscard]] bool hasMore() const { return m_isReading || m_image; }

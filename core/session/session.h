@@ -61,6 +61,8 @@ public:
     /// Keeps the names of the v3 keys in this file from one session to the next, and starts to read it. Call
     /// this at most once, before the session has found its cluster.
     IndexCache &cacheKeysIn(const QString &path);
+    /// Null before cacheKeysIn().
+    [[nodiscard]] const IndexCache *indexCache() const { return m_cache.get(); }
 
     /// Turns settings().keepWork off for good. The work and the key names are no longer written to disk.
     void stopKeepingWork();

@@ -19,6 +19,8 @@ etcdscope_room(
   exportpreview.h
   exportrun.cpp
   exportrun.h
+  filecomparison.cpp
+  filecomparison.h
   filesource.cpp
   filesource.h
   folderexport.cpp
@@ -107,5 +109,6 @@ etcdscope_room(
   keys
   query
   edit
+  history
   LIBRARIES
   PkgConfig::Formats)

@@ -60,7 +60,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/replace"),
          rooms("base text kubernetes values validation preferences store keys query edit")},
         {QStringLiteral("core/transfer"),
-         rooms("base text values validation preferences store keys query edit apps")},
+         rooms("base text values validation preferences store keys query edit apps history")},
         {QStringLiteral("core/objects"),
          rooms("base text kubernetes values preferences store keys query edit transfer")},
         {QStringLiteral("core/datadir"),

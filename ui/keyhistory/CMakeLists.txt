@@ -1,6 +1,14 @@
 etcdscope_room(
   ui_keyhistory
   SOURCES
+  baselinechooser.cpp
+  baselinechooser.h
+  baselinefile.cpp
+  baselinefile.h
+  changemarks.cpp
+  changemarks.h
+  changessincepage.cpp
+  changessincepage.h
   keyhistorypage.cpp
   keyhistorypage.h
   loghistory.cpp
@@ -28,6 +36,8 @@ etcdscope_room(
   edit
   history
   datadir
+  transfer
+  timeline
   preferences
   profiles
   models

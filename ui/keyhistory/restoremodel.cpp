@@ -2,21 +2,42 @@
 #include "ui/keyhistory/restoremodel.h"
 
 #include "core/preferences/preferences.h"
+#include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 
 #include <QGuiApplication>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace etcdscope {
 
-RestoreModel::RestoreModel(const Preferences &preferences, QObject *parent)
+namespace {
+
+bool isTickable(const PastChange &change)
+{
+    return change.rollback && change.kind != PastChange::Kind::MaybeCreated;
+}
+
+std::optional<QByteArray> valueOfSide(const std::optional<Entry> &entry)
+{
+    return entry ? std::optional(entry->value) : std::nullopt;
+}
+
+} // namespace
+
+RestoreModel::RestoreModel(Wording wording, const Preferences &preferences, const RevisionClock &clock,
+                           QObject *parent)
     : QAbstractTableModel(parent)
+    , m_wording(wording)
     , m_preferences(preferences)
+    , m_clock(clock)
     , m_lines(new LineCache(this))
 {
     connect(m_lines, &LineCache::decoded, this, [this] {
@@ -29,24 +50,48 @@ Encoding RestoreModel::encodingOf(const QByteArray &key) const
     return m_preferences.rules().ruleOf(key).encoding;
 }
 
-void RestoreModel::setChanges(const StagedChanges &changes)
+void RestoreModel::setChanges(const QList<PastChange> &changes)
+{
+    m_lines->clear();
+    m_all = changes;
+    m_ticked.clear();
+    for (const PastChange &change : changes) {
+        if (change.rollback && change.then && m_byHand.value(change.key, m_rule(change.rollback->write)))
+            m_ticked.insert(change.key);
+    }
+    showRows();
+}
+
+void RestoreModel::setFilter(const QString &text, bool showsLeased)
+{
+    m_filter = text;
+    m_showsLeased = showsLeased;
+    showRows();
+}
+
+void RestoreModel::showRows()
 {
     beginResetModel();
-    m_lines->clear();
-    m_changes = changes;
-    m_ticks.clear();
-    for (const SharedChange &change : changes)
-        m_ticks += change->write.wanted != Write::Wanted::Gone &&
-                   m_byHand.value(change->write.key, m_rule(change->write));
+    m_changes = m_all;
+    m_changes.removeIf([this](const PastChange &change) {
+        return (m_wording == Wording::Restore && !change.rollback) || (change.isLeased && !m_showsLeased) ||
+               (!m_filter.isEmpty() &&
+                !QString::fromUtf8(change.key).contains(m_filter, Qt::CaseInsensitive));
+    });
     endResetModel();
+}
+
+qsizetype RestoreModel::tickableCount() const
+{
+    return std::ranges::count_if(m_changes, isTickable);
 }
 
 StagedChanges RestoreModel::ticked() const
 {
     StagedChanges chosen;
-    for (qsizetype i = 0; i < m_changes.size(); ++i) {
-        if (m_ticks[i])
-            chosen += m_changes[i];
+    for (const PastChange &change : m_changes) {
+        if (m_ticked.contains(change.key))
+            chosen += change.rollback;
     }
     return chosen;
 }
@@ -55,8 +100,11 @@ void RestoreModel::tickIf(const std::function<bool(const Write &)> &test)
 {
     m_rule = test;
     m_byHand.clear();
-    for (qsizetype i = 0; i < m_changes.size(); ++i)
-        m_ticks[i] = test(m_changes.at(i)->write);
+    m_ticked.clear();
+    for (const PastChange &change : std::as_const(m_changes)) {
+        if (isTickable(change) && test(change.rollback->write))
+            m_ticked.insert(change.key);
+    }
     if (!m_changes.isEmpty())
         emit dataChanged(index(0, KeyColumn), index(rowCount() - 1, KeyColumn), {Qt::CheckStateRole});
 }
@@ -72,72 +120,94 @@ QString RestoreModel::markOf(const Write &write)
                                                        : tr("~ would get its previous lease");
 }
 
+QString RestoreModel::markOf(const PastChange &change)
+{
+    switch (change.kind) {
+    case PastChange::Kind::Created:
+        return tr("+ created");
+    case PastChange::Kind::Changed:
+        return change.then ? tr("~ changed") : tr("~ written, old value unknown");
+    case PastChange::Kind::Deleted:
+        return change.then ? tr("− deleted") : tr("− deleted, old value unknown");
+    case PastChange::Kind::MaybeCreated:
+        return tr("? may have existed before");
+    }
+    return {};
+}
+
 QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const
 {
     if (!isFolder) {
-        const SharedChange change = changeOf(m_changes, key);
-        return change ? markOf(change->write) : QString();
+        const PastChange *const change = changeOf(m_changes, key);
+        return change && change->rollback ? markOf(change->rollback->write) : QString();
     }
-    const QByteArray end = prefixSuccessor(key);
-    const qsizetype count =
-        (end.isEmpty() ? m_changes.size() : placeOf(m_changes, end)) - placeOf(m_changes, key);
+    const qsizetype count = changesBelow(m_changes, key);
     return count == 0 ? QString() : tr("%Ln difference(s)", nullptr, int(count));
 }
 
 Qt::ItemFlags RestoreModel::flags(const QModelIndex &index) const
 {
-    return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, index.column() == KeyColumn);
+    return QAbstractTableModel::flags(index).setFlag(
+        Qt::ItemIsUserCheckable, index.column() == KeyColumn && m_changes[index.row()].rollback);
 }
 
-QString RestoreModel::valueText(const Write &write, bool isThen) const
+QString RestoreModel::valueText(const PastChange &change, bool isThen) const
 {
-    const bool isGone = write.wanted == Write::Wanted::Gone;
-    if (isThen ? isGone : !write.expected)
-        return QStringLiteral("–");
-    const ChangeLine line =
-        m_lines->line({.id = write.key,
-                       .before = write.expected ? std::optional(write.expected->value) : std::nullopt,
-                       .after = write.valueAfter(),
-                       .encoding = encodingOf(write.key)});
+    const std::optional<Entry> &side = isThen ? change.then : change.now;
+    if (!side)
+        return isThen && !change.isOldValueKnown() ? tr("(unknown)") : QStringLiteral("–");
+    const ChangeLine line = m_lines->line({.id = change.key,
+                                           .before = valueOfSide(change.now),
+                                           .after = valueOfSide(change.then),
+                                           .encoding = encodingOf(change.key)});
     const QString value = isThen ? LineText::after(line) : LineText::before(line);
-    const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
-    if (isGone || write.leaseAfter() == leaseNow)
+    if (!change.then || change.then->lease == (change.now ? change.now->lease : KeyLease()))
         return value;
-    const qint64 lease = isThen ? write.leaseAfter() : leaseNow;
+    const qint64 lease = side->lease.stored();
     return tr("%1 · %2", "a lease, a value")
         .arg(lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease"), value);
+}
+
+QString RestoreModel::cellText(const PastChange &change, int column) const
+{
+    if (column != WrittenColumn)
+        return valueText(change, column == ThenColumn);
+    return change.now
+               ? withRevisionTime(formatNumber(change.now->modRevision), &m_clock, change.now->modRevision)
+               : QStringLiteral("–");
 }
 
 QVariant RestoreModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Write &write = m_changes[index.row()]->write;
-    const bool isGone = write.wanted == Write::Wanted::Gone;
+    const PastChange &change = m_changes[index.row()];
     if (role == Qt::FontRole)
-        return monospaceFont();
+        return index.column() == WrittenColumn ? QVariant() : monospaceFont();
     if (index.column() != KeyColumn) {
         if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole)
             return {};
-        const QString text = valueText(write, index.column() == ThenColumn);
+        const QString text = cellText(change, index.column());
         return role == Qt::ToolTipRole ? plainToolTip(text) : text;
     }
+    const bool isHistory = m_wording == Wording::History;
+    const QString mark = isHistory ? markOf(change) : markOf(change.rollback->write);
+    const bool isCreated = change.kind == PastChange::Kind::Created;
     switch (role) {
     case Qt::DisplayRole:
-        return (isGone           ? QStringLiteral("− ")
-                : write.expected ? QStringLiteral("~ ")
-                                 : QStringLiteral("+ ")) +
-               shortName(write.key);
+        return QString(mark.first(2) + shortName(change.key));
     case Qt::ToolTipRole:
         return plainToolTip(data(index, Qt::AccessibleTextRole).toString());
     case Qt::AccessibleTextRole:
-        return tr("%1 %2", "a key, what restoring does to it").arg(shortName(write.key), markOf(write));
+        return tr("%1 %2", "a key, what restoring does to it").arg(shortName(change.key), mark);
     case Qt::ForegroundRole:
-        return isGone || !write.expected
-                   ? toneText(QGuiApplication::palette(), isGone ? Tone::Removed : Tone::Added)
-                   : QVariant();
+        if (!isCreated && change.kind != PastChange::Kind::Deleted)
+            return {};
+        return toneText(QGuiApplication::palette(), isCreated == isHistory ? Tone::Added : Tone::Removed);
     case Qt::CheckStateRole:
-        return m_ticks[index.row()] ? Qt::Checked : Qt::Unchecked;
+        if (!change.rollback)
+            return {};
+        return m_ticked.contains(change.key) ? Qt::Checked : Qt::Unchecked;
     default:
         return {};
     }
@@ -145,10 +215,14 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
 
 bool RestoreModel::setData(const QModelIndex &index, const QVariant &value, int role)
 {
-    if (role != Qt::CheckStateRole || index.column() != KeyColumn)
+    if (role != Qt::CheckStateRole || !flags(index).testFlag(Qt::ItemIsUserCheckable))
         return false;
-    m_ticks[index.row()] = value.toInt() == Qt::Checked;
-    m_byHand[m_changes.at(index.row())->write.key] = m_ticks[index.row()];
+    const QByteArray &key = m_changes.at(index.row()).key;
+    m_byHand[key] = value.toInt() == Qt::Checked;
+    if (m_byHand[key])
+        m_ticked.insert(key);
+    else
+        m_ticked.remove(key);
     emit dataChanged(index, index, {role});
     return true;
 }
@@ -156,7 +230,7 @@ bool RestoreModel::setData(const QModelIndex &index, const QVariant &value, int 
 QVariant RestoreModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-               ? QStringList{tr("Key"), tr("Then"), tr("Now")}.value(section)
+               ? QStringList{tr("Key"), tr("Then"), tr("Now"), tr("Last Write")}.value(section)
                : QVariant();
 }
 

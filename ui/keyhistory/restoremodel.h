@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/stage/stagedchange.h"
+#include "core/history/pastchange.h"
 #include "core/values/encoding.h"
 
 #include <QAbstractTableModel>
 #include <QList>
 #include <QModelIndex>
 #include <QObject>
+#include <QSet>
 #include <QVariant>
 
 #include <functional>
@@ -16,28 +17,44 @@ namespace etcdscope {
 
 class LineCache;
 class Preferences;
+class RevisionClock;
 
-/// What restoring changes, one key in each row, with a tick. Deletions are not ticked at first. What the
-/// person has left out stays out at the next comparison.
+/// The keys that differ from an earlier state, one in each row, with a tick if it can be rolled back. What
+/// would delete a key is not ticked at first. What the person has left out stays out at the next comparison.
 class RestoreModel final : public QAbstractTableModel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RestoreModel)
 
 public:
-    enum Column { KeyColumn, ThenColumn, NowColumn, ColumnCount };
+    enum Column { KeyColumn, ThenColumn, NowColumn, WrittenColumn };
+    enum class Wording {
+        Restore, ///< what restoring would do; keys that cannot be restored have no row
+        History, ///< what has happened, with the WrittenColumn
+    };
 
-    /// `preferences` are borrowed.
-    RestoreModel(const Preferences &preferences, QObject *parent);
+    /// `preferences` and `clock` are borrowed.
+    RestoreModel(Wording wording, const Preferences &preferences, const RevisionClock &clock,
+                 QObject *parent);
 
+    [[nodiscard]] Wording wording() const { return m_wording; }
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
-    void setChanges(const StagedChanges &changes);
-    [[nodiscard]] const StagedChanges &changes() const { return m_changes; }
+    void setChanges(const QList<PastChange> &changes);
+    /// Shows only the keys that contain `text`. Hidden rows are not staged.
+    void setFilter(const QString &text, bool showsLeased);
+    /// Those that have a row.
+    [[nodiscard]] const QList<PastChange> &changes() const { return m_changes; }
+    /// How many rows tickIf() can tick.
+    [[nodiscard]] qsizetype tickableCount() const;
     [[nodiscard]] StagedChanges ticked() const;
+    /// A key that may have existed before is deleted only by its own tick.
     void tickIf(const std::function<bool(const Write &)> &test);
     /// "+ would be restored", "~ would change", "− would be deleted".
     [[nodiscard]] static QString markOf(const Write &write);
-    /// The same for a row of the tree; for a folder, how many of its keys differ. Empty = no difference.
+    /// "+ created", "~ changed", "− deleted", and what is not known.
+    [[nodiscard]] static QString markOf(const PastChange &change);
+    /// What restoring does, for a row of the tree; for a folder, how many of its keys differ. Empty = no
+    /// difference.
     [[nodiscard]] QString markOf(const QByteArray &key, bool isFolder) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
@@ -46,7 +63,8 @@ public:
     }
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {
-        return parent.isValid() ? 0 : ColumnCount;
+        const Column last = m_wording == Wording::History ? WrittenColumn : NowColumn;
+        return parent.isValid() ? 0 : last + 1;
     }
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
@@ -54,12 +72,19 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    [[nodiscard]] QString valueText(const Write &write, bool isThen) const;
+    void showRows();
+    [[nodiscard]] QString cellText(const PastChange &change, int column) const;
+    [[nodiscard]] QString valueText(const PastChange &change, bool isThen) const;
 
+    const Wording m_wording;
     const Preferences &m_preferences;
+    const RevisionClock &m_clock;
     LineCache *m_lines;
-    StagedChanges m_changes;
-    QList<bool> m_ticks;
+    QList<PastChange> m_all;
+    QList<PastChange> m_changes; // of m_all
+    QSet<QByteArray> m_ticked;
+    QString m_filter;
+    bool m_showsLeased = true;
     std::function<bool(const Write &)> m_rule = [](const Write &) { return true; };
     QHash<QByteArray, bool> m_byHand; // by key
 };

@@ -3,7 +3,6 @@
 
 #include "core/preferences/preferences.h"
 #include "ui/keyhistory/pasttree.h"
-#include "ui/keyhistory/restoremodel.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/tables/apppanel.h"
 #include "ui/text/errortext.h"
@@ -36,16 +35,20 @@
 #include <optional>
 #include <vector>
 
+#include <algorithm>
+
 namespace etcdscope {
 
-RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
+RestorePanel::RestorePanel(KeySpace &present, RestoreModel::Wording wording, QWidget *parent)
     : QWidget(parent)
     , m_present(present)
-    , m_model(new RestoreModel(present.preferences(), this))
+    , m_model(new RestoreModel(wording, present.preferences(), present.feed().clock(), this))
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_buttons(new FrameRow(FrameRow::Kind::Actions, this))
     , m_all(new QCheckBox(tr("All"), this))
     , m_title(new CutLabel(this))
     , m_selected(new QPushButton(tr("Check Only Selected"), this))
-    , m_table(new RowTable(*m_model, {0, 26, 26}, this))
+    , m_table(new RowTable(*m_model, QList{0, 26, 26, 26}.first(m_model->columnCount()), this))
     , m_view(new ValueChangeView(QStringLiteral("past"), this))
     , m_stage(new QPushButton(this))
 {
@@ -54,32 +57,39 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     m_selected->setObjectName(QStringLiteral("restoreSelected"));
     m_selected->setToolTip(tr("Keys and folders selected in the tree"));
     m_table->setObjectName(QStringLiteral("restoreTable"));
-    m_table->setAccessibleName(tr("Restore preview"));
+    const bool isHistory = wording == RestoreModel::Wording::History;
+    m_table->setAccessibleName(isHistory ? tr("Changed keys") : tr("Restore preview"));
     ColumnPolicy &columns = *ColumnPolicy::of(*m_table);
     columns.setRule(0, {.min = 24, .max = ColumnRule::unlimited});
     columns.setRule(RestoreModel::NowColumn, {.min = 26, .priority = 0});
+    if (isHistory) {
+        columns.setRule(RestoreModel::ThenColumn, {.min = 20, .max = ColumnRule::unlimited});
+        columns.setRule(RestoreModel::NowColumn, {.min = 20, .max = ColumnRule::unlimited});
+        columns.setRule(RestoreModel::WrittenColumn, {.min = 34, .priority = 0});
+    }
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_stage->setObjectName(QStringLiteral("restoreStage"));
     makeBold(m_title);
     setButtonRole(*m_selected, ButtonRole::Link);
     setButtonRole(*m_stage, ButtonRole::Main);
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().addWidget(m_title, 1);
-    head->parts().addWidget(m_selected);
-    head->parts().addWidget(m_all);
-    m_view->addTool(new FullWidthButton(this));
+    m_head->parts().addWidget(m_title, 1);
+    m_head->parts().addWidget(m_selected);
+    m_head->parts().addWidget(m_all);
+    if (isHistory)
+        m_selected->hide();
+    else
+        m_view->addTool(new FullWidthButton(this));
     auto *const parts = new QSplitter(Qt::Vertical, this);
     parts->addWidget(m_table);
     parts->addWidget(m_view);
     parts->setSizes({2'000, 3'000});
-    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     auto *const promise = new CutLabel(this);
     promise->setText(m_present.store().features().changes
                          ? tr("Nothing is written until you apply it in Changes.")
                          : unchangeableText());
-    buttons->parts().addWidget(promise, 1);
-    buttons->parts().addWidget(m_stage);
-    framePage(*this, {.header = head, .content = parts, .footer = buttons});
+    m_buttons->parts().addWidget(promise, 1);
+    m_buttons->parts().addWidget(m_stage);
+    framePage(*this, {.header = m_head, .content = parts, .footer = m_buttons});
 
     connect(m_model, &QAbstractItemModel::dataChanged, this, &RestorePanel::countTicks);
     connect(m_model, &QAbstractItemModel::modelReset, this, &RestorePanel::countTicks);
@@ -89,13 +99,31 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     connect(m_stage, &QPushButton::clicked, this, &RestorePanel::stage);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex &row) {
-                const SharedChange change = m_model->changes().value(row.row());
-                if (!change || change->write.key == m_key)
+                if (!row.isValid() || m_model->changes()[row.row()].key == m_key)
                     return;
-                m_tree->browser().reveal(change->write.key);
-                showKey(change->write.key);
+                const QByteArray key = m_model->changes()[row.row()].key;
+                if (m_tree)
+                    m_tree->browser().reveal(key);
+                showKey(key);
             });
+    connect(m_table, &QAbstractItemView::activated, this,
+            [this](const QModelIndex &row) { emit activated(PastChange(m_model->changes()[row.row()])); });
     setTree(nullptr);
+}
+
+void RestorePanel::addFilter(QWidget *control)
+{
+    m_head->parts().insertWidget(m_head->parts().indexOf(m_all), control);
+}
+
+void RestorePanel::addButton(QWidget *button)
+{
+    m_buttons->parts().insertWidget(m_buttons->parts().indexOf(m_stage), button);
+}
+
+void RestorePanel::focusList()
+{
+    m_table->setFocus(Qt::OtherFocusReason);
 }
 
 void RestorePanel::setTree(PastTree *tree)
@@ -126,7 +154,7 @@ void RestorePanel::setTree(PastTree *tree)
     });
 }
 
-void RestorePanel::showChanges(const Result<StagedChanges> &changes)
+void RestorePanel::showChanges(const Result<PastChanges> &changes)
 {
     if (!changes) {
         m_title->setText(tr("Not compared"));
@@ -137,11 +165,39 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
                 : tr("The keys could not be compared with the current revision. %1")
                       .arg(errorText(changes.error())));
     }
-    m_model->setChanges(*changes);
-    if (changes->isEmpty())
+    m_model->setChanges(changes->keys);
+    const QList<PastChange> &rows = m_model->changes();
+    if (rows.isEmpty() && m_tree)
         m_title->setText(tr("No changes since this revision"));
+    const bool keepsKey = m_tree ? !m_key.isEmpty() : changeOf(rows, m_key) != nullptr;
     if (!m_view->isHidden())
-        showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
+        showKey(keepsKey || rows.isEmpty() ? m_key : rows.first().key);
+}
+
+void RestorePanel::showChange(const PastChange &change)
+{
+    const Write &write = change.rollback->write;
+    const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
+    const QString title = !write.valueAfter() || write.leaseAfter() == leaseNow
+                              ? tr("%1 · restore preview").arg(shortName(write.key))
+                          : write.leaseAfter() == 0
+                              ? tr("%1 · restoring removes its lease").arg(shortName(write.key))
+                              : tr("%1 · restoring attaches it to lease %2")
+                                    .arg(shortName(write.key), leaseText(write.leaseAfter()));
+    m_view->present(title, write.expected ? std::optional(write.expected->value) : std::nullopt,
+                    write.valueAfter(), m_model->encodingOf(write.key));
+}
+
+/// Without the old value there is no diff, so it shows the present value alone.
+void RestorePanel::showPastChange(const PastChange &change)
+{
+    const QString title = shortName(change.key) + u' ' + RestoreModel::markOf(change);
+    const std::optional<QByteArray> now = change.now ? std::optional(change.now->value) : std::nullopt;
+    const std::optional<QByteArray> then = change.then ? std::optional(change.then->value) : std::nullopt;
+    if (now || then)
+        m_view->present(title, change.isOldValueKnown() ? then : now, now, m_model->encodingOf(change.key));
+    else
+        m_view->showNothing(title, tr("Its value was lost in a compaction."));
 }
 
 void RestorePanel::showFolder(const QByteArray &folder)
@@ -167,22 +223,14 @@ void RestorePanel::showKey(const QByteArray &key)
         m_app->open({});
     m_key = key;
     m_reading.cancel();
-    if (const SharedChange change = changeOf(m_model->changes(), key)) {
-        const Write &write = change->write;
+    if (const PastChange *const change = changeOf(m_model->changes(), key)) {
         if (const int row = int(placeOf(m_model->changes(), key)); m_table->currentIndex().row() != row)
             m_table->setCurrentIndex(m_model->index(row, 0));
-        const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
-        const QString title = !write.valueAfter() || write.leaseAfter() == leaseNow
-                                  ? tr("%1 · restore preview").arg(shortName(key))
-                              : write.leaseAfter() == 0
-                                  ? tr("%1 · restoring removes its lease").arg(shortName(key))
-                                  : tr("%1 · restoring attaches it to lease %2")
-                                        .arg(shortName(key), leaseText(write.leaseAfter()));
-        return m_view->present(title, write.expected ? std::optional(write.expected->value) : std::nullopt,
-                               write.valueAfter(), m_model->encodingOf(key));
+        return m_model->wording() == RestoreModel::Wording::History ? showPastChange(*change)
+                                                                    : showChange(*change);
     }
     m_table->selectionModel()->clear();
-    m_view->showNothing(key.isEmpty() ? tr("No key selected") : QString());
+    m_view->showNothing(key.isEmpty() || !m_tree ? tr("No key selected") : QString());
     if (key.isEmpty() || !m_tree)
         return;
     m_reading = m_tree->keys().store().get(key);
@@ -207,19 +255,39 @@ void RestorePanel::tickSelected()
     });
 }
 
+QString RestorePanel::countsText() const
+{
+    using enum PastChange::Kind;
+    const auto count = [this](PastChange::Kind kind) {
+        return formatNumber(std::ranges::count(m_model->changes(), kind, &PastChange::kind));
+    };
+    const QString known =
+        tr("%1 created · %2 changed · %3 deleted").arg(count(Created), count(Changed), count(Deleted));
+    const QString uncertain = count(MaybeCreated);
+    return uncertain == formatNumber(0) ? known : tr("%1 · %2 uncertain").arg(known, uncertain);
+}
+
 void RestorePanel::countTicks()
 {
     const int ticked = int(m_model->ticked().size());
-    if (m_model->rowCount() > 0)
+    const bool isHistory = m_model->wording() == RestoreModel::Wording::History;
+    if (isHistory)
+        m_title->setText(countsText());
+    else if (m_model->rowCount() > 0)
         m_title->setText(m_present.store().features().changes
                              ? tr("Restore %1 of %Ln changed key(s)", nullptr, m_model->rowCount())
                                    .arg(formatNumber(ticked))
                              : tr("Changed since: %1").arg(keysText(m_model->rowCount())));
-    m_all->setChecked(ticked > 0 && ticked == m_model->rowCount());
-    m_all->setEnabled(m_model->rowCount() > 0);
+    const qsizetype tickable = m_model->tickableCount();
+    m_all->setChecked(ticked > 0 && ticked >= tickable);
+    m_all->setEnabled(tickable > 0);
     m_selected->setEnabled(m_model->rowCount() > 0);
     m_stage->setEnabled(ticked > 0 && m_present.store().features().changes);
-    m_stage->setText(ticked == 0 ? tr("Stage") : tr("Stage %Ln Key(s)", nullptr, ticked));
+    if (isHistory)
+        m_stage->setText(ticked == 0 ? tr("Stage Rollback")
+                                     : tr("Stage Rollback of %Ln Key(s)", nullptr, ticked));
+    else
+        m_stage->setText(ticked == 0 ? tr("Stage") : tr("Stage %Ln Key(s)", nullptr, ticked));
 }
 
 void RestorePanel::stage()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/stage/stagedchange.h"
 #include "core/store/keystore.h"
+#include "ui/keyhistory/restoremodel.h"
 
 #include <QWidget>
 
@@ -14,14 +14,14 @@ namespace etcdscope {
 
 class AppPanel;
 class CutLabel;
+class FrameRow;
 class KeySpace;
 class PastTree;
-class RestoreModel;
 class RowTable;
 class ValueChangeView;
 
-/// "What restoring changes": the keys that differ from now, the difference of the chosen key, and the button
-/// that stages the ticked keys. It writes nothing.
+/// The keys that differ from an earlier state, the diff of the chosen key, and the button that stages the
+/// rollback of the ticked keys. It writes nothing.
 class RestorePanel final : public QWidget
 {
     Q_OBJECT
@@ -29,22 +29,33 @@ class RestorePanel final : public QWidget
 
 public:
     /// `present` is borrowed.
-    RestorePanel(KeySpace &present, QWidget *parent);
+    RestorePanel(KeySpace &present, RestoreModel::Wording wording, QWidget *parent);
 
-    [[nodiscard]] const RestoreModel &model() const { return *m_model; }
+    /// Adds a control that chooses rows, before "All".
+    void addFilter(QWidget *control);
+    /// Adds a button before the one that stages.
+    void addButton(QWidget *button);
+    void focusList();
+
+    [[nodiscard]] RestoreModel &model() const { return *m_model; }
     [[nodiscard]] const QByteArray &key() const { return m_key; }
     /// Forgets the differences. Null = there is no tree; otherwise it is borrowed until the next call.
     void setTree(PastTree *tree);
-    void showChanges(const Result<StagedChanges> &changes);
+    void showChanges(const Result<PastChanges> &changes);
     /// Shows the difference of a key, or its value at that time.
     void showKey(const QByteArray &key);
 
 signals:
     /// The person should read this.
     void noted(const QString &text);
+    /// Enter or a double click on a row.
+    void activated(const etcdscope::PastChange &change);
 
 private:
     void showFolder(const QByteArray &folder);
+    void showChange(const PastChange &change);
+    void showPastChange(const PastChange &change);
+    [[nodiscard]] QString countsText() const;
     void tickSelected();
     void countTicks();
     void stage();
@@ -52,6 +63,8 @@ private:
     KeySpace &m_present;
     PastTree *m_tree = nullptr;
     RestoreModel *m_model;
+    FrameRow *m_head;
+    FrameRow *m_buttons;
     QCheckBox *m_all;
     CutLabel *m_title;
     QPushButton *m_selected;

@@ -2,7 +2,9 @@
 #include "ui/keyhistory/timetravelpage.h"
 
 #include "core/edit/stage/stageapply.h"
+#include "core/history/lastchange.h"
 #include "core/history/pastcomparison.h"
+#include "core/timeline/visitlog.h"
 #include "ui/keyhistory/restorepanel.h"
 #include "ui/keyhistory/revisionslider.h"
 #include "ui/keylist/keybrowser.h"
@@ -45,8 +47,14 @@
 
 namespace etcdscope {
 
+namespace {
+
+constexpr int checkInterval = 2'000; // milliseconds
+
+} // namespace
+
 TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint64 revision,
-                               PastTree::Place place, QWidget *parent)
+                               PastTree::Place place, const VisitLog *visits, QWidget *parent)
     : QWidget(parent)
     , m_present(present)
     , m_folder(folder)
@@ -60,7 +68,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("travelOutdated"), this))
     , m_back(new BackToResults(this))
     , m_left(new QWidget(this))
-    , m_panel(new RestorePanel(present, this))
+    , m_panel(new RestorePanel(present, RestoreModel::Wording::Restore, this))
 {
     setObjectName(QStringLiteral("timeTravelPage"));
     buildLayout();
@@ -69,6 +77,10 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     connect(&m_next, &QTimer::timeout, this, &TimeTravelPage::readSpan);
     m_slider->setClock(&present.feed().clock());
     m_slider->setSeesChanges(present.store().features().changes);
+    if (visits) {
+        m_slider->setVisits(visits->earlier());
+        connect(visits, &VisitLog::changed, this, [this, visits] { m_slider->setVisits(visits->earlier()); });
+    }
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
     connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
     connect(m_panel, &RestorePanel::noted, this,
@@ -147,6 +159,7 @@ void TimeTravelPage::choose(qint64 revision, int pause)
     dropTree();
     showRevision();
     m_spanning.cancel();
+    m_findingLast.cancel();
     m_next.start(pause);
 }
 
@@ -179,11 +192,12 @@ void TimeTravelPage::dropTree()
 
 void TimeTravelPage::readSpan()
 {
-    constexpr int checkInterval = 2'000; // milliseconds
     if (!isVisible())
         return;
     m_spanning = readHistorySpan(m_present.store(), m_ranges.hull(), m_span.oldest);
     m_spanning.then(this, [this](const Result<HistorySpan> &span) {
+        if (span && m_revision == 0)
+            return findLastChange(*span);
         m_next.start(checkInterval);
         if (span)
             takeSpan(*span);
@@ -192,13 +206,24 @@ void TimeTravelPage::readSpan()
     });
 }
 
+/// With all keys in view, each revision is a change.
+void TimeTravelPage::findLastChange(HistorySpan span)
+{
+    const std::vector<qint64> seen = seenChanges();
+    if (!seen.empty() || m_ranges == KeyRanges(KeyRange::all()))
+        m_findingLast = answered<qint64>(seen.empty() ? span.newest : seen.back());
+    else
+        m_findingLast = readLastChange(m_present, m_ranges, span);
+    m_findingLast.then(this, [this, span](const Result<qint64> &last) {
+        m_revision = std::max((last && *last > 0 ? *last : span.newest) - 1, span.oldest);
+        m_next.start(checkInterval);
+        takeSpan(span);
+    });
+}
+
 void TimeTravelPage::takeSpan(HistorySpan span)
 {
     m_span = span;
-    if (m_revision == 0) {
-        const std::vector<qint64> seen = seenChanges();
-        m_revision = std::max((seen.empty() ? span.newest : seen.back()) - 1, span.oldest);
-    }
     if (const qint64 wanted = m_revision; wanted < span.oldest || wanted > span.newest) {
         dropTree();
         m_revision = wanted < span.oldest ? span.oldest : span.newest;

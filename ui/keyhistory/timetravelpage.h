@@ -24,6 +24,7 @@ class NoteLine;
 class PastComparison;
 class RestorePanel;
 class RevisionSlider;
+class VisitLog;
 
 /// All keys, or those of a folder, as they were at another revision. While it is visible, it checks that the
 /// store still has that revision.
@@ -33,10 +34,10 @@ class TimeTravelPage final : public QWidget
     Q_DISABLE_COPY_MOVE(TimeTravelPage)
 
 public:
-    /// `present` is borrowed and has StoreFeatures::history. `revision` 0 = just before the last change that
-    /// was seen there.
+    /// `present` is borrowed and has StoreFeatures::history. `revision` 0 = just before the last change
+    /// there. `visits` are marks on the slider; it is borrowed, and may be null.
     TimeTravelPage(KeySpace &present, const QByteArray &folder, qint64 revision, PastTree::Place place,
-                   QWidget *parent);
+                   const VisitLog *visits, QWidget *parent);
     ~TimeTravelPage() override;
 
     [[nodiscard]] PastTree::Place place() const { return m_tree ? m_tree->place() : m_place; }
@@ -61,6 +62,7 @@ private:
     void takeTyped();
     void dropTree();
     void readSpan();
+    void findLastChange(HistorySpan span);
     void takeSpan(HistorySpan span);
     void load();
     void connectResults(KeyBrowser &browser);
@@ -88,6 +90,7 @@ private:
     PastTree *m_tree = nullptr;
     std::unique_ptr<PastComparison> m_comparison;
     Call<HistorySpan> m_spanning;
+    Call<qint64> m_findingLast;
     QTimer m_next;
 };
 

@@ -8,6 +8,7 @@
 #include "core/session/session.h"
 #include "ui/keyeditor/keymessages.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keyhistory/changemarks.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/backtoresults.h"
 #include "ui/keylist/results/resultbar.h"
@@ -99,7 +100,9 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     framePage(*right,
               {.header = back, .content = m_panel, .footer = reasonBar(registry, "keyReason", right)});
     auto *const left = new QWidget(this);
-    framePage(*left, {.content = m_browser, .footer = reasonBar(registry, "listReason", left)});
+    m_marks = new ChangeMarks(tree(), m_keys.feed(), left);
+    framePage(*left,
+              {.content = m_browser, .notes = {m_marks}, .footer = reasonBar(registry, "listReason", left)});
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
     connect(m_parts, &ListAndPage::coversListChanged, back,
             [this, back] { back->setVisible(m_parts->coversList()); });

@@ -9,6 +9,7 @@
 namespace etcdscope {
 
 class ActionRegistry;
+class ChangeMarks;
 class ConflictResolver;
 class ExternalEditor;
 class Finder;
@@ -57,6 +58,7 @@ public:
     [[nodiscard]] KeyCommandActions &commands() const { return *m_commands; }
     [[nodiscard]] ConflictResolver &conflicts() const { return *m_conflicts; }
     [[nodiscard]] KeyTreeView &tree() const;
+    [[nodiscard]] ChangeMarks &marks() const { return *m_marks; }
     [[nodiscard]] Finder &finder() const { return *m_finder; }
     /// Opens the directory with this prefix and all above it; with `children`, also the directories directly
     /// in it. Does nothing when there is none.
@@ -85,6 +87,7 @@ private:
     Finder *m_finder; // of keys, for the command palette
     KeyCommandActions *m_commands;
     KeyPanel *m_panel;
+    ChangeMarks *m_marks = nullptr;
     ListAndPage *m_parts = nullptr;
     KeyNavigator *m_navigator = nullptr;
     ConflictResolver *m_conflicts = nullptr;

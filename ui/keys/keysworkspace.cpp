@@ -2,10 +2,13 @@
 #include "ui/keys/keysworkspace.h"
 
 #include "core/edit/openkey.h"
+#include "core/keys/indexcache.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
+#include "ui/keyhistory/changemarks.h"
+#include "ui/keyhistory/changessincepage.h"
 #include "ui/keyhistory/timetravelpage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
@@ -114,6 +117,8 @@ void KeysWorkspace::showItem(const Destination &destination)
         showKey(*key);
     else if (const auto *const past = std::get_if<ToPast>(&destination))
         travel(*past);
+    else if (const auto *const since = std::get_if<ToChangesSince>(&destination))
+        showChangesSince(since->folder);
     else if (const auto *const results = std::get_if<ToResults>(&destination))
         openApi(results->api).showQuery(results->query);
     else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
@@ -156,15 +161,30 @@ void KeysWorkspace::travel(const ToPast &destination)
         place.search = destination.query;
         place.isRun = true;
     }
-    m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
-                                destination.revision, place, this);
-    connect(m_past, &TimeTravelPage::left, this, [this] {
-        if (m_past)
-            takeQueryOfPast();
-        returnToNow();
-        if (isVisible())
-            focusFirst();
-    });
+    auto *const page = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
+                                          destination.revision, place, m_tab.observers.visits(), this);
+    connect(page, &TimeTravelPage::left, this, &KeysWorkspace::leavePast);
+    showPast(*page);
+}
+
+void KeysWorkspace::showChangesSince(const QByteArray &folder)
+{
+    KeySpaceView &view = openApi(Api::V3);
+    const IndexCache *const names = m_tab.session.indexCache();
+    auto *const page = new ChangesSincePage({.keys = view.keys(),
+                                             .openTabs = m_tab.openTabs,
+                                             .visits = m_tab.observers.visits(),
+                                             .namesFile = names ? names->path() : QString()},
+                                            folder, this);
+    connect(page, &ChangesSincePage::left, this, &KeysWorkspace::leavePast);
+    connect(page, &ChangesSincePage::marksRequested, &view.marks(), &ChangeMarks::setChanges);
+    connect(page, &ChangesSincePage::marksRequested, this, &KeysWorkspace::leavePast);
+    showPast(*page);
+}
+
+void KeysWorkspace::showPast(QWidget &page)
+{
+    m_past = &page;
     m_stack->hide();
     layout()->addWidget(m_past);
     m_past->show();
@@ -172,9 +192,20 @@ void KeysWorkspace::travel(const ToPast &destination)
     emit frontChanged();
 }
 
+void KeysWorkspace::leavePast()
+{
+    takeQueryOfPast();
+    returnToNow();
+    if (isVisible())
+        focusFirst();
+}
+
 void KeysWorkspace::takeQueryOfPast()
 {
-    const PastTree::Place past = m_past->place();
+    const auto *const travel = qobject_cast<TimeTravelPage *>(m_past);
+    if (!travel)
+        return;
+    const PastTree::Place past = travel->place();
     const PastTree::Place now = PastTree::placeIn(openView().browser());
     if (past.search.isEmpty() || (past.search == now.search && (now.isRun || !past.isRun)))
         return;
@@ -283,9 +314,9 @@ void KeysWorkspace::restoreNamespace()
 {
     TransferRequest request{TransferRequest::Kind::RestoreNamespace, &openView().keys(),
                             openView().currentTarget().bytes};
-    if (m_past) {
-        request.prefix = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
-        request.revision = m_past->revision();
+    if (const auto *const travel = qobject_cast<TimeTravelPage *>(m_past)) {
+        request.prefix = travel->place().key.isEmpty() ? travel->folder() : travel->place().key;
+        request.revision = travel->revision();
     }
     emit itemRequested(ToTransfer{std::make_shared<TransferRequest>(request)});
 }

@@ -21,7 +21,6 @@ class KeySpaceView;
 class Link;
 class OpenKey;
 class RestoredTree;
-class TimeTravelPage;
 
 /// The keys of a session. Of several key spaces, the one that the ApiSwitch chooses is open. Each keeps what
 /// it shows while another one is.
@@ -69,6 +68,9 @@ private:
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
     void travel(const ToPast &destination);
+    void showChangesSince(const QByteArray &folder);
+    void showPast(QWidget &page);
+    void leavePast();
     void takeQueryOfPast();
     void returnToNow();
     void addJoined();
@@ -83,8 +85,8 @@ private:
     ApiSwitch *m_api; // in the header of the open view
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
-    TimeTravelPage *m_past = nullptr;      // in place of m_stack; null = the present is shown
-    std::vector<KeySpaceView *> m_views;   // in the order of Session::links()
+    QWidget *m_past = nullptr; // Time Travel or Changes Since, in place of m_stack; null = the present
+    std::vector<KeySpaceView *> m_views; // in the order of Session::links()
     QList<QPointer<RestoredTree>> m_restoring;
     bool m_hasSeenKeys = false; // of both APIs
 };

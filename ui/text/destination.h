@@ -50,6 +50,13 @@ struct ToPast
     QueryText query = {};
 };
 
+/// What has changed since the last visit, a revision or a file.
+struct ToChangesSince
+{
+    static constexpr const char *page = "keys";
+    QByteArray folder = {}; ///< empty = all keys
+};
+
 /// The second half of a move: the question whether to delete the keys that were copied.
 struct ToOriginals
 {
@@ -124,8 +131,9 @@ struct ToTransfer
 };
 
 /// Something that a page of the same session can show. A page ignores the kinds that it does not know.
-using Destination = std::variant<ToKey, ToFolder, ToResults, ToPast, ToOriginals, ToWatch, ToLease, ToLock,
-                                 ToStage, ToUndo, ToCluster, ToWalEntry, ToUsage, ToTransfer>;
+using Destination =
+    std::variant<ToKey, ToFolder, ToResults, ToPast, ToChangesSince, ToOriginals, ToWatch, ToLease, ToLock,
+                 ToStage, ToUndo, ToCluster, ToWalEntry, ToUsage, ToTransfer>;
 
 [[nodiscard]] inline QByteArray pageOf(const Destination &destination)
 {

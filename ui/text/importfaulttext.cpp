@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/importfaulttext.h"
 
+#include "core/base/printable.h"
 #include "core/transfer/import/keyreader.h"
+#include "core/transfer/keysource.h"
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -20,6 +22,7 @@ struct ImportFaultText
 
 public:
     static QString of(const ImportFault &fault);
+    static QString of(const TransferFailure &failure);
     static QString separators(const QString &characters);
 };
 
@@ -204,6 +207,17 @@ QString ImportFaultText::of(const ImportFault &fault)
     return {};
 }
 
+QString ImportFaultText::of(const TransferFailure &failure)
+{
+    if (failure.cause == TransferFailure::Cause::RepeatedKey)
+        return tr("The key %1 appears twice, with different values or TTLs.").arg(printable(failure.key));
+    if (failure.cause == TransferFailure::Cause::Changed)
+        return tr("It has changed while it was being read.");
+    if (failure.import.cause == ImportFault::Cause::UnknownFormat) // only an import offers a choice
+        return tr("This is neither a snapshot nor a file of keys.");
+    return of(failure.import);
+}
+
 } // namespace
 
 QString separatorName(char separator)
@@ -225,6 +239,11 @@ QString separatorName(char separator)
 QString importFaultText(const ImportFault &fault)
 {
     return ImportFaultText::of(fault);
+}
+
+QString keyFileFailureText(const TransferFailure &failure)
+{
+    return ImportFaultText::of(failure);
 }
 
 } // namespace etcdscope

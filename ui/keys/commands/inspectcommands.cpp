@@ -103,6 +103,21 @@ QList<KeyCommand> KeyCommands::inspecting()
          .places = {MenuBar, ListMenu},
          .whyNot = needsPast,
          .run = [](const KeyContext &c) { c.lead(ToPast{.item = c.key.key()}); }},
+        {.id = "keys.changesSince",
+         .text = tr("Changes Since…"),
+         .terms = tr("what changed, last visit, yesterday, roll back a deploy"),
+         .places = {MenuBar, ListMenu},
+         .whyNot = needsPast,
+         .run = [](const KeyContext &c) { c.lead(ToChangesSince()); }},
+        {.id = "keys.folderChangesSince",
+         .text = tr("Changes in Folder Since…"),
+         .places = {KeyMenus, FolderMenu},
+         .isListed = [](const KeyContext &c) { return c.target.isDirectory() && c.features().history; },
+         .whyNot =
+             [](const KeyContext &c) {
+                 return c.target.isDirectory() ? needsPast(c) : tr("Select a folder first.");
+             },
+         .run = [](const KeyContext &c) { c.lead(ToChangesSince{c.target.bytes}); }},
         alsoForResults(ResultAction::Watch, {.id = "keys.watch",
                                              .text = tr("&Watch"),
                                              .terms = tr("Watch This"),

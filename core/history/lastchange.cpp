@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/history/lastchange.h"
+
+#include "core/base/chained.h"
+#include "core/edit/keyspace.h"
+#include "core/history/indexscan.h"
+
+#include <algorithm>
+#include <memory>
+#include <numeric>
+
+namespace etcdscope {
+
+namespace {
+
+/// The server sorts the whole range for this, so the index is asked where it has all keys.
+Call<qint64> askForLastWrite(KeyStore &store, const KeyRange &range)
+{
+    const Promise<qint64> promise;
+    Listing *const listing = store
+                                 .list({.range = range,
+                                        .limit = 1,
+                                        .sort = ListQuery::Sort::ModRevision,
+                                        .descending = true,
+                                        .keysOnly = true})
+                                 .release();
+    promise.onCancel([listing] { delete listing; });
+    QObject::connect(
+        listing, &Listing::finished, listing, [listing, promise](const std::optional<Error> &error) {
+            listing->deleteLater();
+            const qint64 last = listing->pending().isEmpty() ? 0 : listing->pending().at(0).modRevision;
+            promise.finish(error ? Result<qint64>(*error) : last);
+        });
+    return promise.call();
+}
+
+Call<qint64> findLastWrite(KeySpace &keys, const KeyRanges &ranges)
+{
+    if (!keys.feed().isComplete())
+        return askForLastWrite(keys.store(), ranges.hull());
+    const auto last = std::make_shared<qint64>(0);
+    const auto visit = [last](QByteArrayView, const KeyIndex::Row &row) {
+        *last = std::max(*last, row.modRevision);
+        return true;
+    };
+    return scanIndex(keys.index(), ranges, visit).transform([last](const Result<void> &) {
+        return Result<qint64>(*last);
+    });
+}
+
+Call<qint64> countKeysAt(KeyStore &store, const KeyRanges &ranges, qint64 revision)
+{
+    Transaction reads{.conditions = {}, .success = {}, .failure = {}, .isAutomatic = true};
+    for (const KeyRange &range : ranges)
+        reads.success.emplace_back(ReadStep{.range = range, .keysOnly = true, .limit = 1, .at = {revision}});
+    return store.commit(reads).transform([](const Result<TransactionResult> &read) -> Result<qint64> {
+        if (!read)
+            return read.error();
+        return std::accumulate(read->steps.begin(), read->steps.end(), qint64(0),
+                               [](qint64 sum, const StepResult &step) { return sum + step.count; });
+    });
+}
+
+/// There were more than `keysNow` keys at the start of `span`, and no more at its end.
+Call<qint64> bisectDeletion(KeyStore &store, const KeyRanges &ranges, qint64 keysNow, HistorySpan span)
+{
+    if (span.oldest + 1 >= span.newest)
+        return answered<qint64>(span.newest);
+    const qint64 middle = std::midpoint(span.oldest, span.newest);
+    return chained<qint64>(countKeysAt(store, ranges, middle), &store,
+                           [=, &store](const Result<qint64> &keys) {
+                               if (!keys)
+                                   return answered<qint64>(keys.error());
+                               return bisectDeletion(store, ranges, keysNow,
+                                                     *keys > keysNow ? HistorySpan{middle, span.newest}
+                                                                     : HistorySpan{span.oldest, middle});
+                           });
+}
+
+/// A deletion leaves no key behind. It shows in the number of keys, which no later write has raised.
+Call<qint64> findLaterDeletion(KeyStore &store, const KeyRanges &ranges, qint64 lastWrite, HistorySpan span)
+{
+    span.oldest = std::clamp(lastWrite, span.oldest, span.newest);
+    const auto compare = [=, &store](const Result<qint64> &now) {
+        return chained<qint64>(
+            countKeysAt(store, ranges, span.oldest), &store, [=, &store](const Result<qint64> &then) {
+                return now && then && *then > *now ? bisectDeletion(store, ranges, *now, span)
+                                                   : answered<qint64>(lastWrite);
+            });
+    };
+    return chained<qint64>(countKeysAt(store, ranges, span.newest), &store, compare);
+}
+
+} // namespace
+
+Call<qint64> readLastChange(KeySpace &keys, const KeyRanges &ranges, HistorySpan span)
+{
+    return chained<qint64>(
+        findLastWrite(keys, ranges), &keys, [&keys, ranges, span](const Result<qint64> &last) {
+            return last ? findLaterDeletion(keys.store(), ranges, std::min(*last, span.newest), span)
+                        : answered<qint64>(last.error());
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/history/revisioncomparison.h"
+
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/history/paststore.h"
+#include "core/keys/indexfile.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Names from before the revision would show keys that were already gone by then.
+void takeCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &state)
+{
+    KeyRanges covered;
+    bool areOfThen = true;
+    for (const KeyCount::Part &place : image.places) {
+        if (place.at >= state.at && !ranges.within(place.range).isEmpty()) {
+            covered = covered.with(place.range);
+            areOfThen = areOfThen && place.at == state.at;
+        }
+    }
+    if (!ranges.minus(covered).isEmpty())
+        return KeyIndex::dispose(std::move(image.contents));
+    const auto names = std::make_shared<KeyIndex>(image.separator);
+    names->setContents(std::move(image.contents));
+    state.names = names;
+    state.areNamesOfThen = areOfThen;
+}
+
+} // namespace
+
+RevisionComparison::RevisionComparison(KeySpace &present, const QByteArray &folder, const Visit &since,
+                                       QString namesFile)
+    : m_present(present)
+    , m_ranges(present.feed().ranges().within(KeyRange::prefix(folder)))
+    , m_since(since)
+    , m_namesFile(std::move(namesFile))
+{
+    readSpan();
+}
+
+RevisionComparison::~RevisionComparison() = default;
+
+void RevisionComparison::readSpan()
+{
+    m_comparison.reset();
+    m_wasOvertaken = false;
+    m_spanning = readHistorySpan(m_present.store(), m_ranges.hull(), m_since.revision);
+    m_spanning.then(this, [this](const Result<HistorySpan> &span) {
+        if (!span)
+            emit finished(span.error());
+        else if (m_since.revision > span->newest)
+            emit finished(Error{.kind = ErrorKind::NotFound});
+        else if (m_since.revision < span->oldest)
+            readNames(*span);
+        else
+            compare({m_since.revision, span->newest}, {});
+    });
+}
+
+void RevisionComparison::readNames(HistorySpan span)
+{
+    m_reading = onWorker(
+        this, [path = m_namesFile] { return readIndexFile(path); },
+        [this, span](Result<IndexImage> image) {
+            const bool isWholeTree = m_ranges == m_present.feed().ranges();
+            CompactedState earlier{.at = {m_since.revision},
+                                   .keyCount = isWholeTree ? m_since.keyCount : std::nullopt};
+            if (image && image->clusterId == m_present.feed().clusterId())
+                takeCachedNames(std::move(*image), m_ranges, earlier);
+            compare(span, std::move(earlier));
+        });
+}
+
+void RevisionComparison::compare(HistorySpan span, CompactedState earlier)
+{
+    auto store = std::make_unique<PastStore>(m_present.store(), Position{span.oldest});
+    connect(store.get(), &PastStore::compacted, this, [this] { m_wasOvertaken = true; });
+    m_past = std::make_unique<KeySpace>(std::move(store), m_present.index().separator());
+    m_comparison = std::make_unique<PastComparison>(m_present, *m_past, m_ranges, Position{span.oldest},
+                                                    Position{span.newest}, std::move(earlier));
+    connect(m_comparison.get(), &PastComparison::finished, this, [this](const Result<PastChanges> &changes) {
+        if (!changes && (m_wasOvertaken || changes.error().kind == ErrorKind::Compacted))
+            QMetaObject::invokeMethod(this, &RevisionComparison::readSpan, Qt::QueuedConnection);
+        else
+            emit finished(changes);
+    });
+}
+
+} // namespace etcdscope

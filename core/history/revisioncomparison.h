@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/historyspan.h"
+#include "core/history/pastcomparison.h"
+#include "core/history/visit.h"
+
+#include <QObject>
+#include <QString>
+
+#include <memory>
+
+namespace etcdscope {
+
+/// Finds what has changed since a visit or another revision, also if the server has compacted it. It writes
+/// nothing. Destroying the object cancels its work.
+class RevisionComparison final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RevisionComparison)
+
+public:
+    /// Starts at once. `present` is borrowed, and has StoreFeatures::history. An empty `folder` means all
+    /// keys. `namesFile` is that of the session's IndexCache, and may be empty or missing.
+    RevisionComparison(KeySpace &present, const QByteArray &folder, const Visit &since, QString namesFile);
+    ~RevisionComparison() override;
+
+    /// How many keys were looked at so far.
+    [[nodiscard]] qint64 progress() const { return m_comparison ? m_comparison->progress() : 0; }
+
+signals:
+    /// Emitted once, see PastComparison::finished(). NotFound: the revision does not exist yet.
+    void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
+
+private:
+    void readSpan();
+    void readNames(HistorySpan span);
+    void compare(HistorySpan span, CompactedState earlier);
+
+    KeySpace &m_present;
+    const KeyRanges m_ranges;
+    const Visit m_since;
+    const QString m_namesFile;
+    std::unique_ptr<KeySpace> m_past;
+    std::unique_ptr<PastComparison> m_comparison; // borrows m_past
+    bool m_wasOvertaken = false;                  // by a compaction
+    Call<HistorySpan> m_spanning;
+    Call<void> m_reading;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/pastchange.h"
+#include "core/transfer/sourcediff.h"
+
+#include <QObject>
+
+#include <array>
+#include <memory>
+
+namespace etcdscope {
+
+/// Finds what has changed in a key space since a snapshot or a file of keys was written. Only values are
+/// compared, and only below the prefix that the file names. Destroying the object cancels its work.
+class FileComparison final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(FileComparison)
+
+public:
+    /// Starts at once. `file` gives the keys of `ranges` in byte order. With `hasAllKeys`, a key that it
+    /// lacks did not exist. Otherwise that is known only from the cluster and the revision in its head.
+    /// `present` is borrowed.
+    FileComparison(std::unique_ptr<KeySource> file, bool hasAllKeys, KeySpace &present, KeyRanges ranges);
+    ~FileComparison() override;
+
+    [[nodiscard]] const KeySource &file() const { return *m_sources[0]; }
+    /// How many keys were looked at so far.
+    [[nodiscard]] qint64 progress() const { return m_diff.equalKeys() + m_changes.keys.size() + m_leftOut; }
+    /// Keys that the file lacks, although they are older than it and have not changed since. They are in no
+    /// row.
+    [[nodiscard]] qint64 leftOut() const { return m_leftOut; }
+    /// Whether the error of finished() is that of file(). Then see its failure() and
+    /// ImportFacts::hasNoValues.
+    [[nodiscard]] bool hasFileFailed() const { return m_hasFileFailed; }
+
+signals:
+    /// Emitted once. TooLarge: more than mostRestored keys differ, or their values have more than 64 MiB.
+    void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
+
+private:
+    void readNext();
+    void take(size_t side, const Result<SharedPart> &part);
+    void add(const UnequalKey &key);
+    [[nodiscard]] Entry entryOf(size_t side, const QByteArray &key) const;
+
+    KeySpace &m_present;
+    const KeyRanges m_ranges;
+    const bool m_hasAllKeys;
+    std::array<std::unique_ptr<KeySource>, 2> m_sources; // the file and the present
+    std::array<SharedPart, 2> m_parts;                   // the last of each
+    SourceDiff m_diff;
+    PastChanges m_changes;
+    qint64 m_bytes = 0;
+    qint64 m_leftOut = 0;
+    bool m_hasFileFailed = false;
+    Call<SharedPart> m_reading;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyhistory/baselinechooser.h"
+
+#include "core/edit/keyspace.h"
+#include "core/timeline/visitlog.h"
+#include "ui/text/revisiontext.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/widgets/layouts.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
+#include "ui/workspace/savepath.h"
+#include "ui/workspace/typedrevision.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QFileInfo>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+BaselineChooser::BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_log(visits)
+    , m_openTabs(openTabs)
+    , m_visit(new QComboBox(this))
+    , m_revision(new QLineEdit(this))
+{
+    m_visit->setObjectName(QStringLiteral("sinceVisit"));
+    m_visit->setAccessibleName(tr("Visit"));
+    m_visit->setPlaceholderText(tr("A visit"));
+    m_visit->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_revision->setObjectName(QStringLiteral("sinceRevision"));
+    m_revision->setAccessibleName(tr("Revision or time"));
+    m_revision->setPlaceholderText(tr("Revision or time"));
+    m_revision->setToolTip(plainToolTip(revisionFieldHint()));
+    m_revision->setFixedWidth(20 * fontMetrics().horizontalAdvance(u'0'));
+    auto *const file = new QPushButton(tr("File…"), this);
+    file->setObjectName(QStringLiteral("sinceFile"));
+    file->setToolTip(tr("Compare with a snapshot or an export"));
+    QLabel *const label = plainLabel(tr("Since"), this);
+    addColon(*label);
+    QBoxLayout *const row = newRow(this, 8);
+    for (QWidget *const part : QList<QWidget *>{label, m_visit, m_revision, file})
+        row->addWidget(part);
+
+    connect(m_visit, &QComboBox::activated, this, [this](int i) { choose({.visit = m_visits[size_t(i)]}); });
+    connect(m_revision, &QLineEdit::returnPressed, this, &BaselineChooser::takeTyped);
+    connect(file, &QPushButton::clicked, this, &BaselineChooser::askForFile);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] {
+        if (m_baseline.visit.applies())
+            m_baseline.visit.history = Visit::History::Restored;
+        emit changed();
+    });
+    if (m_log)
+        connect(m_log, &VisitLog::changed, this, &BaselineChooser::takeVisits);
+    takeVisits();
+}
+
+void BaselineChooser::takeVisits()
+{
+    const std::vector<Visit> visits = m_log && m_log->isSettled() ? m_log->earlier() : std::vector<Visit>();
+    if (!std::ranges::equal(visits, m_visits, {}, &Visit::time, &Visit::time)) {
+        m_visit->clear();
+        for (const Visit &visit : visits) {
+            const QString time = momentText(visit.time, TimeDetail::Minutes);
+            m_visit->addItem((m_visit->count() == 0 ? tr("Last visit, %1") : tr("Visit, %1")).arg(time));
+            m_visit->setItemData(m_visit->count() - 1, revisionText(visit.revision), Qt::ToolTipRole);
+        }
+    }
+    m_visits = visits;
+    m_visit->setVisible(!visits.empty());
+    setFocusProxy(visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
+    const auto same = std::ranges::find(visits, m_baseline.visit.time, &Visit::time);
+    m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
+    if (!isWaiting() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())
+        choose(visits.empty() ? Baseline() : Baseline{.visit = visits.front()});
+    else if (same != visits.end() && !same->applies() && same->history != m_baseline.visit.history)
+        choose({.visit = *same});
+}
+
+void BaselineChooser::takeTyped()
+{
+    const TypedRevision typed = readRevision(m_revision->text(), m_keys);
+    if (typed.revision > 0)
+        choose({.visit = {.revision = typed.revision, .history = Visit::History::Same}});
+    if (typed.isTime)
+        emit noted(typed.note, typed.isRefusedTime());
+    else if (typed.revision == 0)
+        emit noted(tr("Enter a revision, or a time such as “14:00”."), true);
+}
+
+void BaselineChooser::askForFile()
+{
+    askForValueFile(m_openTabs, this, tr("Compare with a Snapshot or an Export"), {},
+                    [this](const QString &path) { choose({.file = path}); });
+}
+
+/// Only one of the controls shows a choice.
+void BaselineChooser::choose(const Baseline &baseline)
+{
+    m_baseline = baseline;
+    const auto same = std::ranges::find(m_visits, baseline.visit.time, &Visit::time);
+    m_visit->setCurrentIndex(same == m_visits.end() ? -1 : int(same - m_visits.begin()));
+    if (!baseline.file.isEmpty() || (baseline.visit.time != 0 && !m_revision->hasFocus()))
+        m_revision->clear();
+    emit changed();
+}
+
+QString BaselineChooser::baselineText() const
+{
+    if (!m_baseline.file.isEmpty())
+        return QFileInfo(m_baseline.file).fileName();
+    const Visit &visit = m_baseline.visit;
+    if (visit.time == 0)
+        return withRevisionTime(revisionText(visit.revision), &m_keys.feed().clock(), visit.revision);
+    return tr("%1 (%2)", "a time, its revision")
+        .arg(momentText(visit.time, TimeDetail::Minutes), revisionText(visit.revision));
+}
+
+bool BaselineChooser::isWaiting() const
+{
+    return m_log && !m_log->isSettled();
+}
+
+QString BaselineChooser::whyNoVisit() const
+{
+    if (!m_log)
+        return tr("Only a saved connection remembers your visits.");
+    return m_log->isKept() ? tr("No earlier visit is known.")
+                           : tr("Visits are turned off for this connection.");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/visit.h"
+
+#include <QString>
+#include <QWidget>
+
+#include <optional>
+#include <vector>
+
+class QComboBox;
+class QLineEdit;
+
+namespace etcdscope {
+
+class KeySpace;
+class OpenTabs;
+class VisitLog;
+
+/// The state since which changes are listed: a visit, a revision or a file.
+struct Baseline
+{
+    Visit visit = {}; ///< for a typed revision it has no time; unused with a file
+    QString file = {};
+
+    [[nodiscard]] bool isEmpty() const { return visit.revision == 0 && file.isEmpty(); }
+};
+
+/// The controls that choose a Baseline. Until the user chooses, it is the last visit.
+class BaselineChooser final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(BaselineChooser)
+
+public:
+    /// All are borrowed. `visits` may be null.
+    BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent);
+
+    [[nodiscard]] const Baseline &baseline() const { return m_baseline; }
+    /// "2026-12-26 18:04", "revision 48,213", or the name of the file.
+    [[nodiscard]] QString baselineText() const;
+    /// Whether the last visit is still being looked for.
+    [[nodiscard]] bool isWaiting() const;
+    /// A sentence for a baseline that isEmpty().
+    [[nodiscard]] QString whyNoVisit() const;
+    void askForFile();
+
+signals:
+    /// The user has chosen, or more is known about the baseline.
+    void changed();
+    void noted(const QString &text, bool isProblem);
+
+private:
+    void takeVisits();
+    void takeTyped();
+    void choose(const Baseline &baseline);
+
+    KeySpace &m_keys;
+    const VisitLog *const m_log;
+    OpenTabs &m_openTabs;
+    QComboBox *m_visit;
+    QLineEdit *m_revision;
+    std::vector<Visit> m_visits;
+    Baseline m_baseline;
+    bool m_wasSettled = false;
+};
+
+} // namespace etcdscope

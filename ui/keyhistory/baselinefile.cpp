@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyhistory/baselinefile.h"
+
+#include "core/base/printable.h"
+#include "core/datadir/snapshotopening.h"
+#include "core/edit/keyspace.h"
+#include "core/transfer/filecomparison.h"
+#include "core/transfer/sortedfilesource.h"
+#include "ui/text/errortext.h"
+#include "ui/text/importfaulttext.h"
+#include "ui/text/snapshotfaultsentence.h"
+#include "ui/text/storetext.h"
+
+#include <QFileInfo>
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+BaselineFile::BaselineFile(QString path, KeySpace &present, QByteArray folder)
+    : m_path(std::move(path))
+    , m_present(present)
+    , m_folder(std::move(folder))
+    , m_ranges(present.feed().ranges().within(KeyRange::prefix(m_folder)))
+    , m_opening(std::make_unique<SnapshotOpening>(m_path))
+{
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &BaselineFile::takeOpening);
+}
+
+BaselineFile::~BaselineFile() = default;
+
+qint64 BaselineFile::progress() const
+{
+    return m_comparison ? m_comparison->progress() : 0;
+}
+
+QString BaselineFile::name() const
+{
+    return QFileInfo(m_path).fileName();
+}
+
+void BaselineFile::takeOpening()
+{
+    if (const std::optional<SnapshotFault> &fault = m_opening->fault()) {
+        if (fault->kind == SnapshotFault::Kind::NoDatabase)
+            compare(std::make_unique<SortedFileSource>(m_path, QByteArray(), m_ranges));
+        else
+            emit unreadable(faultSentence(*fault, name()));
+        return;
+    }
+    m_services = m_opening->services();
+    if (m_services.snapshot->checksum() == SnapshotInfo::Checksum::Checking)
+        connect(m_services.snapshot.get(), &SnapshotInfo::checked, this, &BaselineFile::readSnapshot);
+    else
+        readSnapshot();
+}
+
+/// A rollback would write the damaged values to the cluster.
+void BaselineFile::readSnapshot()
+{
+    const SnapshotInfo::Checksum checksum = m_services.snapshot->checksum();
+    if (checksum == SnapshotInfo::Checksum::Differs || checksum == SnapshotInfo::Checksum::Unreadable) {
+        emit unreadable(
+            tr("The checksum of %1 does not match, so its values may be wrong. To look at it anyway, open it "
+               "in a tab.")
+                .arg(name()));
+        return;
+    }
+    m_snapshot = std::make_unique<KeySpace>(std::move(m_services.keys), m_present.index().separator());
+    m_snapshot->useLeases(m_services.leases.get());
+    m_snapshot->feed().limitTo(m_ranges);
+    compare(KeySource::open({.ranges = m_ranges}, m_snapshot.get()));
+}
+
+void BaselineFile::compare(std::unique_ptr<KeySource> file)
+{
+    m_comparison =
+        std::make_unique<FileComparison>(std::move(file), m_snapshot != nullptr, m_present, m_ranges);
+    connect(m_comparison.get(), &FileComparison::finished, this, [this](const Result<PastChanges> &changes) {
+        const QByteArray &prefix = m_comparison->file().facts().prefix;
+        if (m_comparison->hasFileFailed())
+            emit unreadable(name() + QLatin1String(": ") + failureText());
+        else if (changes && m_ranges.within(KeyRange::prefix(prefix)).isEmpty())
+            emit unreadable(tr("%1 has only the keys that begin with %2.").arg(name(), printable(prefix)));
+        else
+            emit finished(changes);
+    });
+}
+
+QString BaselineFile::failureText() const
+{
+    if (m_comparison->file().facts().import.hasNoValues)
+        return tr("It has no values, as after etcdctl get --keys-only.");
+    const TransferFailure &failure = m_comparison->file().failure();
+    return failure.cause == TransferFailure::Cause::Source ? errorText(failure.error)
+                                                           : keyFileFailureText(failure);
+}
+
+QString BaselineFile::limitsText() const
+{
+    const SourceFacts &facts = m_comparison->file().facts();
+    QStringList sentences;
+    if (facts.prefix.size() > m_folder.size())
+        sentences += tr("%1 has only the keys that begin with %2.").arg(name(), printable(facts.prefix));
+    if (facts.clusterId != 0 && facts.clusterId != m_present.feed().clusterId())
+        sentences += tr("The file is from another cluster.");
+    if (const qint64 leftOut = m_comparison->leftOut(); leftOut > 0)
+        sentences += tr("%Ln key(s) that the file lacks are older than it, and are not listed.", nullptr,
+                        int(leftOut));
+    sentences += salvagedText(facts.completeness);
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+} // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/history/pastchange.h"
+#include "core/store/keyranges.h"
+#include "core/store/services.h"
+
+#include <QObject>
+#include <QString>
+
+#include <memory>
+
+namespace etcdscope {
+
+class FileComparison;
+class KeySource;
+class KeySpace;
+class SnapshotOpening;
+
+/// Opens a snapshot or a file of keys, whichever its content is, and compares the present keys with it.
+/// Destroying the object cancels its work.
+class BaselineFile final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(BaselineFile)
+
+public:
+    /// Starts at once. `present` is borrowed. An empty `folder` means all keys.
+    BaselineFile(QString path, KeySpace &present, QByteArray folder);
+    ~BaselineFile() override;
+
+    /// How many keys were looked at so far.
+    [[nodiscard]] qint64 progress() const;
+    /// After finished(): sentences about what the file does not cover. Empty if there is nothing to say.
+    [[nodiscard]] QString limitsText() const;
+
+signals:
+    // Exactly one of these is emitted.
+    /// See FileComparison::finished(). An error is not one of the file.
+    void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
+    void unreadable(const QString &reason);
+
+private:
+    void takeOpening();
+    void readSnapshot();
+    void compare(std::unique_ptr<KeySource> file);
+    [[nodiscard]] QString failureText() const;
+    [[nodiscard]] QString name() const;
+
+    const QString m_path;
+    KeySpace &m_present;
+    const QByteArray m_folder;
+    const KeyRanges m_ranges;
+    std::unique_ptr<SnapshotOpening> m_opening;
+    Services m_services;                          // of a snapshot, without its keys
+    std::unique_ptr<KeySpace> m_snapshot;         // borrows from m_services
+    std::unique_ptr<FileComparison> m_comparison; // borrows m_snapshot
+};
+
+} // namespace etcdscope

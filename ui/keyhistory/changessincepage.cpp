@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyhistory/changessincepage.h"
+
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/stageapply.h"
+#include "core/history/revisioncomparison.h"
+#include "ui/keyhistory/baselinefile.h"
+#include "ui/keyhistory/restorepanel.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
+#include "ui/values/diffcopier.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/backbutton.h"
+#include "ui/workspace/pageframe.h"
+#include "ui/workspace/workspace.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QShortcut>
+#include <QToolButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QWidget *parent)
+    : QWidget(parent)
+    , m_sources(sources)
+    , m_folder(std::move(folder))
+    , m_title(new CutLabel(this))
+    , m_chooser(new BaselineChooser(sources.keys, sources.visits, sources.openTabs, this))
+    , m_panel(new RestorePanel(sources.keys, RestoreModel::Wording::History, this))
+    , m_empty(new EmptyView(this))
+    , m_filter(new FilterField(this))
+    , m_leased(new QCheckBox(this))
+    , m_unknown(new NoteLine(Glyph::Warning, QStringLiteral("sinceUnknown"), this))
+    , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("sinceOutdated"), this))
+    , m_message(new MessageBar(this))
+    , m_copier(new DiffCopier(this))
+{
+    setObjectName(QStringLiteral("changesSincePage"));
+    addControls();
+    buildLayout();
+    connect(m_chooser, &BaselineChooser::changed, this, &ChangesSincePage::compare);
+    connect(m_chooser, &BaselineChooser::noted, this, [this](const QString &text, bool isProblem) {
+        m_message->showMessage(isProblem ? Severity::Warning : Severity::Note, text);
+    });
+    connect(m_panel, &RestorePanel::noted, this,
+            [this](const QString &text) { m_message->showMessage(Severity::Warning, text); });
+    connect(m_panel, &RestorePanel::activated, this, [this](const PastChange &change) {
+        Workspace::lead(this, ToKey{.key = change.key, .show = ToKey::Show::History});
+    });
+    connect(m_empty, &EmptyView::activated, this, [this] {
+        const std::function<void()> pressed = m_pressed; // it replaces m_pressed
+        pressed();
+    });
+    connect(m_outdated, &NoteLine::linkClicked, this, &ChangesSincePage::compare);
+    connect(&m_progress, &QTimer::timeout, this, &ChangesSincePage::showProgress);
+    connect(&sources.keys.feed(), &LiveFeed::applied, this, &ChangesSincePage::noteLaterChanges);
+    connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
+        if (m_sinceRevision) // with a file, all values would be read again
+            compare();
+    });
+    compare();
+}
+
+ChangesSincePage::~ChangesSincePage() = default;
+
+void ChangesSincePage::addControls()
+{
+    m_filter->setObjectName(QStringLiteral("sinceFilter"));
+    m_filter->setAccessibleName(tr("Filter keys"));
+    m_filter->setPlaceholderText(tr("Filter keys"));
+    m_filter->setFixedWidth(24 * fontMetrics().horizontalAdvance(u'0'));
+    m_leased->setObjectName(QStringLiteral("sinceLeased"));
+    m_panel->addFilter(m_filter);
+    m_panel->addFilter(m_leased);
+    connect(m_filter, &QLineEdit::textChanged, this, &ChangesSincePage::filter);
+    connect(m_filter, &FilterField::listRequested, m_panel, &RestorePanel::focusList);
+    connect(m_filter, &FilterField::left, m_panel, &RestorePanel::focusList);
+    connect(m_leased, &QCheckBox::toggled, this, &ChangesSincePage::filter);
+    filter();
+    setProperty(FilterField::takesFindProperty, true);
+    auto *const find = new QShortcut(QKeySequence::Find, this);
+    find->setContext(Qt::WidgetWithChildrenShortcut);
+    connect(find, &QShortcut::activated, this, [this] { m_filter->setFocus(Qt::ShortcutFocusReason); });
+
+    auto *const copy = new QPushButton(tr("Copy Diff of All"), this);
+    copy->setObjectName(QStringLiteral("sinceCopy"));
+    connect(copy, &QPushButton::clicked, this, &ChangesSincePage::copyDiff);
+    auto *const mark = new QPushButton(tr("Mark in Tree"), this);
+    mark->setObjectName(QStringLiteral("sinceMark"));
+    connect(mark, &QPushButton::clicked, this, [this] {
+        emit marksRequested(m_panel->model().changes(),
+                            tr("Marked: changes from %1 to %2.")
+                                .arg(m_chooser->baselineText(), revisionText(m_comparedAt.value)));
+    });
+    for (QPushButton *const button : {copy, mark}) {
+        m_panel->addButton(button);
+        connect(&m_panel->model(), &QAbstractItemModel::modelReset, button,
+                [this, button] { button->setEnabled(m_panel->model().rowCount() > 0); });
+    }
+}
+
+void ChangesSincePage::buildLayout()
+{
+    m_title->setObjectName(QStringLiteral("sinceTitle"));
+    makeBold(m_title);
+    m_empty->setObjectName(QStringLiteral("sinceEmpty"));
+    m_message->setObjectName(QStringLiteral("sinceMessage"));
+    QToolButton *const back = newBackButton("sinceBack", tr("Back to Keys"), this);
+    connect(back, &QToolButton::clicked, this, &ChangesSincePage::left);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    for (QWidget *const part : QList<QWidget *>{back, m_title, m_chooser})
+        head->parts().addWidget(part, part == m_title ? 1 : 0);
+    m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
+    framePage(
+        *this,
+        {.header = head, .content = m_panel, .empty = m_empty, .notes = {m_unknown, m_outdated, m_message}});
+    setFirstFocus(*this, m_chooser);
+    orderTabsByLayout(*this);
+}
+
+/// The former list goes at once, so that it never stands under another title.
+void ChangesSincePage::stop()
+{
+    m_progress.stop();
+    m_sinceRevision.reset();
+    m_sinceFile.reset();
+    m_comparedAt = {};
+    m_unknown->setText({});
+    m_outdated->setText({});
+    m_message->dismiss();
+}
+
+void ChangesSincePage::compare()
+{
+    stop();
+    const Baseline &since = m_chooser->baseline();
+    const QString what = m_folder.isEmpty() ? tr("Changes") : tr("Changes in %1").arg(shortName(m_folder));
+    m_title->setText(since.isEmpty() ? what : tr("%1 since %2").arg(what, m_chooser->baselineText()));
+    const auto askForFile = [this] { m_chooser->askForFile(); };
+    if (since.isEmpty() && m_chooser->isWaiting())
+        return showEmpty(tr("Looking for your last visit…"), {});
+    if (since.isEmpty())
+        return showEmpty(tr("Since when?"),
+                         m_chooser->whyNoVisit() + u' ' +
+                             tr("Enter a revision above, or choose a snapshot or an export."),
+                         tr("Choose File…"), askForFile);
+    if (!since.file.isEmpty()) {
+        m_sinceFile = std::make_unique<BaselineFile>(since.file, m_sources.keys, m_folder);
+        connect(m_sinceFile.get(), &BaselineFile::finished, this, &ChangesSincePage::showResult);
+        connect(m_sinceFile.get(), &BaselineFile::unreadable, this,
+                [this, askForFile](const QString &reason) {
+                    m_progress.stop();
+                    showEmpty(tr("Not compared"), reason, tr("Choose File…"), askForFile);
+                });
+    } else if (since.visit.applies()) {
+        m_sinceRevision =
+            std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit, m_sources.namesFile);
+        connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &ChangesSincePage::showResult);
+    } else {
+        return showEmpty(since.visit.time != 0 ? tr("This visit does not apply")
+                                               : tr("This revision does not apply"),
+                         (since.visit.history == Visit::History::OtherCluster
+                              ? tr("It was a visit to another cluster, whose revisions mean something else.")
+                              : tr("The cluster was restored or replaced since then, so its revisions mean "
+                                   "something else.")) +
+                             u' ' + tr("Compare with a snapshot or an export instead."),
+                         tr("Choose File…"), askForFile);
+    }
+    m_progress.start(250);
+    showProgress();
+}
+
+void ChangesSincePage::showProgress()
+{
+    const qint64 keys = m_sinceFile ? m_sinceFile->progress() : m_sinceRevision->progress();
+    showEmpty(tr("Comparing…"), keys == 0 ? QString() : tr("Keys checked: %1").arg(formatNumber(keys)),
+              tr("Stop"), [this] {
+                  stop();
+                  showEmpty(tr("Not compared"), {}, tr("Compare Again"), [this] { compare(); });
+              });
+}
+
+void ChangesSincePage::showEmpty(const QString &title, const QString &explanation, const QString &button,
+                                 std::function<void()> pressed)
+{
+    m_pressed = std::move(pressed);
+    m_empty->setContent(title, explanation, button);
+    m_empty->show();
+    m_panel->hide();
+}
+
+void ChangesSincePage::showResult(const Result<PastChanges> &changes)
+{
+    m_progress.stop();
+    if (!changes && changes.error().kind == ErrorKind::TooLarge)
+        return showEmpty(tr("Too many changes"),
+                         tr("More than %1 keys or 64 MiB of values have changed. Choose a later point, or a "
+                            "smaller folder.")
+                             .arg(formatNumber(qint64(mostRestored))));
+    if (!changes)
+        return showEmpty(tr("Not compared"),
+                         changes.error().kind == ErrorKind::NotFound && m_sinceRevision
+                             ? tr("The cluster has not reached this revision.")
+                             : errorText(changes.error()),
+                         tr("Compare Again"), [this] { compare(); });
+    m_comparedAt = changes->now;
+    const QString unknown = unknownText(*changes);
+    m_unknown->setText(unknown);
+    noteLaterChanges();
+    if (changes->keys.isEmpty()) {
+        const bool isCertain = changes->unnamedDeletions == 0;
+        return showEmpty(isCertain ? tr("No changes") : tr("No changes are known"),
+                         tr("Compared at %1.").arg(revisionText(m_comparedAt.value)));
+    }
+    const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
+    m_leased->setText(tr("Show %Ln key(s) on leases", nullptr, leased));
+    m_leased->setVisible(leased > 0);
+    m_panel->showChanges(changes);
+    m_panel->show();
+    if (m_empty->isAncestorOf(window()->focusWidget()))
+        m_panel->focusList();
+    m_empty->hide();
+}
+
+QString ChangesSincePage::unknownText(const PastChanges &changes) const
+{
+    const int uncertain =
+        int(std::ranges::count(changes.keys, PastChange::Kind::MaybeCreated, &PastChange::kind));
+    const int withoutValue =
+        int(std::ranges::count(changes.keys, false, &PastChange::isOldValueKnown)) - uncertain;
+    QStringList sentences{m_sinceFile ? m_sinceFile->limitsText() : QString()};
+    if (changes.compactedAt > 0 && (withoutValue > 0 || changes.unnamedDeletions != 0))
+        sentences += tr("The history before %1 is compacted.").arg(revisionText(changes.compactedAt));
+    if (withoutValue > 0)
+        sentences += tr("The old value of %Ln key(s) cannot be known or rolled back.", nullptr, withoutValue);
+    if (!changes.unnamedDeletions)
+        sentences += tr("Keys that were deleted before then may be missing from the list.");
+    else if (*changes.unnamedDeletions > 0)
+        sentences += tr("%Ln key(s) were deleted before then, and their names cannot be known.", nullptr,
+                        int(*changes.unnamedDeletions));
+    if (uncertain > 0)
+        sentences += tr("%Ln key(s) marked “?” may have existed before, so All does not check them.", nullptr,
+                        uncertain);
+    if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
+        sentences += tr("Without the server's status, a restore since this visit cannot be ruled out.");
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+void ChangesSincePage::filter()
+{
+    m_panel->model().setFilter(m_filter->text(), m_leased->isChecked());
+    m_panel->showKey(m_panel->key());
+}
+
+void ChangesSincePage::noteLaterChanges()
+{
+    const auto isLater = [this](const SeenChanges::Change &change) {
+        return change.revision > m_comparedAt.value && change.key.startsWith(m_folder);
+    };
+    if (m_comparedAt.isValid() && m_outdated->isHidden() &&
+        std::ranges::any_of(m_sources.keys.feed().seen().all(), isLater))
+        m_outdated->setText(
+            tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_comparedAt.value)),
+            tr("Compare Again"));
+}
+
+void ChangesSincePage::copyDiff()
+{
+    const RestoreModel &model = m_panel->model();
+    std::vector<ComparedValues> keys;
+    for (const PastChange &change : model.changes()) {
+        if (change.isOldValueKnown())
+            keys.push_back(ComparedValues::of(change.then ? std::optional(change.then->value) : std::nullopt,
+                                              change.now ? std::optional(change.now->value) : std::nullopt,
+                                              model.encodingOf(change.key)));
+    }
+    if (const int unknown = model.rowCount() - int(keys.size()); unknown > 0)
+        m_message->showMessage(
+            Severity::Note,
+            tr("The diff leaves out %Ln key(s) whose old value is not known.", nullptr, unknown));
+    m_copier->copy(std::move(keys));
+}
+
+void ChangesSincePage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

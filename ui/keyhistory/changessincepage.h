@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/history/pastchange.h"
+#include "ui/keyhistory/baselinechooser.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <functional>
+#include <memory>
+
+class QCheckBox;
+class QKeyEvent;
+
+namespace etcdscope {
+
+class BaselineFile;
+class CutLabel;
+class DiffCopier;
+class EmptyView;
+class FilterField;
+class MessageBar;
+class NoteLine;
+class RestorePanel;
+class RevisionComparison;
+
+/// What has changed in all keys or in a folder since a Baseline, and what cannot be known. It takes the place
+/// of the tree on the Keys page, as Time Travel does, and writes nothing.
+class ChangesSincePage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ChangesSincePage)
+
+public:
+    /// Everything that is not a value is borrowed.
+    struct Sources
+    {
+        KeySpace &keys; ///< with StoreFeatures::history
+        OpenTabs &openTabs;
+        const VisitLog *visits = nullptr;
+        QString namesFile = {}; ///< see RevisionComparison
+    };
+
+    /// An empty `folder` means all keys. It starts with the last visit, if there is one.
+    ChangesSincePage(const Sources &sources, QByteArray folder, QWidget *parent);
+    ~ChangesSincePage() override;
+
+signals:
+    /// The user wants the tree again.
+    void left();
+    /// See ChangeMarks::setChanges().
+    void marksRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void buildLayout();
+    void addControls();
+    void compare();
+    void stop();
+    void showProgress();
+    void showResult(const Result<PastChanges> &changes);
+    void showEmpty(const QString &title, const QString &explanation, const QString &button = {},
+                   std::function<void()> pressed = {});
+    [[nodiscard]] QString unknownText(const PastChanges &changes) const;
+    void filter();
+    void noteLaterChanges();
+    void copyDiff();
+
+    const Sources m_sources;
+    const QByteArray m_folder;
+    CutLabel *m_title;
+    BaselineChooser *m_chooser;
+    RestorePanel *m_panel;
+    EmptyView *m_empty;
+    FilterField *m_filter;
+    QCheckBox *m_leased;
+    NoteLine *m_unknown;
+    NoteLine *m_outdated;
+    MessageBar *m_message;
+    DiffCopier *m_copier;
+    std::function<void()> m_pressed; // the button of m_empty
+    std::unique_ptr<RevisionComparison> m_sinceRevision;
+    std::unique_ptr<BaselineFile> m_sinceFile;
+    Position m_comparedAt; // invalid without a result
+    QTimer m_progress;
+};
+
+} // namespace etcdscope
