@@ -98,7 +98,7 @@ etcdscope_bench(bench_timeline Qt6::Network Qt6::Widgets etcdscope_qttest etcdsc
 etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_maintenance etcdscope_ui_access)
 etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdscope_ui_workspace)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
-etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
+etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keyhistory etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_datadir)
 etcdscope_bench(bench_replace Qt6::Network Qt6::Widgets etcdscope_ui_keys)
 etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_timeline)

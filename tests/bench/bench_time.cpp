@@ -6,6 +6,7 @@
 #include "core/history/paststore.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/workspacebench.h"
+#include "ui/keyhistory/changessincepage.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/watch/watchworkspace.h"
 
@@ -45,6 +46,38 @@ Position write(WorkspaceBench &bench, size_t count, const std::function<QByteArr
     return last;
 }
 
+/// Changes Since in its page: 1,000 changes, then the same from too far back for a watch, then with
+/// deletions.
+void measureSince(WorkspaceBench &bench, QJsonObject &figures)
+{
+    KeySpace &keys = bench.link().keys();
+    ChangesSincePage page({.keys = keys, .openTabs = bench.openTabs}, {}, nullptr);
+    page.resize(1'220, 720);
+    page.show();
+    auto *const field = page.findChild<QLineEdit *>(u"sinceRevision"_s);
+    const QWidget *const table = page.findChild<QWidget *>(u"restoreTable"_s);
+    field->setText(QString::number(keys.feed().position().value));
+    const auto measure = [&](const QString &name) {
+        bench.live(300);
+        bench.begin();
+        emit field->returnPressed();
+        figures[name + u"_ms"] = bench.waitFor([table] { return table->isVisible(); });
+        bench.live(300);
+        figures[u"since_gap_ms"] = std::max(figures[u"since_gap_ms"].toDouble(), bench.longestGap());
+    };
+    const auto keyOf = [](size_t i) { return benchKey("/app/", qint64(i % 1'000) * 997); };
+    write(bench, 1'000, keyOf);
+    measure(u"since_near"_s);
+    write(bench, 3'000, keyOf);
+    measure(u"since_far"_s);
+    const Position deleted{keys.feed().position().value + 100};
+    const auto call = forEachCall(100, 32, qApp, [&](size_t i) {
+        return withoutValue(keys.store().commit({{}, {RemoveStep{KeyRange::single(keyOf(i * 10))}}, {}}));
+    });
+    bench.waitFor([&] { return keys.feed().position() >= deleted; });
+    measure(u"since_deleted"_s);
+}
+
 QJsonObject measurePast(WorkspaceBench &bench)
 {
     KeySpace &keys = bench.link().keys();
@@ -62,8 +95,8 @@ QJsonObject measurePast(WorkspaceBench &bench)
     KeySpace past(std::make_unique<PastStore>(keys.store(), then), '/');
     bench.begin();
     const PastComparison comparison(keys, past, KeyRange::all(), then, now);
-    QObject::connect(&comparison, &PastComparison::finished, qApp, [&](const Result<StagedChanges> &changes) {
-        figures[u"differences"] = changes ? changes->size() : -1;
+    QObject::connect(&comparison, &PastComparison::finished, qApp, [&](const Result<PastChanges> &changes) {
+        figures[u"differences"] = changes ? changes->keys.size() : -1;
     });
     figures[u"differences_ms"] = bench.waitFor([&] { return figures.contains(u"differences"); });
 
@@ -74,7 +107,9 @@ QJsonObject measurePast(WorkspaceBench &bench)
         feed->start(KeyRange::all());
         figures[feed == &present ? u"now_ms" : u"then_ms"] =
             bench.waitFor([feed] { return feed->state() == LiveFeed::State::Live; });
+        feed->stop();
     }
+    measureSince(bench, figures);
     return figures;
 }
 
