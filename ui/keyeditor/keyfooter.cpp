@@ -128,9 +128,9 @@ void KeyFooter::updateStatus()
         facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
     }
     // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
-    const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? 2 : facts.size();
+    const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? facts.size() / 2 : facts.size();
     const QString gap(inFirstLine < facts.size() ? 2 : 4, u' ');
-    if (inFirstLine < facts.size())
+    if (inFirstLine > 1 && inFirstLine < facts.size())
         facts.swapItemsAt(1, 2); // the two longest get a line each
     m_status->setText(facts.first(inFirstLine).join(gap));
     m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));

@@ -141,6 +141,24 @@ private slots:
         }
     }
 
+    void theFooterShowsTheIndentationBesideAnEdit()
+    {
+        QVERIFY(goTo("/shop/limits") && w->type("valueText", "{\n  \"refundDays\": 31\n}"));
+        ETCDSCOPE_SOON(w->says("keyNote", "changed"));
+        for (const int width : {1'200, 1'366, 1'600, 1'920}) {
+            w->window.resize(width, 768);
+            QVERIFY(topOf("keyFooter") > 0);
+            QString shown;
+            for (const char *name : {"keyTextStatus", "keyTextStatus2"}) {
+                const auto *const line = w->part<QLabel>(name);
+                if (line && line->fontMetrics().horizontalAdvance(line->text()) <= line->width())
+                    shown += line->text();
+            }
+            QVERIFY2(shown.contains(u"Ln ") && shown.contains(u"Spaces: 2"),
+                     qPrintable(QString::number(width)));
+        }
+    }
+
     void noNoticeMovesTheText()
     {
         store("/moving", "one");
