@@ -623,6 +623,8 @@ void KeyPage::updateRefusals()
     QString reason;
     if (!m_key.features().changes)
         reason = unchangeableText();
+    else if (m_key.state() == OpenKey::State::Nothing)
+        reason = tr("No key is open.");
     else if (m_key.isWriting())
         reason = tr("The key is being saved.");
     else if (!m_key.draft() && !m_editor->isHolding() && !m_editor->isBlocked())

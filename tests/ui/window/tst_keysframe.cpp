@@ -159,6 +159,13 @@ private slots:
         }
     }
 
+    void savingSaysThatNoKeyIsOpen()
+    {
+        w->part("keyTree")->setFocus();
+        press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(tells("listReason", "No key is open."));
+    }
+
     void noNoticeMovesTheText()
     {
         store("/moving", "one");
