@@ -135,6 +135,8 @@ add_library(
   storage/conflictsdialog.h
   storage/healthstore.cpp
   storage/healthstore.h
+  storage/historykeeper.cpp
+  storage/historykeeper.h
   storage/keychainnotice.cpp
   storage/keychainnotice.h
   storage/waitingwork.cpp

@@ -113,6 +113,7 @@ QJsonObject wayToAddress(const SessionSettings &settings)
     profile.environment = {};
     profile.readOnly = profile.isFromOthers;
     profile.keepWork = true;
+    profile.keepHistory = false;
     return profileToJson(profile);
 }
 

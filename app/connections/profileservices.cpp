@@ -89,6 +89,7 @@ void ProfileServices::heedProduction(SessionSettings &settings) const
         settings.environment = production->environment;
         settings.readOnly = settings.readOnly || production->readOnly;
         settings.keepWork = settings.keepWork && production->keepWork;
+        settings.keepHistory = production->keepHistory;
     }
 }
 

@@ -19,6 +19,9 @@ QString effectText(KeychainNotice::Effect effect, bool keepsSecrets)
 {
     if (effect == KeychainNotice::Effect::OtherDataUnread)
         return KeychainNotice::tr("Earlier local data for this cluster cannot be opened.");
+    if (effect == KeychainNotice::Effect::HistoryNotKept)
+        return KeychainNotice::tr("Until it is unlocked, the change history is not read from disk or saved "
+                                  "there, and lasts until this tab is closed.");
     if (effect == KeychainNotice::Effect::NotKept)
         return KeychainNotice::tr("Stored edits cannot be opened, and new edits, staged changes and undo are "
                                   "not kept on disk.");
@@ -56,7 +59,7 @@ void KeychainNotice::show(const QString &cause, const QString &details)
     if (!m_effect)
         return;
     m_view.messages().show(
-        keychainTopic, {.severity = m_effect == Effect::NotKept ? Severity::Warning : Severity::Note,
+        keychainTopic, {.severity = m_effect >= Effect::HistoryNotKept ? Severity::Warning : Severity::Note,
                         .text = cause + u' ' + effectText(*m_effect, m_view.session().settings().keepSecrets),
                         .details = details,
                         .buttons = {{.text = tr("Unlock Keychain…"),

@@ -23,7 +23,8 @@ public:
     enum class Effect {
         OtherDataUnread, ///< a file that this tab does not write cannot be read
         NotEncrypted,
-        NotKept, ///< the tab's own file cannot be read, so nothing is written
+        HistoryNotKept, ///< the tab may only write encrypted files
+        NotKept,        ///< the tab's own file cannot be read, so nothing is written
     };
 
     /// `view` becomes the parent. `keys` is borrowed, and may be null.

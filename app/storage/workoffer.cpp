@@ -88,10 +88,15 @@ WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, 
     });
 }
 
+WorkKeeper *WorkOffer::ownKeeper() const
+{
+    return m_historyKeeper ? m_historyKeeper : m_keys.workKeeper();
+}
+
 void WorkOffer::look()
 {
     const WorkName own = WorkName::of(m_ownPath);
-    const WorkKeeper *const keeper = m_keys.workKeeper();
+    const WorkKeeper *const keeper = ownKeeper();
     for (const QString &path : WorkKeeper::filesIn(QFileInfo(m_ownPath).path(), QStringLiteral("*.work"))) {
         const WorkName name = WorkName::of(path);
         // A session that keeps no work asks about its own files: see WorkShelf.
@@ -163,7 +168,7 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
     message.buttons.push_back({.text = tr("Restore Edits"),
                                .objectName = QStringLiteral("session.takeWork"),
                                .clicked = [this, path] { takeOver(path); }});
-    if (WorkKeeper *const keeper = m_keys.workKeeper()) {
+    if (WorkKeeper *const keeper = ownKeeper()) {
         message.buttons.push_back({.text = tr("Ignore"),
                                    .objectName = QStringLiteral("session.declineWork"),
                                    .clicked = [this, keeper, path] {
@@ -191,16 +196,17 @@ void WorkOffer::takeOver(const QString &path)
                 m_again.start();
                 return m_view.showInformation(tr("Those edits are now open in another tab or window."));
             }
-            if (WorkKeeper *const keeper = m_keys.workKeeper())
+            if (WorkKeeper *const keeper = ownKeeper())
                 keeper->addStoredSecrets(*work);
             if (!m_keys.pending().restore(*work, m_keys.templates()))
                 return m_view.showInformation(
                     tr("Some edits were restored. The rest stay on disk, because this tab has other edits of "
                        "the same keys or no space for the previous values."));
             m_view.showInformation(tr("Edits restored. Nothing was written to the cluster."));
-            if (WorkKeeper *const keeper = m_keys.workKeeper()) {
+            if (WorkKeeper *const keeper = ownKeeper();
+                keeper && !(m_historyKeeper && work->hasUnwritten())) {
                 letFinish(keeper->save(), this, [this, path](const Result<void> &saved) {
-                    if (saved)
+                    if (saved && ownKeeper())
                         removeTaken(path);
                 });
             }
@@ -210,10 +216,9 @@ void WorkOffer::takeOver(const QString &path)
 void WorkOffer::removeTaken(const QString &path)
 {
     if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))
-        return m_keys.workKeeper()->addOrigin(
-            {.otherClusters = {QFileInfo(path).fileName()}}); // it stays theirs
-    const QLatin1String copy(".copy");                        // see CopyRun
-    if (WorkKeeper::remove(path) && QFile::exists(path + copy) &&
+        return ownKeeper()->addOrigin({.otherClusters = {QFileInfo(path).fileName()}}); // it stays theirs
+    const QLatin1String copy(".copy");                                                  // see CopyRun
+    if (WorkKeeper::remove(path) && !m_historyKeeper && QFile::exists(path + copy) &&
         FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
         renameFile(path + copy, m_ownPath + copy))
         emit m_keys.workKept();

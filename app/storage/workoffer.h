@@ -13,6 +13,7 @@ namespace etcdscope {
 class KeychainNotice;
 class KeySpace;
 class SessionView;
+class WorkKeeper;
 class WorkKeySource;
 struct SavedWork;
 struct WorkOrigin;
@@ -50,8 +51,11 @@ public:
 
     /// Looks for the work of the session's present user. The file of `keys` must have been read by now.
     void look();
+    /// Says who saves the journal, if `keys` has no keeper for all of its work. Borrowed; null = nobody.
+    void setHistoryKeeper(WorkKeeper *keeper) { m_historyKeeper = keeper; }
 
 private:
+    [[nodiscard]] WorkKeeper *ownKeeper() const;
     void reportMissingKey(const QString &path);
     void consider(const QString &path, const SavedWork &work);
     void offer(const QString &path, const SavedWork &work);
@@ -63,6 +67,7 @@ private:
     const QString m_ownPath;
     WorkKeySource *const m_workKeys;
     KeychainNotice &m_notice;
+    WorkKeeper *m_historyKeeper = nullptr;
     QByteArray m_user;
     QSet<QString> m_seen; // files that were read for this user, or are being read
     QTimer m_again;       // while a file has a keeper

@@ -3,6 +3,7 @@
 
 #include "app/common/connectionnames.h"
 #include "app/storage/conflictsdialog.h"
+#include "app/storage/historykeeper.h"
 #include "app/storage/keychainnotice.h"
 #include "app/storage/workoffer.h"
 #include "core/base/printable.h"
@@ -27,6 +28,12 @@ namespace {
 
 constexpr int mostNames = 3;         // of keys, in a message
 constexpr int clearingPause = 2'000; // milliseconds
+constexpr const char *historyTopic = "history";
+
+bool hasKey(const WorkKeySource *source)
+{
+    return source && source->known().latest();
+}
 
 QString namesOf(const QByteArrayList &keys)
 {
@@ -65,9 +72,86 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder, WorkKeySource *wo
     m_clearing.setInterval(clearingPause);
     connect(&m_clearing, &QTimer::timeout, this, &WorkShelf::clear);
     connect(&view.session(), &Session::statusChanged, this, &WorkShelf::look);
-    connect(&view.session(), &Session::keepingWorkStopped, this, &WorkShelf::clear);
-    if (!view.session().settings().keepWork)
+    connect(&view.session(), &Session::keepingWorkStopped, this, &WorkShelf::followSettings);
+    connect(&view.session(), &Session::keepsHistoryChanged, this, &WorkShelf::followSettings);
+    if (workKeys)
+        connect(workKeys, &WorkKeySource::keyAdded, this, &WorkShelf::keepHistories);
+    followSettings();
+}
+
+bool WorkShelf::keepsOnlyHistory() const
+{
+    return m_view.session().settings().keepHistory && !m_view.session().settings().keepWork;
+}
+
+void WorkShelf::followSettings()
+{
+    if (keepsOnlyHistory() && m_workKeys) {
+        letFinish(m_workKeys->provideKey(), this, [this](const Result<void> &) { keepHistories(); });
+    } else if (keepsOnlyHistory()) {
+        keepHistories();
+    } else if (!m_view.session().settings().keepWork) {
+        for (Place &place : m_places) {
+            place.offer->setHistoryKeeper(nullptr);
+            if (place.history)
+                std::exchange(place.history, nullptr)->stop();
+        }
         clear();
+    }
+}
+
+/// A key that is known stays known, so a keeper that starts with one never writes in the clear.
+void WorkShelf::keepHistories()
+{
+    if (!keepsOnlyHistory())
+        return;
+    clear();
+    for (auto [link, place] : m_places.asKeyValueRange()) {
+        if (hasKey(m_workKeys)) {
+            keepHistory(link->keys(), place);
+            continue;
+        }
+        place.offer->look();
+        if (!link->keys().journal().runs().empty() ||
+            !WorkKeeper::filesIn(m_folder, QFileInfo(place.path).fileName()).isEmpty())
+            reportHistoryNotKept();
+    }
+}
+
+void WorkShelf::keepHistory(KeySpace &space, Place &place)
+{
+    if (place.history)
+        return;
+    m_view.messages().dismiss(historyTopic);
+    auto *const history = new HistoryKeeper(space, place.path, this);
+    place.history = history;
+    WorkKeeper &keeper = history->keeper();
+    place.offer->setHistoryKeeper(&keeper);
+    connect(&keeper, &WorkKeeper::waiting, this, [this] {
+        m_view.messages().show(historyTopic,
+                               {.text = tr("This connection is already open in another tab or window. The "
+                                           "change history of this tab is saved once that one is closed.")});
+    });
+    connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
+        m_view.showProblem(tr("The change history cannot be kept on disk or read from there."), detail);
+    });
+    connect(&keeper, &WorkKeeper::restored, this, [this, history] {
+        m_view.messages().dismiss(historyTopic);
+        if (const SavedWork stored = history->storedWork(); stored.hasUnwritten())
+            askAbout(stored, history->keeper().path(), [history] { history->removeStoredEdits(); });
+    });
+    connect(&keeper, &WorkKeeper::restored, place.offer, &WorkOffer::look);
+    followJournal(space, keeper);
+    keeper.start();
+}
+
+void WorkShelf::reportHistoryNotKept()
+{
+    if (std::exchange(m_hasReportedHistory, true) ||
+        m_notice->showIfLocked(KeychainNotice::Effect::HistoryNotKept))
+        return;
+    m_view.messages().show(historyTopic, {.text = tr("The change history lasts until this tab is closed, "
+                                                     "because no keychain is available to encrypt it.")});
 }
 
 void WorkShelf::clear()
@@ -77,13 +161,18 @@ void WorkShelf::clear()
         WorkKeeper::filesIn(m_folder, shelfName(m_view.session().settings()) + QLatin1String("-*.work"));
     for (const QString &copy : shelf.entryList(
              {shelfName(m_view.session().settings()) + QLatin1String("-*.work.copy")}, QDir::Files))
-        QFile::remove(shelf.filePath(copy)); // see CopyRun
+        QFile::remove(shelf.filePath(copy));      // see CopyRun
+    if (keepsOnlyHistory() && hasKey(m_workKeys)) // WorkKeyring has encrypted the files with it
+        return;
     for (const QString &path : files) {
         if (m_locked.contains(path))
             continue;
-        withWorkKeys(
-            m_workKeys, this, [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
+        withWorkKeys( // without keys, an encrypted history stays
+            keepsOnlyHistory() ? nullptr : m_workKeys, this,
+            [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
             [this, path](const std::optional<SavedWork> &left, bool isKeyMissing) {
+                if (isKeyMissing && keepsOnlyHistory())
+                    return;
                 if (isKeyMissing) {
                     m_locked.insert(path);
                     reportMissingKey(path, {}, [this, path] {
@@ -93,7 +182,7 @@ void WorkShelf::clear()
                 } else if (!left) {
                     m_clearing.start(); // another tab keeps its work there
                 } else if (left->hasUnwritten()) {
-                    askAbout(*left, path);
+                    askAbout(*left, path, [path] { (void)WorkKeeper::remove(path); });
                 }
             });
     }
@@ -105,7 +194,7 @@ void WorkShelf::look()
     const auto links = m_view.session().links();
     for (Link *link : links) {
         const auto &status = link->pulse().status();
-        if (!status || status->clusterId == 0 || m_done.contains(link))
+        if (!status || status->clusterId == 0 || m_places.contains(link))
             continue;
         KeySpace &keys = link->keys();
         if (!m_followed.contains(link)) {
@@ -118,19 +207,25 @@ void WorkShelf::look()
         }
         if (m_view.session().user().isEmpty() && mayAskForLogin(keys))
             continue;
-        m_done.insert(link);
         const QString path = pathFor(*link);
         auto *const offer = new WorkOffer(m_view, keys, path, m_workKeys, *m_notice);
+        m_places.insert(link, {.path = path, .offer = offer});
+        connect(&keys.journal(), &Journal::added, this, [this] {
+            // The keychain may be there by now. If not, this is the time to say so.
+            if (keepsOnlyHistory() && !hasKey(m_workKeys) && !m_hasReportedHistory)
+                followSettings();
+        });
         if (m_view.session().settings().keepWork) {
             keep(keys, path);
             connect(keys.workKeeper(), &WorkKeeper::restored, offer, &WorkOffer::look);
         } else {
-            offer->look();
+            if (!keepsOnlyHistory())
+                offer->look();
             mayAsk = true;
         }
     }
     if (mayAsk)
-        clear();
+        followSettings();
 }
 
 /// The keys of the two APIs are apart, and so is the work on them.
@@ -157,12 +252,12 @@ void WorkShelf::tellOfSettled(const Journal &journal, quint64 run)
 }
 
 /// Once, and not before the cluster answers whose edits they are.
-void WorkShelf::askAbout(const SavedWork &left, const QString &path)
+void WorkShelf::askAbout(const SavedWork &left, const QString &path, const std::function<void()> &remove)
 {
     const auto links = m_view.session().links();
     const WorkName name = WorkName::of(path);
     const auto found = std::ranges::find_if(links, [&](Link *link) {
-        return m_done.contains(link) && link->pulse().status() &&
+        return m_places.contains(link) && link->pulse().status() &&
                link->pulse().status()->clusterId == name.cluster && (link->api() == Api::V2) == name.isV2;
     });
     if (found == links.end() || m_asked.contains(path) || !name.isFor(m_view.session().user(), left.origin))
@@ -177,18 +272,18 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
     for (const SharedChange &change : left.staged)
         keys += change->write.key;
     const QByteArray topic = "left " + path.toUtf8();
-    const auto restore = [this, &space, path, left, topic] {
+    const auto restore = [this, &space, remove, left, topic] {
         m_view.messages().dismiss(topic);
         // A key that is edited here keeps this edit, and the other one stays on disk.
         bool isAllBack = space.pending().restoreStaged(left.staged) == 0;
         for (const Draft &draft : left.drafts)
             isAllBack = space.drafts().restore(draft) && isAllBack;
         if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
-            (void)WorkKeeper::remove(path);
+            remove();
     };
-    const auto discard = [this, path, topic] {
+    const auto discard = [this, remove, topic] {
         m_view.messages().dismiss(topic);
-        (void)WorkKeeper::remove(path);
+        remove();
     };
     m_view.messages().show(
         topic,
@@ -240,6 +335,13 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                               "cluster before you close this window."),
                            detail);
     });
+    followConflicts(space, keeper);
+    followJournal(space, keeper);
+    keeper.start();
+}
+
+void WorkShelf::followJournal(KeySpace &space, WorkKeeper &keeper)
+{
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
         m_view.messages().show("undo",
                                {.severity = Severity::Warning,
@@ -259,9 +361,7 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
     followKey(keeper);
-    followConflicts(space, keeper);
     followSecrets(keeper);
-    keeper.start();
 }
 
 QString WorkShelf::missingKeyText()
@@ -351,7 +451,7 @@ void WorkShelf::followConflicts(KeySpace &space, WorkKeeper &keeper)
 
 void WorkShelf::followSecrets(WorkKeeper &keeper)
 {
-    if (m_view.session().settings().keepSecrets)
+    if (m_view.session().settings().keepSecrets && !keepsOnlyHistory())
         return keeper.keepSecrets();
     connect(&keeper, &WorkKeeper::secretsWithheld, this, [this, &keeper] {
         if (!keeper.secrets().key && m_notice->showIfLocked(KeychainNotice::Effect::NotEncrypted))

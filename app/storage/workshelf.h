@@ -3,6 +3,7 @@
 
 #include "core/store/api.h"
 
+#include <QHash>
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -11,6 +12,7 @@
 
 namespace etcdscope {
 
+class HistoryKeeper;
 class Journal;
 class KeychainNotice;
 class KeySpace;
@@ -18,6 +20,7 @@ class Link;
 class SessionView;
 class WorkKeeper;
 class WorkKeySource;
+class WorkOffer;
 struct SavedWork;
 struct SessionSettings;
 
@@ -26,7 +29,8 @@ struct SessionSettings;
 /// WorkOffer finds the others of the same cluster and user. A tab stays with the file of its first user. If
 /// work must not be saved on disk, an existing journal is deleted as soon as no other tab uses its file.
 /// Existing edits are not deleted: when their cluster answers, a message offers to restore or delete
-/// them. Owned by the view.
+/// them. With SessionSettings::keepHistory, such a session still saves its journal, but only once the
+/// keychain has provided a key. Owned by the view.
 class WorkShelf final : public QObject
 {
     Q_OBJECT
@@ -40,8 +44,21 @@ public:
     [[nodiscard]] static QString missingKeyText();
 
 private:
+    struct Place
+    {
+        QString path;
+        WorkOffer *offer = nullptr;
+        HistoryKeeper *history = nullptr;
+    };
+
     void look();
     void keep(KeySpace &space, const QString &path);
+    [[nodiscard]] bool keepsOnlyHistory() const;
+    void followSettings();
+    void keepHistories();
+    void keepHistory(KeySpace &space, Place &place);
+    void reportHistoryNotKept();
+    void followJournal(KeySpace &space, WorkKeeper &keeper);
     void followKey(WorkKeeper &keeper);
     void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
     void followConflicts(KeySpace &space, WorkKeeper &keeper);
@@ -49,7 +66,7 @@ private:
     void tellOfSettled(const Journal &journal, quint64 run);
     void keepPreferences(Link &link);
     void clear();
-    void askAbout(const SavedWork &left, const QString &path);
+    void askAbout(const SavedWork &left, const QString &path, const std::function<void()> &remove);
     [[nodiscard]] QString pathFor(Link &link) const;
 
     SessionView &m_view;
@@ -57,10 +74,11 @@ private:
     WorkKeySource *const m_workKeys;
     KeychainNotice *const m_notice;
     QSet<const Link *> m_followed; // their preferences are kept
-    QSet<const Link *> m_done;
-    QSet<QString> m_asked;  // files about whose edits the user was asked
-    QSet<QString> m_locked; // files that clear() could not decrypt
+    QHash<Link *, Place> m_places; // of the links whose cluster and user are known
+    QSet<QString> m_asked;         // files about whose edits the user was asked
+    QSet<QString> m_locked;        // files that clear() could not decrypt
     QTimer m_clearing;
+    bool m_hasReportedHistory = false;
 };
 
 } // namespace etcdscope

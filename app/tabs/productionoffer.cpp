@@ -57,8 +57,8 @@ void ProductionOffer::offer()
     if (declined().contains(connection))
         return;
     QString text = tr("This cluster holds Kubernetes objects. If you mark it as production, it opens "
-                      "read-only and asks before more writes. Its change history is then deleted from disk "
-                      "and lasts only while a tab is open.");
+                      "read-only and asks before more writes. Only its change history then stays on disk, "
+                      "and only if a keychain can encrypt it.");
     if (opened.profile.isNull())
         text += u' ' + tr("The address will be saved as a connection.");
     const auto accept = [this] {

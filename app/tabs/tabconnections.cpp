@@ -2,6 +2,7 @@
 #include "app/tabs/tabconnections.h"
 
 #include "app/connections/profileservices.h"
+#include "core/profiles/production.h"
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "ui/connections/connectattempt.h"
@@ -91,9 +92,8 @@ void TabConnections::treatAsProduction(SessionView *view)
     ProfileStore &store = m_connections.store();
     const Profile inUse = store.profile(idOf(view)).value_or(profileOf(view->session().settings()));
     Profile careful = inUse;
-    careful.environment.kind = Environment::Kind::Production;
+    makeProduction(careful);
     careful.readOnly = true;
-    careful.keepWork = false;
     if (store.replace(careful)) {
         openAnew(view, {});
         return;
@@ -246,6 +246,7 @@ void TabConnections::look()
         if (change == changes.cend() || openedWith == m_openedWith.end() || !now)
             continue;
         openedWith->keepWork = openedWith->keepWork && now->keepWork; // the tab has stopped saving already
+        openedWith->keepHistory = now->keepHistory;
         Profile inUse = *openedWith;
         const Login &login = view->session().settings().login;
         if (login.user == now->user && login.token.isEmpty() != now->usesToken) {

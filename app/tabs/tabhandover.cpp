@@ -123,8 +123,10 @@ void TabHandover::finishIfReady()
     m_next.restoreWorkspaces(states);
     if (!isAllMoved)
         return;
-    if (m_former->session().settings().profile.isNull()) // leaves no files under the address
+    if (m_former->session().settings().profile.isNull()) { // leaves no files under the address
+        m_former->session().setKeepsHistory(false);
         m_former->session().stopKeepingWork();
+    }
     m_window.replaceTab(*m_former, m_next);
 }
 

@@ -489,6 +489,7 @@ void Application::applyStorageSettings()
         const auto profile = settings.profile.isNull() ? m_profiles->productionAt(settings)
                                                        : m_profiles->store.profile(settings.profile);
         if (!isAllowed || (profile && !profile->keepWork)) {
+            session.setKeepsHistory(isAllowed && profile->keepHistory);
             session.stopKeepingWork();
         } else if (profile && settings.keepSecrets && !profile->keepSecrets) {
             for (Link *const link : session.links()) // Open Again, which the tab offers, saves the rest
@@ -636,6 +637,7 @@ std::unique_ptr<Session> Application::makeSession(SessionSettings settings, Prom
     if (settings.profile.isNull())
         m_profiles->heedProduction(settings);
     settings.keepWork = settings.keepWork && m_dialogs->settings().keepWork;
+    settings.keepHistory = settings.keepHistory && m_dialogs->settings().keepWork;
     auto session = std::make_unique<Session>(std::move(settings));
     if (session->tunnel() && !m_commandLine.runsAnErrand()) {
         const auto isInFront = [window = m_window.get(), own = session.get()] {

@@ -22,6 +22,7 @@ etcdscope_room(
   memorysecretstore.h
   pastedscript.cpp
   pastedscript.h
+  production.h
   profile.h
   profiledocument.cpp
   profiledocument.h

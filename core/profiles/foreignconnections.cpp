@@ -3,6 +3,7 @@
 
 #include "core/base/filepaths.h"
 #include "core/net/endpointset.h"
+#include "core/profiles/production.h"
 #include "core/profiles/profilejson.h"
 
 #include <QJsonArray>
@@ -149,10 +150,8 @@ Finding readDbx(Profile &profile, const Node &connection, const Node &whole)
     profile.tls.certificateFile = connection["client_cert_path"].path();
     profile.tls.keyFile = connection["client_key_path"].path();
     profile.readOnly = connection["read_only"].isOn();
-    if (connection["is_production"].isOn()) {
-        profile.environment.kind = Environment::Kind::Production;
-        profile.keepWork = false;
-    }
+    if (connection["is_production"].isOn())
+        makeProduction(profile);
     return readDbxLayers(profile, connection, whole);
 }
 

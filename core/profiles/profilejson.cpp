@@ -307,8 +307,8 @@ QJsonObject profileToJson(const Profile &profile)
     };
     if (!profile.compression)
         json.insert(text("compression"), false);
-    if (profile.keepHistory)
-        json.insert(text("keepHistory"), true);
+    if (profile.keepHistory || profile.environment.isProduction()) // where it is missing, an import sets it
+        json.insert(text("keepHistory"), profile.keepHistory);
     if (!profile.keepVisits)
         json.insert(text("keepVisits"), false);
     return json;

@@ -3,6 +3,7 @@
 
 #include "core/base/fileaccess.h"
 #include "core/profiles/foreignconnections.h"
+#include "core/profiles/production.h"
 #include "core/profiles/profilejson.h"
 
 #include <QCryptographicHash>
@@ -334,6 +335,10 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
         profile.tunnel.logsInOnce = false; // nor to a port that other users can reach
         profile.tls.usesSudo = false;      // nor to sudo
         profile.isFromOthers = true;
+        if (profile.environment.isProduction()) {
+            profile.keepHistory = profile.keepHistory || !entry.json.contains(QLatin1String("keepHistory"));
+            makeProduction(profile);
+        }
         profile.name = inOneLine(profile.name);
         profile.folder = importedFolder(folder + profile.folder);
         if (!profile.tls.acceptedFingerprints.isEmpty())
@@ -348,6 +353,10 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
             known.tls.usesSudo = false;
             known.isFromOthers = true;
             known.tls.acceptedFingerprints.clear();
+            if (profile.environment.isProduction()) {
+                known.keepWork = profile.keepWork;
+                known.keepHistory = profile.keepHistory;
+            }
             if (known == profile) {
                 result.notes << Imported::Note{Remark::AlreadyThere, profile.name};
                 continue;

@@ -109,6 +109,12 @@ void Session::stopKeepingWork()
     emit keepingWorkStopped();
 }
 
+void Session::setKeepsHistory(bool keeps)
+{
+    if (std::exchange(m_settings.keepHistory, keeps) != keeps)
+        emit keepsHistoryChanged();
+}
+
 void Session::setSshAnswerer(std::shared_ptr<SshAnswerer> answerer)
 {
     if (m_tunnel)

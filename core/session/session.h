@@ -66,6 +66,7 @@ public:
 
     /// Turns settings().keepWork off for good. The work and the key names are no longer written to disk.
     void stopKeepingWork();
+    void setKeepsHistory(bool keeps); ///< see Profile::keepHistory
 
     /// Lets the ssh of the tunnel ask questions, see Tunnel::setAnswerer(). Call this before open().
     void setSshAnswerer(std::shared_ptr<SshAnswerer> answerer);
@@ -170,6 +171,7 @@ signals:
     void v2HazardChanged();
     /// Emitted at most once, by stopKeepingWork().
     void keepingWorkStopped();
+    void keepsHistoryChanged();
     /// refresh() or setLogin() was called while the session was open. Whatever was read should be read again.
     void refreshed();
 

@@ -154,7 +154,9 @@ void JournalPanel::showMatches(const Matches &matches)
     if (matches.isEmpty())
         notes += m_keys.journal().runs().empty() ? tr("Your writes appear here and can be undone.")
                                                  : tr("No matching changes.");
-    if (!m_keys.drafts().isKept())
+    if (!m_keys.drafts().isKept() && m_keys.journal().log() && m_keys.workPath().isEmpty())
+        notes += tr("History is stored encrypted. Staged changes are kept until you close this tab.");
+    else if (!m_keys.drafts().isKept())
         notes += tr("History and staged changes are kept until you close this tab.");
     else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())
         notes += tr("Changes with secrets are kept until you close this tab.");

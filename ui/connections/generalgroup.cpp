@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/generalgroup.h"
 
+#include "core/profiles/production.h"
 #include "ui/connections/environmentchip.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/workspace/environmentlook.h"
@@ -54,6 +55,11 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_keepNote(new FieldNote(m_keepWork))
     , m_keepSecrets(named(new QCheckBox(tr("Include secret &values"), this), "form.keepSecrets",
                           tr("Include secret values")))
+    , m_keepHistory(
+          named(new QCheckBox(tr("Keep only the change &history, if a keychain can encrypt it"), this),
+                "form.keepHistory", tr("Keep only the change history, if a keychain can encrypt it")))
+    , m_keepVisits(named(new QCheckBox(tr("Remember the ti&me and revision of visits"), this),
+                         "form.keepVisits", tr("Remember the time and revision of visits")))
 {
     m_folder->setEditable(true);
     m_folder->setInsertPolicy(QComboBox::NoInsert);
@@ -97,7 +103,11 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     layout->addRow(QString(), m_keepNote);
     layout->addRow(QString(), m_keepSecrets);
     layout->addRow(QString(), secretsNote);
+    layout->addRow(QString(), m_keepHistory);
+    layout->addRow(QString(), m_keepVisits);
 
+    connect(m_keepWork, &QCheckBox::toggled, m_keepHistory, &QWidget::setDisabled);
+    connect(m_keepVisits, &QCheckBox::clicked, this, &FormGroup::changed);
     connect(m_keepWork, &QCheckBox::toggled, m_keepSecrets, &QWidget::setEnabled);
     connect(m_keepSecrets, &QCheckBox::clicked, this, &FormGroup::changed);
     connect(m_name, &QLineEdit::textEdited, this, &FormGroup::changed);
@@ -112,10 +122,12 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
         m_readOnlyChosen = true;
         emit changed();
     });
-    connect(m_keepWork, &QCheckBox::clicked, this, [this] {
-        m_keepWorkChosen = true;
-        emit changed();
-    });
+    for (const QCheckBox *box : {m_keepWork, m_keepHistory}) {
+        connect(box, &QCheckBox::clicked, this, [this] {
+            m_keepWorkChosen = true;
+            emit changed();
+        });
+    }
 }
 
 QString GeneralGroup::title() const
@@ -131,12 +143,13 @@ void GeneralGroup::present(const Profile &profile)
     m_kind->setCurrentIndex(m_kind->findData(int(profile.environment.kind)));
     m_label->setText(profile.environment.label);
     m_colour = profile.environment.colour;
-    m_wasProduction = profile.environment.isProduction();
-    m_wasReadOnly = profile.readOnly;
+    m_presented = profile;
     m_readOnly->setChecked(profile.readOnly);
     m_autoOpen->setChecked(profile.autoOpen);
     m_keepWork->setChecked(profile.keepWork);
     m_keepSecrets->setChecked(profile.keepSecrets);
+    m_keepHistory->setChecked(profile.keepHistory);
+    m_keepVisits->setChecked(profile.keepVisits);
     updateEnvironment();
 }
 
@@ -149,6 +162,8 @@ void GeneralGroup::apply(Profile &profile) const
     profile.autoOpen = m_autoOpen->isChecked();
     profile.keepWork = m_keepWork->isChecked();
     profile.keepSecrets = m_keepSecrets->isChecked();
+    profile.keepHistory = m_keepHistory->isChecked();
+    profile.keepVisits = m_keepVisits->isChecked();
 }
 
 void GeneralGroup::focusFirst()
@@ -181,10 +196,17 @@ Environment GeneralGroup::environment() const
 void GeneralGroup::environmentChosen()
 {
     const bool production = environment().isProduction();
-    if ((m_isNew || production) && !m_keepWorkChosen)
-        m_keepWork->setChecked(!production);
+    Profile usual = m_isNew ? Profile() : m_presented;
+    if (production && !usual.environment.isProduction()) {
+        makeProduction(usual);
+        usual.readOnly = true;
+    }
+    if (!m_keepWorkChosen) {
+        m_keepWork->setChecked(usual.keepWork);
+        m_keepHistory->setChecked(usual.keepHistory);
+    }
     if (!m_readOnlyChosen)
-        m_readOnly->setChecked(m_isNew ? production : m_wasReadOnly || (production && !m_wasProduction));
+        m_readOnly->setChecked(usual.readOnly);
     updateEnvironment();
     emit changed();
 }

@@ -19,7 +19,7 @@ class GeneralGroup final : public FormGroup
     Q_DISABLE_COPY_MOVE(GeneralGroup)
 
 public:
-    /// Choosing production also makes the connection read-only and turns off saving work on disk, unless the
+    /// Choosing production also makes the connection read-only and applies makeProduction(), unless the
     /// user has set these fields. If `isNew`, choosing another environment does the opposite.
     GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidget *parent = nullptr);
 
@@ -53,9 +53,10 @@ private:
     QCheckBox *m_keepWork;
     FieldNote *m_keepNote;
     QCheckBox *m_keepSecrets;
+    QCheckBox *m_keepHistory;
+    QCheckBox *m_keepVisits;
     QString m_colour;
-    bool m_wasProduction = false; // as it was presented
-    bool m_wasReadOnly = false;
+    Profile m_presented;
     bool m_readOnlyChosen = false; // the user has set the field
     bool m_keepWorkChosen = false;
 };

@@ -40,6 +40,7 @@ private slots:
     void nothingIsSavedWithoutAnEndpoint();
     void newProductionIsReadOnlyAndKeepsNoWork();
     void whatThePersonChoseIsLeftAlone();
+    void existingProductionKeepsItsStorage();
     void aConnectionThatBecomesProductionKeepsNothingUnasked();
     void versionPrefixAndRedirectsAreForV2Alone();
     void prefixesAreReadAsTheyAreShown();
@@ -231,10 +232,32 @@ void TestProfileForm::newProductionIsReadOnlyAndKeepsNoWork()
     QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
     choose("form.environment", int(Environment::Kind::Production));
     QVERIFY(!part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(part<QCheckBox>("form.keepHistory")->isChecked() &&
+            part<QCheckBox>("form.keepHistory")->isEnabled());
+    QVERIFY(part<QCheckBox>("form.keepVisits")->isChecked());
     QVERIFY(part<QCheckBox>("form.readOnly")->isChecked());
     choose("form.environment", int(Environment::Kind::Test));
-    QVERIFY(part<QCheckBox>("form.keepWork")->isChecked());
+    QVERIFY(part<QCheckBox>("form.keepWork")->isChecked() &&
+            !part<QCheckBox>("form.keepHistory")->isEnabled());
     QVERIFY(!part<QCheckBox>("form.readOnly")->isChecked());
+}
+
+void TestProfileForm::existingProductionKeepsItsStorage()
+{
+    for (const bool keepsWork : {false, true}) {
+        Profile profile =
+            *m_data->store.profile(m_data->add(QString::number(keepsWork), QStringLiteral("a")));
+        profile.environment.kind = Environment::Kind::Production;
+        profile.keepWork = keepsWork;
+        QVERIFY(m_data->store.replace(profile));
+        const QPointer<ProfileForm> form = m_data->connections.edit(profile.id, m_window.get());
+        choose("form.environment", int(Environment::Kind::Production));
+        part<QCheckBox>("form.keepVisits")->click();
+        click("form.save");
+        const Profile saved = *m_data->store.profile(profile.id);
+        QVERIFY(saved.keepWork == keepsWork && !saved.keepHistory && !saved.keepVisits);
+        QTRY_VERIFY(!form);
+    }
 }
 
 void TestProfileForm::whatThePersonChoseIsLeftAlone()

@@ -107,6 +107,7 @@ private slots:
                            run.window->currentSession()->session().settings().environment.isProduction());
             const Session &session = run.window->currentSession()->session();
             QVERIFY(session.isReadOnly() && !session.settings().keepWork && !isOffered(run));
+            QVERIFY(session.settings().keepHistory);
         }
     }
 

@@ -62,7 +62,7 @@ void TestForeignConnections::dbx()
     QCOMPARE(way(far), QStringLiteral("me@bastion:2222 ops@node https://a:2379 https://b:2379"));
     QCOMPARE(far.user, QStringLiteral("root"));
     QCOMPARE(far.tls.authorityFile, QStringLiteral("/ca.pem"));
-    QVERIFY(far.isFromOthers && far.environment.isProduction() && !far.keepWork);
+    QVERIFY(far.isFromOthers && far.environment.isProduction() && !far.keepWork && far.keepHistory);
     QVERIFY(!data.store.exported().contains("SECRET"));
     QCOMPARE(imported->notes.size(), 3);
     QCOMPARE(imported->notes[0].remark, Remark::NotEtcd);

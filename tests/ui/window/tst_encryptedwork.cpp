@@ -4,7 +4,10 @@
 #include "app/storage/workshelf.h"
 #include "core/edit/savedwork.h"
 #include "core/keychain/keychainsecretstore.h"
+#include "core/preferences/preferences.h"
 #include "core/profiles/memorysecretstore.h"
+#include "core/profiles/production.h"
+#include "core/profiles/profilestore.h"
 #include "tests/support/memoryworkkeys.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
@@ -12,6 +15,7 @@
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 
+#include <QAction>
 #include <QApplication>
 #include <QDirIterator>
 #include <QProcess>
@@ -21,6 +25,7 @@
 #include <QTest>
 #include <QThreadPool>
 
+#include <algorithm>
 #include <cstdio>
 
 using namespace etcdscope;
@@ -64,18 +69,87 @@ bool workWithPasswords(KeySpace &keys)
     return isWritten && endsWell(keys.workKeeper()->save()) && write("/db/password", word);
 }
 
+/// Does not look like a secret, and is also the key's first value.
+QByteArray plantedKey(const QByteArray &task)
+{
+    return '/' + task + '/' + plantedPassword();
+}
+
+bool editProduction(SessionView &view, KeySpace &keys, const QByteArray &key)
+{
+    view.session().setReadOnly(false);
+    keys.preferences().noteRecent(key);
+    keys.drafts().put({.key = key + "/draft", .base = {}, .isNew = true, .value = key});
+    const Entry before = awaited(keys.store().get(key))->entry.value_or(Entry());
+    return endsWell(keys.writer().outcomeOf(keys.writer().start(Write::save(before, key + " changed"))));
+}
+
+bool undoInChangeHistory(SessionView &view, KeySpace &keys)
+{
+    view.session().setReadOnly(false);
+    if (!QTest::qWaitFor([&] { return !keys.journal().runs().empty(); }, keychainPatience) ||
+        !view.showWorkspace("changes"))
+        return false;
+    auto *const list = view.findChild<QAbstractItemView *>(u"journalList"_s);
+    auto *const undo = view.findChild<QAction *>(u"changes.undo"_s);
+    const auto isStaged = [&] {
+        list->setCurrentIndex(list->model()->index(0, 0, list->model()->index(0, 0)));
+        if (keys.stage().counts().changes == 0)
+            undo->trigger();
+        return keys.stage().counts().changes > 0;
+    };
+    return list && undo && QTest::qWaitFor(isStaged, keychainPatience) &&
+           endsWell(
+               keys.writer().outcomeOf(keys.writer().start(keys.stage().find(plantedKey("edit"))->write)));
+}
+
+/// Returns the number of changes in the history, and why that is not kept.
+QByteArray workOnProduction(SessionView &view, const QString &task)
+{
+    if (!QTest::qWaitFor([&] { return view.summary().level == SessionSummary::Level::Live; },
+                         keychainPatience))
+        return "not connected";
+    KeySpace &keys = view.session().firstLink()->keys();
+    const auto hasLog = [&keys] { return keys.journal().log() != nullptr; };
+    if (task == u"edit" && !QTest::qWaitFor(hasLog, keychainPatience))
+        return "no log";
+    if (!(task == u"undo" ? undoInChangeHistory(view, keys)
+                          : editProduction(view, keys, plantedKey(task.toUtf8()))))
+        return "not written";
+    const auto reason = [&view]() -> QByteArray {
+        if (view.findChild<QWidget *>(u"session.unlockKeychain"_s))
+            return "locked";
+        const auto says = [](const MessageBar *bar) {
+            return bar->text().contains(u"no keychain is available");
+        };
+        return std::ranges::any_of(view.findChildren<MessageBar *>(), says) ? "no keychain" : "";
+    };
+    (void)QTest::qWaitFor([&] { return hasLog() || !reason().isEmpty(); }, keychainPatience);
+    return QByteArray(QByteArray::number(qint64(keys.journal().runs().size())) + ' ' + reason()).trimmed();
+}
+
 /// The program with the real keychain, in a process of its own. It reports its work, and waits to be killed.
 int runUntilKilled(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     const QStringList words = QApplication::arguments(); // on-a-bus, folder, endpoint, task
     CommandLine line;
-    line.endpoints = *EndpointSet::parse({words.value(3)});
+    if (words.value(3) == u"shop")
+        line.profile = words.value(3);
+    else
+        line.endpoints = *EndpointSet::parse({words.value(3)});
     QSettings settings(words.value(2) + u"/window.ini"_s, QSettings::IniFormat);
     KeychainSecretStore keychain;
     Application program(line, settings, words.value(2), &keychain);
     program.start();
+    if (!QTest::qWaitFor([&] { return program.window().currentSession() != nullptr; }, keychainPatience))
+        return 1;
     SessionView *const view = program.window().currentSession();
+    if (!line.profile.isEmpty()) {
+        std::puts(workOnProduction(*view, words.value(4)).constData());
+        (void)std::fflush(stdout);
+        return std::getchar();
+    }
     const auto isLocked = [view] {
         return view->findChild<QWidget *>(u"session.unlockKeychain"_s) != nullptr;
     };
@@ -251,10 +325,8 @@ private slots:
 
     void aKillLeavesNoPasswordWithAKeychain()
     {
-        for (const QString &program : {u"dbus-run-session"_s, u"dbus-send"_s, u"gnome-keyring-daemon"_s}) {
-            if (QStandardPaths::findExecutable(program).isEmpty())
-                QSKIP("D-Bus or gnome-keyring-daemon is not on PATH");
-        }
+        if (!canStartKeyring())
+            QSKIP("D-Bus or gnome-keyring-daemon is not on PATH");
         begin();
         useOwnHome();
         QVERIFY(startBus() && startKeyring(true));
@@ -269,7 +341,69 @@ private slots:
         QCOMPARE(filesWithPassword(), QStringList());
     }
 
+    void lastNightsChangeInProductionIsUndone()
+    {
+        if (!canStartKeyring())
+            QSKIP("D-Bus or gnome-keyring-daemon is not on PATH");
+        begin();
+        useOwnHome();
+        for (const char *task : {"absent", "edit", "gone", "locked"})
+            ctl("put " + plantedKey(task) + ' ' + plantedKey(task));
+        Profile profile;
+        profile.name = u"shop"_s;
+        profile.endpoints = {server->url().toString()};
+        makeProduction(profile);
+        ProfileStore store(m_folder->filePath(u"profiles.json"_s));
+        QVERIFY(!store.add(profile).isNull() && store.saveNow());
+        const auto run = [&](const QString &task) {
+            const QByteArray said = runAndKill(task, profile.name);
+            return QByteArray(said + filesWithPassword().join(u' ').toUtf8());
+        };
+        QVERIFY(startBus());
+        QCOMPARE(run(u"absent"_s), "1 no keychain");
+        QCOMPARE(WorkKeeper::filesIn(shelf(), u"*.work"_s), QStringList());
+        QVERIFY(startKeyring(true));
+        QCOMPARE(run(u"edit"_s), "1");
+        stopKeyring();
+        QCOMPARE(run(u"gone"_s), "1 no keychain");
+        QVERIFY(startKeyring(false));
+        QCOMPARE(run(u"locked"_s), "1 locked");
+        stopKeyring();
+        QVERIFY(startKeyring(true));
+        QCOMPARE(run(u"undo"_s), "2");
+        QCOMPARE(ctl("get --print-value-only " + plantedKey("edit")).trimmed(), plantedKey("edit"));
+    }
+
+    void unlockingSavesTheHistoryOfProduction()
+    {
+        begin();
+        fill(1);
+        settings.keepWork = false;
+        settings.keepHistory = true;
+        MemoryWorkKeys locked;
+        locked.state = MemoryWorkKeys::State::Locked;
+        openWith(locked);
+        QVERIFY(save("/many/1000", plantedPassword()));
+        ETCDSCOPE_SOON(w->says("session.messages", "the change history is not read from disk or saved"));
+        QVERIFY(!QApplication::activeModalWidget() && WorkKeeper::filesIn(shelf(), u"*.work"_s).isEmpty());
+        QVERIFY(w->click("session.unlockKeychain") && w->trigger("view.changes"));
+        ETCDSCOPE_SOON(w->says("journalNote", "History is stored encrypted"));
+        ETCDSCOPE_SOON(!WorkKeeper::filesIn(shelf(), u"*.work"_s).isEmpty());
+        openWith(locked);
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "/many/1000") &&
+                w->trigger("changes.undo") && apply());
+        QCOMPARE(all(), "/many/1000 a b c");
+        QCOMPARE(filesWithPassword(), QStringList());
+        w.reset();
+    }
+
 private:
+    static bool canStartKeyring()
+    {
+        return std::ranges::none_of(
+            QStringList{u"dbus-run-session"_s, u"dbus-send"_s, u"gnome-keyring-daemon"_s},
+            [](const QString &program) { return QStandardPaths::findExecutable(program).isEmpty(); });
+    }
     [[nodiscard]] QString shelf() const { return m_folder->filePath(u"work"_s); }
     static QUuid idIn(const WorkKeyring &keyring)
     {
@@ -360,13 +494,13 @@ private:
         m_keyring.waitForFinished();
     }
     /// Returns the numbers of drafts, staged changes, templates and journal entries, or else what went wrong.
-    [[nodiscard]] QByteArray runAndKill(const QString &task) const
+    [[nodiscard]] QByteArray runAndKill(const QString &task, const QString &connection = {}) const
     {
         QProcess program;
         program.setProcessEnvironment(m_environment);
-        program.start(
-            QCoreApplication::applicationFilePath(),
-            {u"tst_encryptedwork"_s, u"on-a-bus"_s, m_folder->path(), server->url().toString(), task});
+        program.start(QCoreApplication::applicationFilePath(),
+                      {u"tst_encryptedwork"_s, u"on-a-bus"_s, m_folder->path(),
+                       connection.isEmpty() ? server->url().toString() : connection, task});
         const QByteArray line = firstLineOf(program);
         program.kill();
         program.waitForFinished();

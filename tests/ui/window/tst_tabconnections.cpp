@@ -408,6 +408,7 @@ void TestTabConnections::productionIsProductionByItsAddressToo()
         .kind = Environment::Kind::Production, .label = QStringLiteral("live"), .colour = {}};
     profile.readOnly = true;
     profile.keepWork = false;
+    profile.keepHistory = true;
     profile.id = keep(profile);
     profile = kept(profile.id);
     profile.autoOpen = false;
@@ -434,7 +435,7 @@ void TestTabConnections::productionIsProductionByItsAddressToo()
     const SessionSettings &settings = view()->session().settings();
     QCOMPARE(settings.environment, profile.environment);
     QVERIFY(view()->session().isReadOnly());
-    QVERIFY(!settings.keepWork);
+    QVERIFY(!settings.keepWork && settings.keepHistory);
     QVERIFY2(m_run->said().contains(QStringLiteral("payments")), qPrintable(m_run->said()));
 }
 

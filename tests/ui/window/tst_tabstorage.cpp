@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
+#include "core/profiles/memorysecretstore.h"
+#include "core/profiles/production.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
 #include "core/transfer/copyrun.h"
@@ -30,6 +32,7 @@ class TestTabStorage : public QObject
 
     EtcdServer m_server;
     std::optional<QTemporaryDir> m_folder;
+    MemorySecretStore m_keychain;
     std::optional<ProgramRun> m_run;
 
     template<class T = QAbstractButton> T &part(const char *name) const
@@ -80,6 +83,22 @@ class TestTabStorage : public QObject
         }
         part("form.save").click();
         ETCDSCOPE_SOON(!before && hasTheWork());
+    }
+    void openSaved()
+    {
+        quit();
+        CommandLine line;
+        line.profile = u"lab"_s;
+        m_run.emplace(*m_folder, line, &m_keychain);
+        ETCDSCOPE_SOON(isLive());
+    }
+    /// No file but the one work file, and that does not name the edited key.
+    bool storesOnlyEncryptedWork() const
+    {
+        const QStringList files = storedFiles();
+        QFile file(m_folder->filePath(u"work/"_s + files.value(0)));
+        return files.size() == 1 && file.open(QIODevice::ReadOnly) &&
+               file.readAll().startsWith("etcdscope encrypted work");
     }
     void quit()
     {
@@ -139,8 +158,58 @@ private slots:
         saveConnection(true);
         QVERIFY(view().session().isReadOnly() && view().session().settings().environment.isProduction());
         QCOMPARE(view().unsavedCount(), 2);
+        view().session().setReadOnly(false);
+        saveAKey();
+        ETCDSCOPE_SOON(m_run->said().contains(u"no keychain is available"));
         quit();
         QCOMPARE(storedFiles(), QStringList());
+    }
+
+    void anOpenTabThatBecomesProductionKeepsItsHistory()
+    {
+        saveConnection();
+        openSaved();
+        ETCDSCOPE_SOON(hasTheWork());
+        emit view().connecting().settingsRequested();
+        auto &environment = part<QComboBox>("form.environment");
+        environment.setCurrentIndex(environment.findData(int(Environment::Kind::Production)));
+        emit environment.activated(environment.currentIndex());
+        part("form.save").click();
+        QCOMPARE(view().unsavedCount(), 2);
+        saveAKey();
+        ETCDSCOPE_SOON(keys().journal().log());
+        saveAKey(); // waits until the file is read
+        quit();
+        QVERIFY2(storesOnlyEncryptedWork(), qPrintable(storedFiles().join(u' ')));
+        openSaved();
+        ETCDSCOPE_SOON(keys().journal().runs().size() == 3);
+        QVERIFY(keys().drafts().size() == 0 && keys().stage().counts().changes == 0);
+
+        emit view().connecting().settingsRequested();
+        part("form.keepHistory").click();
+        part("form.save").click();
+        QTRY_COMPARE(storedFiles().join(u' '), QString());
+        QCOMPARE(keys().journal().runs().size(), 3U);
+    }
+
+    void editsFromBeforeProductionAreOffered()
+    {
+        saveConnection();
+        ETCDSCOPE_SOON(keys().drafts().isKept());
+        quit();
+        ProfileStore store(m_folder->filePath(u"profiles.json"_s));
+        store.load();
+        Profile profile = store.profiles().constFirst();
+        makeProduction(profile);
+        QVERIFY(store.replace(profile) && store.saveNow());
+        for (int start = 0; start < 2; ++start) { // without an answer, they stay
+            openSaved();
+            ETCDSCOPE_SOON(m_run->said().contains(u"/private"));
+        }
+        part("keptEdits.restore").click();
+        QVERIFY(hasTheWork());
+        quit();
+        QVERIFY2(storesOnlyEncryptedWork(), qPrintable(storedFiles().join(u' ')));
     }
 
     void editsDoNotFollowAnotherAddress()

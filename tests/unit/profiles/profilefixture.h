@@ -51,6 +51,8 @@ inline Profile full()
     profile.usesToken = true;
     profile.keepWork = false;
     profile.keepSecrets = true;
+    profile.keepHistory = true;
+    profile.keepVisits = false;
     profile.isFromOthers = true;
     return profile;
 }

@@ -344,6 +344,7 @@ void TestProfileFile::productionKeepsNothingUnlessItSaysSo()
     const QJsonObject production{
         {QStringLiteral("environment"), QJsonObject{{QStringLiteral("kind"), QStringLiteral("production")}}}};
     QVERIFY(!profileFromJson(production).keepWork);
+    QVERIFY(!profileFromJson(production).keepHistory && profileFromJson(production).keepVisits);
     QVERIFY(profileFromJson({}).keepWork);
     QJsonObject asked = production;
     asked.insert(QStringLiteral("keepWork"), true);

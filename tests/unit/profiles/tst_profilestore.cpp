@@ -28,6 +28,7 @@ private slots:
     void whatOthersWriteIsSeen();
     void whatOthersSpoilIsLeftAlone();
     void exportHoldsNoSecretAndImportsAgain();
+    void importedProductionKeepsOnlyItsHistory();
     void importIsRefusedWhole();
 
 private:
@@ -296,6 +297,25 @@ void TestProfileStore::whatOthersSpoilIsLeftAlone()
     mine.add(named(QStringLiteral("c")));
     QTRY_COMPARE_WITH_TIMEOUT(aside.size(), 1, 30'000);
     QCOMPARE(contentOf(aside[0][0].toString()), half);
+}
+
+void TestProfileStore::importedProductionKeepsOnlyItsHistory()
+{
+    const QList<std::pair<QByteArray, bool>> cases{{"", true},
+                                                   {R"("keepWork":false,)", true},
+                                                   {R"("keepWork":true,"keepHistory":false,)", true},
+                                                   {R"("keepWork":false,"keepHistory":false,)", false}};
+    for (const auto &[fields, keepsHistory] : cases) {
+        const QByteArray file = R"({"format":"etcdscope-profiles","version":1,"profiles":[{)" + fields +
+                                R"("id":"11111111-2222-3333-4444-555555555555",)"
+                                R"("environment":{"kind":"production"}}]})";
+        const QTemporaryDir folder;
+        ProfileStore store(folder.filePath(QStringLiteral("profiles.json")));
+        QCOMPARE(store.import(file)->added.size(), 1);
+        QCOMPARE(store.profiles().constFirst().keepHistory, keepsHistory);
+        QVERIFY(store.exported().contains(R"("keepWork": false)")); // all that an older release looks at
+        QVERIFY(store.import(file)->added.isEmpty());
+    }
 }
 
 void TestProfileStore::exportHoldsNoSecretAndImportsAgain()
