@@ -6122,6 +6122,18 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>Line %1 has a TTL above etcd’s limit of %2 seconds.</source>
         <translation>Zeile %1 hat eine TTL über etcds Limit von %2 Sekunden.</translation>
     </message>
+    <message>
+        <source>The key %1 appears twice, with different values or TTLs.</source>
+        <translation>Der Schlüssel %1 kommt zweimal vor, mit verschiedenen Werten oder TTLs.</translation>
+    </message>
+    <message>
+        <source>It has changed while it was being read.</source>
+        <translation>Der Inhalt hat sich während des Lesens geändert.</translation>
+    </message>
+    <message>
+        <source>This is neither a snapshot nor a file of keys.</source>
+        <translation>Das ist weder ein Snapshot noch eine Datei mit Schlüsseln.</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6388,18 +6400,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
         <translation>%1 enthält keine Werte, wie nach etcdctl get --keys-only.</translation>
-    </message>
-    <message>
-        <source>The key %1 appears twice, with different values or TTLs.</source>
-        <translation>Der Schlüssel %1 kommt zweimal vor, mit verschiedenen Werten oder TTLs.</translation>
-    </message>
-    <message>
-        <source>It has changed while it was being read.</source>
-        <translation>Der Inhalt hat sich während des Lesens geändert.</translation>
-    </message>
-    <message>
-        <source>This is neither a snapshot nor a file of keys.</source>
-        <translation>Das ist weder ein Snapshot noch eine Datei mit Schlüsseln.</translation>
     </message>
     <message>
         <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
@@ -16268,6 +16268,10 @@ Nicht verfügbar: %2</translation>
         <source>T&amp;our</source>
         <translation>T&amp;our</translation>
     </message>
+    <message>
+        <source>Open “%1”</source>
+        <translation>„%1“ öffnen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
@@ -16512,6 +16516,92 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::BaselineChooser</name>
+    <message>
+        <source>Visit</source>
+        <translation>Besuch</translation>
+    </message>
+    <message>
+        <source>A visit</source>
+        <translation>Ein Besuch</translation>
+    </message>
+    <message>
+        <source>Revision or time</source>
+        <translation>Revision oder Zeit</translation>
+    </message>
+    <message>
+        <source>File…</source>
+        <translation>Datei…</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export</source>
+        <translation>Mit einem Snapshot oder Export vergleichen</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Last visit, %1</source>
+        <translation>Letzter Besuch, %1</translation>
+    </message>
+    <message>
+        <source>Visit, %1</source>
+        <translation>Besuch, %1</translation>
+    </message>
+    <message>
+        <source>Enter a revision, or a time such as “14:00”.</source>
+        <translation>Geben Sie eine Revision oder eine Uhrzeit wie „14:00“ ein.</translation>
+    </message>
+    <message>
+        <source>Compare with a Snapshot or an Export</source>
+        <translation>Mit einem Snapshot oder Export vergleichen</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a time, its revision</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Only a saved connection remembers your visits.</source>
+        <translation>Nur eine gespeicherte Verbindung merkt sich Ihre Besuche.</translation>
+    </message>
+    <message>
+        <source>No earlier visit is known.</source>
+        <translation>Es ist kein früherer Besuch bekannt.</translation>
+    </message>
+    <message>
+        <source>Visits are turned off for this connection.</source>
+        <translation>Für diese Verbindung sind Besuche ausgeschaltet.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::BaselineFile</name>
+    <message>
+        <source>The checksum of %1 does not match, so its values may be wrong. To look at it anyway, open it in a tab.</source>
+        <translation>Die Prüfsumme von %1 stimmt nicht, die Werte können also falsch sein. Um die Datei trotzdem anzusehen, öffnen Sie sie in einem Tab.</translation>
+    </message>
+    <message>
+        <source>%1 has only the keys that begin with %2.</source>
+        <translation>%1 enthält nur die Schlüssel, die mit %2 beginnen.</translation>
+    </message>
+    <message>
+        <source>It has no values, as after etcdctl get --keys-only.</source>
+        <translation>Die Datei enthält keine Werte, wie nach etcdctl get --keys-only.</translation>
+    </message>
+    <message>
+        <source>The file is from another cluster.</source>
+        <translation>Die Datei stammt aus einem anderen Cluster.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel fehlt in der Datei, ist aber älter als sie und wird nicht aufgeführt.</numerusform>
+            <numerusform>%Ln Schlüssel fehlen in der Datei, sind aber älter als sie und werden nicht aufgeführt.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::BreakSheet</name>
     <message>
         <source>Break the lock “%1” that %2 holds in %3?</source>
@@ -16644,6 +16734,18 @@ Nicht verfügbar: %2</translation>
         <source>The saved timeline is from a newer version of Etcdscope, so its file was renamed and a new timeline begins.</source>
         <translation>Die gespeicherte Zeitleiste stammt von einer neueren Etcdscope-Version. Ihre Datei wurde umbenannt, und eine neue beginnt.</translation>
     </message>
+    <message>
+        <source>The saved visits could not be read, so their file was renamed.</source>
+        <translation>Die gespeicherten Besuche konnten nicht gelesen werden, daher wurde ihre Datei umbenannt.</translation>
+    </message>
+    <message>
+        <source>The saved visits are from a newer version of Etcdscope, so their file was renamed.</source>
+        <translation>Die gespeicherten Besuche stammen von einer neueren Version von Etcdscope, daher wurde ihre Datei umbenannt.</translation>
+    </message>
+    <message>
+        <source>This visit cannot be saved to disk.</source>
+        <translation>Dieser Besuch kann nicht auf der Festplatte gespeichert werden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CertificateFields</name>
@@ -16718,6 +16820,20 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ChangeMarks</name>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung</numerusform>
+            <numerusform>%Ln Änderungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clear Marks</source>
+        <translation>Markierungen entfernen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangeNote</name>
     <message>
         <source>This key is staged to be renamed to %1.</source>
@@ -16750,6 +16866,172 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This key is staged for deletion.</source>
         <translation>Dieser Schlüssel ist zum Löschen vorgemerkt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesSincePage</name>
+    <message>
+        <source>Filter keys</source>
+        <translation>Schlüssel filtern</translation>
+    </message>
+    <message>
+        <source>Copy Diff of All</source>
+        <translation>Diff von allen kopieren</translation>
+    </message>
+    <message>
+        <source>Mark in Tree</source>
+        <translation>Im Baum markieren</translation>
+    </message>
+    <message>
+        <source>Marked: changes from %1 to %2.</source>
+        <translation>Markiert: Änderungen von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Back to Keys</source>
+        <translation>Zurück zu den Schlüsseln</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Changes in %1</source>
+        <translation>Änderungen in %1</translation>
+    </message>
+    <message>
+        <source>%1 since %2</source>
+        <translation>%1 seit %2</translation>
+    </message>
+    <message>
+        <source>Looking for your last visit…</source>
+        <translation>Ihr letzter Besuch wird gesucht…</translation>
+    </message>
+    <message>
+        <source>Since when?</source>
+        <translation>Seit wann?</translation>
+    </message>
+    <message>
+        <source>Enter a revision above, or choose a snapshot or an export.</source>
+        <translation>Geben Sie oben eine Revision ein, oder wählen Sie einen Snapshot oder Export.</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Nicht verglichen</translation>
+    </message>
+    <message>
+        <source>This visit does not apply</source>
+        <translation>Dieser Besuch gilt hier nicht</translation>
+    </message>
+    <message>
+        <source>This revision does not apply</source>
+        <translation>Diese Revision gilt nicht mehr</translation>
+    </message>
+    <message>
+        <source>It was a visit to another cluster, whose revisions mean something else.</source>
+        <translation>Der Besuch galt einem anderen Cluster, dessen Revisionen etwas anderes bedeuten.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced since then, so its revisions mean something else.</source>
+        <translation>Der Cluster wurde seitdem wiederhergestellt oder ersetzt, daher bedeuten seine Revisionen etwas anderes.</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export instead.</source>
+        <translation>Vergleichen Sie stattdessen mit einem Snapshot oder Export.</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>Vergleicht…</translation>
+    </message>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>Geprüfte Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>Neu vergleichen</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>Zu viele Änderungen</translation>
+    </message>
+    <message>
+        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
+        <translation>Mehr als %1 Schlüssel oder 64 MiB an Werten haben sich geändert. Wählen Sie einen späteren Zeitpunkt oder einen kleineren Ordner.</translation>
+    </message>
+    <message>
+        <source>The cluster has not reached this revision.</source>
+        <translation>Der Cluster hat diese Revision noch nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Keine Änderungen</translation>
+    </message>
+    <message>
+        <source>No changes are known</source>
+        <translation>Keine Änderungen bekannt</translation>
+    </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>Verglichen bei %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) on leases</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history before %1 is compacted.</source>
+        <translation>Der Verlauf vor %1 ist kompaktiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
+        <translation>
+            <numerusform>Der alte Wert von %Ln Schlüssel ist unbekannt und lässt sich nicht zurückholen.</numerusform>
+            <numerusform>Der alte Wert von %Ln Schlüsseln ist unbekannt und lässt sich nicht zurückholen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before then may be missing from the list.</source>
+        <translation>Davor gelöschte Schlüssel können in der Liste fehlen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde davor gelöscht, sein Name ist unbekannt.</numerusform>
+            <numerusform>%Ln Schlüssel wurden davor gelöscht, ihre Namen sind unbekannt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ ihn nicht an.</numerusform>
+            <numerusform>%Ln Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ sie nicht an.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
+        <translation>Ohne den Status des Servers ist eine Wiederherstellung seit diesem Besuch nicht auszuschließen.</translation>
+    </message>
+    <message>
+        <source>“Now” is revision %1. Keys have changed since.</source>
+        <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
+        <translation>
+            <numerusform>Im Diff fehlt %Ln Schlüssel, dessen alter Wert unbekannt ist.</numerusform>
+            <numerusform>Im Diff fehlen %Ln Schlüssel, deren alter Wert unbekannt ist.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19046,6 +19328,35 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::DiffCopier</name>
+    <message>
+        <source>Copy &amp;Diff</source>
+        <translation>&amp;Diff kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Diff with &amp;Secrets</source>
+        <translation>Diff mit &amp;Secrets kopieren</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: there is no difference</source>
+        <translation>Nichts kopiert: Es gibt keinen Unterschied</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s), with secrets masked</source>
+        <translation>
+            <numerusform>Diff von %Ln Schlüssel kopiert, Secrets maskiert</numerusform>
+            <numerusform>Diff von %Ln Schlüsseln kopiert, Secrets maskiert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s)</source>
+        <translation>
+            <numerusform>Diff von %Ln Schlüssel kopiert</numerusform>
+            <numerusform>Diff von %Ln Schlüsseln kopiert</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DiffList</name>
     <message>
         <source>Key</source>
@@ -19373,6 +19684,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was staged: these keys cannot be copied in this direction, and deletions are turned off.</source>
         <translation>Nichts vorgemerkt: Diese Schlüssel lassen sich nicht in diese Richtung kopieren, und Löschen ist ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>Applying the ignore rules…</source>
+        <translation>Ignorierregeln werden angewendet…</translation>
+    </message>
+    <message>
+        <source>%1 ignored</source>
+        <translation>%1 ignoriert</translation>
+    </message>
+    <message>
+        <source>Side by Side stages changes without the ignore rules. Turn them off first.</source>
+        <translation>„Nebeneinander“ merkt Änderungen ohne die Ignorierregeln vor. Schalten Sie diese zuerst aus.</translation>
     </message>
 </context>
 <context>
@@ -21202,6 +21525,22 @@ Nicht verfügbar: %2</translation>
         <source>Gr&amp;ay</source>
         <translation>Gr&amp;au</translation>
     </message>
+    <message>
+        <source>Keep only the change &amp;history, if a keychain can encrypt it</source>
+        <translation>Nur den Änderungs&amp;verlauf behalten, wenn ein Schlüsselbund ihn verschlüsseln kann</translation>
+    </message>
+    <message>
+        <source>Keep only the change history, if a keychain can encrypt it</source>
+        <translation>Nur den Änderungsverlauf behalten, wenn ein Schlüsselbund ihn verschlüsseln kann</translation>
+    </message>
+    <message>
+        <source>Remember the ti&amp;me and revision of visits</source>
+        <translation>Zeit und Revision von Besuchen &amp;merken</translation>
+    </message>
+    <message>
+        <source>Remember the time and revision of visits</source>
+        <translation>Zeit und Revision von Besuchen merken</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -21440,6 +21779,108 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Hidden directory path</source>
         <translation>Pfad des versteckten Verzeichnisses</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::IgnoreForm</name>
+    <message>
+        <source>Ignore secrets</source>
+        <translation>Secrets ignorieren</translation>
+    </message>
+    <message>
+        <source>Use ignore rules</source>
+        <translation>Ignorierregeln verwenden</translation>
+    </message>
+    <message>
+        <source>Ignore keys</source>
+        <translation>Schlüssel ignorieren</translation>
+    </message>
+    <message>
+        <source>Ignore fields</source>
+        <translation>Felder ignorieren</translation>
+    </message>
+    <message>
+        <source>Word pairs</source>
+        <translation>Wortpaare</translation>
+    </message>
+    <message>
+        <source>none; for example %1</source>
+        <translation>keine; z. B. %1</translation>
+    </message>
+    <message>
+        <source>The ignore rule “%1” is not valid. Write a field like db.host and a word pair like stg=prod, with each word in only one pair.</source>
+        <translation>Die Ignorierregel „%1“ ist ungültig. Schreiben Sie ein Feld wie db.host und ein Wortpaar wie stg=prod, jedes Wort in nur einem Paar.</translation>
+    </message>
+    <message>
+        <source>keys: %1</source>
+        <translation>Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>fields: %1</source>
+        <translation>Felder: %1</translation>
+    </message>
+    <message>
+        <source>words: %1</source>
+        <translation>Wörter: %1</translation>
+    </message>
+    <message>
+        <source>secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>%1 by pattern</source>
+        <translation>%1 nach Muster</translation>
+    </message>
+    <message>
+        <source>fields in %1</source>
+        <translation>Felder (%1)</translation>
+    </message>
+    <message>
+        <source>secrets in %1</source>
+        <translation>Secrets (%1)</translation>
+    </message>
+    <message>
+        <source>words in %1</source>
+        <translation>Wörter (%1)</translation>
+    </message>
+    <message>
+        <source>Ignored: %1.</source>
+        <translation>Ignoriert: %1.</translation>
+    </message>
+    <message>
+        <source>The ignored field “%1” has no clear counterpart on the other side.</source>
+        <translation>Das ignorierte Feld „%1“ hat auf der anderen Seite kein eindeutiges Gegenstück.</translation>
+    </message>
+    <message>
+        <source>A secret has no clear counterpart on the other side.</source>
+        <translation>Ein Secret hat auf der anderen Seite kein eindeutiges Gegenstück.</translation>
+    </message>
+    <message>
+        <source>A value cannot be parsed, so its ignored parts cannot be found.</source>
+        <translation>Ein Wert lässt sich nicht parsen, daher sind seine ignorierten Teile nicht zu finden.</translation>
+    </message>
+    <message>
+        <source>It is not clear whether “%1” should be replaced with its paired word.</source>
+        <translation>Es ist unklar, ob „%1“ durch das andere Wort des Paars ersetzt werden soll.</translation>
+    </message>
+    <message>
+        <source>It is not clear which key is its counterpart under the word pairs.</source>
+        <translation>Es ist unklar, welcher Schlüssel nach den Wortpaaren sein Gegenstück ist.</translation>
+    </message>
+    <message>
+        <source>The value cannot be written with its ignored parts unchanged.</source>
+        <translation>Der Wert lässt sich nicht so schreiben, dass seine ignorierten Teile unverändert bleiben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
+        <translation>
+            <numerusform>%Ln Schlüssel lässt sich mit den Ignorierregeln nicht vormerken:</numerusform>
+            <numerusform>%Ln Schlüssel lassen sich mit den Ignorierregeln nicht vormerken:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stage fewer keys at a time to see the other reasons.</source>
+        <translation>Merken Sie weniger Schlüssel auf einmal vor, um die übrigen Gründe zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -21964,6 +22405,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No matching changes.</source>
         <translation>Keine passenden Änderungen.</translation>
+    </message>
+    <message>
+        <source>History is stored encrypted. Staged changes are kept until you close this tab.</source>
+        <translation>Der Verlauf wird verschlüsselt gespeichert. Vorgemerktes bleibt, bis Sie den Tab schließen.</translation>
     </message>
 </context>
 <context>
@@ -22497,6 +22942,50 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Key actions</source>
         <translation>Schlüsselaktionen</translation>
+    </message>
+    <message>
+        <source>A snapshot has no address to link to.</source>
+        <translation>Ein Snapshot hat keine Adresse für einen Link.</translation>
+    </message>
+    <message>
+        <source>The playground ends with its tab, so a link would not work.</source>
+        <translation>Die Spielwiese endet mit ihrem Tab, daher würde ein Link nicht funktionieren.</translation>
+    </message>
+    <message>
+        <source>A link cannot lead to a Unix socket.</source>
+        <translation>Ein Link kann nicht zu einem Unix-Socket führen.</translation>
+    </message>
+    <message>
+        <source>Select one key or folder.</source>
+        <translation>Wählen Sie einen einzelnen Schlüssel oder Ordner.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the key is too long for a link</source>
+        <translation>Nichts kopiert: Der Schlüssel ist zu lang für einen Link</translation>
+    </message>
+    <message>
+        <source>Copied the link</source>
+        <translation>Link kopiert</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>share, URL</source>
+        <translation>teilen, URL</translation>
+    </message>
+    <message>
+        <source>Changes Since…</source>
+        <translation>Änderungen seit…</translation>
+    </message>
+    <message>
+        <source>what changed, last visit, yesterday, roll back a deploy</source>
+        <translation>was hat sich geändert, letzter Besuch, gestern, Deployment zurückrollen</translation>
+    </message>
+    <message>
+        <source>Changes in Folder Since…</source>
+        <translation>Änderungen im Ordner seit…</translation>
     </message>
 </context>
 <context>
@@ -23166,6 +23655,10 @@ Nicht verfügbar: %2</translation>
         <source>No read permission</source>
         <translation>Keine Leseberechtigung</translation>
     </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>Kein Schlüssel ist geöffnet.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -23405,6 +23898,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The keychain was not unlocked.</source>
         <translation>Der Schlüsselbund wurde nicht entsperrt.</translation>
+    </message>
+    <message>
+        <source>Until it is unlocked, the change history is not read from disk or saved there, and lasts until this tab is closed.</source>
+        <translation>Bis zum Entsperren wird der Änderungsverlauf weder von der Festplatte gelesen noch dort gespeichert und bleibt nur, bis Sie den Tab schließen.</translation>
     </message>
 </context>
 <context>
@@ -24061,16 +24558,32 @@ Nicht verfügbar: %2</translation>
         <translation>Der Link enthält „%“ ohne zwei Hexadezimalziffern. Gehört es zum Schlüssel, schreiben Sie %25.</translation>
     </message>
     <message>
-        <source>Only “?prefix=” is supported in links. If “?” belongs to the key, write %3F.</source>
-        <translation>In Links wird nur „?prefix=“ unterstützt. Gehört „?“ zum Schlüssel, schreiben Sie %3F.</translation>
-    </message>
-    <message>
         <source>The link has both a key and a prefix. Remove one of them.</source>
         <translation>Der Link enthält einen Schlüssel und ein Präfix. Entfernen Sie eines davon.</translation>
     </message>
     <message>
         <source>The link has more than the limit of 65,536 characters.</source>
         <translation>Der Link hat mehr als die erlaubten 65.536 Zeichen.</translation>
+    </message>
+    <message>
+        <source>Tunnel: %1</source>
+        <translation>Tunnel: %1</translation>
+    </message>
+    <message>
+        <source>Path: %1</source>
+        <translation>Pfad: %1</translation>
+    </message>
+    <message>
+        <source>You have a saved connection to this address. It opens with its own login and settings.</source>
+        <translation>Sie haben eine Verbindung zu dieser Adresse gespeichert. Sie öffnet mit ihrer eigenen Anmeldung und ihren Einstellungen.</translation>
+    </message>
+    <message>
+        <source>To open this link, first save a connection with this tunnel and address.</source>
+        <translation>Um diesen Link zu öffnen, speichern Sie zuerst eine Verbindung mit diesem Tunnel und dieser Adresse.</translation>
+    </message>
+    <message>
+        <source>The link has an unknown or invalid parameter after “?”. If “?” belongs to the key, write %3F.</source>
+        <translation>Der Link hat nach „?“ einen unbekannten oder ungültigen Parameter. Gehört „?“ zum Schlüssel, schreiben Sie %3F.</translation>
     </message>
 </context>
 <context>
@@ -27752,16 +28265,16 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Produktion</translation>
     </message>
     <message>
-        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
-        <translation>Dieser Cluster enthält Kubernetes-Objekte. Als Produktion öffnet er schreibgeschützt und fragt vor dem Schreiben öfter nach. Sein Änderungsverlauf wird dann von der Festplatte gelöscht und bleibt nur, solange ein Tab offen ist.</translation>
-    </message>
-    <message>
         <source>The address will be saved as a connection.</source>
         <translation>Die Adresse wird dann als Verbindung gespeichert.</translation>
     </message>
     <message>
         <source>Mark as Production</source>
         <translation>Als Produktion markieren</translation>
+    </message>
+    <message>
+        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Only its change history then stays on disk, and only if a keychain can encrypt it.</source>
+        <translation>Dieser Cluster enthält Kubernetes-Objekte. Als Produktion öffnet er schreibgeschützt und fragt vor dem Schreiben öfter nach. Auf der Festplatte bleibt dann nur sein Änderungsverlauf, und nur, wenn ein Schlüsselbund ihn verschlüsseln kann.</translation>
     </message>
 </context>
 <context>
@@ -29672,6 +30185,38 @@ Nicht verfügbar: %2</translation>
         <source>~ would get its previous lease</source>
         <translation>~ bekäme die vorherige Lease</translation>
     </message>
+    <message>
+        <source>+ created</source>
+        <translation>+ erstellt</translation>
+    </message>
+    <message>
+        <source>~ changed</source>
+        <translation>~ geändert</translation>
+    </message>
+    <message>
+        <source>~ written, old value unknown</source>
+        <translation>~ geschrieben, alter Wert unbekannt</translation>
+    </message>
+    <message>
+        <source>− deleted</source>
+        <translation>− gelöscht</translation>
+    </message>
+    <message>
+        <source>− deleted, old value unknown</source>
+        <translation>− gelöscht, alter Wert unbekannt</translation>
+    </message>
+    <message>
+        <source>? may have existed before</source>
+        <translation>? gab es vielleicht schon</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>(unbekannt)</translation>
+    </message>
+    <message>
+        <source>Last Write</source>
+        <translation>Zuletzt geschrieben</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -29764,6 +30309,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · past value</source>
         <translation>%1 · damaliger Wert</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Geänderte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Its value was lost in a compaction.</source>
+        <translation>Sein Wert ging bei einer Kompaktierung verloren.</translation>
+    </message>
+    <message>
+        <source>%1 created · %2 changed · %3 deleted</source>
+        <translation>%1 erstellt · %2 geändert · %3 gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 · %2 uncertain</source>
+        <translation>%1 · %2 ungewiss</translation>
+    </message>
+    <message>
+        <source>Stage Rollback</source>
+        <translation>Rollback vormerken</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage Rollback of %Ln Key(s)</source>
+        <translation>
+            <numerusform>Rollback von %Ln Schlüssel vormerken</numerusform>
+            <numerusform>Rollback von %Ln Schlüsseln vormerken</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29992,6 +30564,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Bars: changes since connecting</source>
         <translation>Balken: Änderungen seit dem Verbinden</translation>
+    </message>
+    <message>
+        <source>Ctrl+Left, Ctrl+Right: previous or next visit</source>
+        <translation>Strg+Links, Strg+Rechts: vorheriger oder nächster Besuch</translation>
+    </message>
+    <message>
+        <source>Visit: %1, revision %2</source>
+        <translation>Besuch: %1, Revision %2</translation>
     </message>
 </context>
 <context>
@@ -35709,6 +36289,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Resolve Conflicts…</source>
         <translation>Konflikte lösen…</translation>
+    </message>
+    <message>
+        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
+        <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Der Änderungsverlauf dieses Tabs wird gespeichert, sobald sie dort geschlossen ist.</translation>
+    </message>
+    <message>
+        <source>The change history cannot be kept on disk or read from there.</source>
+        <translation>Der Änderungsverlauf kann nicht auf der Festplatte gespeichert oder von dort gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
+        <translation>Der Änderungsverlauf bleibt nur, bis Sie den Tab schließen, weil kein Schlüsselbund zum Verschlüsseln verfügbar ist.</translation>
     </message>
 </context>
 <context>

@@ -1159,6 +1159,64 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::BaselineFile</name>
+    <message numerus="yes">
+        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
+        <translation>
+            <numerusform>%Ln key that the file lacks is older than it, and is not listed.</numerusform>
+            <numerusform>%Ln keys that the file lacks are older than it, and are not listed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangeMarks</name>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln change</numerusform>
+            <numerusform>%Ln changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesSincePage</name>
+    <message numerus="yes">
+        <source>Show %Ln key(s) on leases</source>
+        <translation>
+            <numerusform>Show %Ln key on leases</numerusform>
+            <numerusform>Show %Ln keys on leases</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
+        <translation>
+            <numerusform>The old value of %Ln key cannot be known or rolled back.</numerusform>
+            <numerusform>The old values of %Ln keys cannot be known or rolled back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
+        <translation>
+            <numerusform>%Ln key was deleted before then, and its name cannot be known.</numerusform>
+            <numerusform>%Ln keys were deleted before then, and their names cannot be known.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
+        <translation>
+            <numerusform>%Ln key marked “?” may have existed before, so All does not check it.</numerusform>
+            <numerusform>%Ln keys marked “?” may have existed before, so All does not check them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
+        <translation>
+            <numerusform>The diff leaves out %Ln key whose old value is not known.</numerusform>
+            <numerusform>The diff leaves out %Ln keys whose old values are not known.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangesView</name>
     <message numerus="yes">
         <source>Discarded %Ln staged change(s).</source>
@@ -1358,6 +1416,23 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::DiffCopier</name>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s), with secrets masked</source>
+        <translation>
+            <numerusform>Copied the diff of %Ln key, with secrets masked</numerusform>
+            <numerusform>Copied the diff of %Ln keys, with secrets masked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s)</source>
+        <translation>
+            <numerusform>Copied the diff of %Ln key</numerusform>
+            <numerusform>Copied the diff of %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message numerus="yes">
         <source>%n endpoint(s) added for this session: %1</source>
@@ -1489,6 +1564,16 @@
         <translation>
             <numerusform>%n problem</numerusform>
             <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::IgnoreForm</name>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
+        <translation>
+            <numerusform>%Ln key cannot be staged with the ignore rules:</numerusform>
+            <numerusform>%Ln keys cannot be staged with the ignore rules:</numerusform>
         </translation>
     </message>
 </context>
@@ -2023,6 +2108,13 @@
         <translation>
             <numerusform>Restore %1 of %Ln changed key</numerusform>
             <numerusform>Restore %1 of %Ln changed keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage Rollback of %Ln Key(s)</source>
+        <translation>
+            <numerusform>Stage Rollback of %Ln Key</numerusform>
+            <numerusform>Stage Rollback of %Ln Keys</numerusform>
         </translation>
     </message>
 </context>

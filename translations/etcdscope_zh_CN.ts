@@ -6096,6 +6096,18 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>Line %1 has a TTL above etcd’s limit of %2 seconds.</source>
         <translation>第 %1 行的 TTL 超过了 etcd 的上限 %2 秒。</translation>
     </message>
+    <message>
+        <source>The key %1 appears twice, with different values or TTLs.</source>
+        <translation>键 %1 出现了两次，且值或 TTL 不同。</translation>
+    </message>
+    <message>
+        <source>It has changed while it was being read.</source>
+        <translation>内容在读取期间发生了变化。</translation>
+    </message>
+    <message>
+        <source>This is neither a snapshot nor a file of keys.</source>
+        <translation>这既不是快照，也不是包含键的文件。</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6357,18 +6369,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
         <translation>%1 不包含值，如同 etcdctl get --keys-only 的输出。</translation>
-    </message>
-    <message>
-        <source>The key %1 appears twice, with different values or TTLs.</source>
-        <translation>键 %1 出现了两次，且值或 TTL 不同。</translation>
-    </message>
-    <message>
-        <source>It has changed while it was being read.</source>
-        <translation>内容在读取期间发生了变化。</translation>
-    </message>
-    <message>
-        <source>This is neither a snapshot nor a file of keys.</source>
-        <translation>这既不是快照，也不是包含键的文件。</translation>
     </message>
     <message>
         <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
@@ -16130,6 +16130,10 @@ Not available: %2</source>
         <source>T&amp;our</source>
         <translation>导览(&amp;O)</translation>
     </message>
+    <message>
+        <source>Open “%1”</source>
+        <translation>打开“%1”</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
@@ -16367,6 +16371,91 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::BaselineChooser</name>
+    <message>
+        <source>Visit</source>
+        <translation>访问</translation>
+    </message>
+    <message>
+        <source>A visit</source>
+        <translation>某次访问</translation>
+    </message>
+    <message>
+        <source>Revision or time</source>
+        <translation>修订版本或时间</translation>
+    </message>
+    <message>
+        <source>File…</source>
+        <translation>文件…</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export</source>
+        <translation>与快照或导出文件比较</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>起点</translation>
+    </message>
+    <message>
+        <source>Last visit, %1</source>
+        <translation>上次访问，%1</translation>
+    </message>
+    <message>
+        <source>Visit, %1</source>
+        <translation>访问，%1</translation>
+    </message>
+    <message>
+        <source>Enter a revision, or a time such as “14:00”.</source>
+        <translation>请输入修订版本，或“14:00”这样的时间。</translation>
+    </message>
+    <message>
+        <source>Compare with a Snapshot or an Export</source>
+        <translation>与快照或导出文件比较</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a time, its revision</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Only a saved connection remembers your visits.</source>
+        <translation>只有已保存的连接会记住你的访问。</translation>
+    </message>
+    <message>
+        <source>No earlier visit is known.</source>
+        <translation>没有更早的访问记录。</translation>
+    </message>
+    <message>
+        <source>Visits are turned off for this connection.</source>
+        <translation>此连接已关闭访问记录。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::BaselineFile</name>
+    <message>
+        <source>The checksum of %1 does not match, so its values may be wrong. To look at it anyway, open it in a tab.</source>
+        <translation>%1 的校验和不匹配，其中的值可能有误。如仍要查看，请在标签页中打开它。</translation>
+    </message>
+    <message>
+        <source>%1 has only the keys that begin with %2.</source>
+        <translation>%1 只包含以 %2 开头的键。</translation>
+    </message>
+    <message>
+        <source>It has no values, as after etcdctl get --keys-only.</source>
+        <translation>它不含值，就像 etcdctl get --keys-only 的输出。</translation>
+    </message>
+    <message>
+        <source>The file is from another cluster.</source>
+        <translation>该文件来自另一个集群。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
+        <translation>
+            <numerusform>文件中缺少的 %Ln 个键早于该文件，因此未列出。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::BreakSheet</name>
     <message>
         <source>Break the lock “%1” that %2 holds in %3?</source>
@@ -16499,6 +16588,18 @@ Not available: %2</source>
         <source>The saved timeline is from a newer version of Etcdscope, so its file was renamed and a new timeline begins.</source>
         <translation>已保存的时间线来自较新版本的 Etcdscope。其文件已重命名，并开始新的时间线。</translation>
     </message>
+    <message>
+        <source>The saved visits could not be read, so their file was renamed.</source>
+        <translation>无法读取已保存的访问记录，因此已重命名其文件。</translation>
+    </message>
+    <message>
+        <source>The saved visits are from a newer version of Etcdscope, so their file was renamed.</source>
+        <translation>已保存的访问记录来自较新版本的 Etcdscope，因此已重命名其文件。</translation>
+    </message>
+    <message>
+        <source>This visit cannot be saved to disk.</source>
+        <translation>无法将本次访问保存到磁盘。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CertificateFields</name>
@@ -16573,6 +16674,19 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ChangeMarks</name>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 处变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clear Marks</source>
+        <translation>清除标记</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangeNote</name>
     <message>
         <source>This key is staged to be renamed to %1.</source>
@@ -16605,6 +16719,167 @@ Not available: %2</source>
     <message>
         <source>This key is staged for deletion.</source>
         <translation>已暂存删除此键。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangesSincePage</name>
+    <message>
+        <source>Filter keys</source>
+        <translation>筛选键</translation>
+    </message>
+    <message>
+        <source>Copy Diff of All</source>
+        <translation>复制全部差异</translation>
+    </message>
+    <message>
+        <source>Mark in Tree</source>
+        <translation>在树中标记</translation>
+    </message>
+    <message>
+        <source>Marked: changes from %1 to %2.</source>
+        <translation>已标记：从 %1 到 %2 的变更。</translation>
+    </message>
+    <message>
+        <source>Back to Keys</source>
+        <translation>返回键列表</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>Changes in %1</source>
+        <translation>%1 中的变更</translation>
+    </message>
+    <message>
+        <source>%1 since %2</source>
+        <translation>%1（自 %2 起）</translation>
+    </message>
+    <message>
+        <source>Looking for your last visit…</source>
+        <translation>正在查找你的上次访问…</translation>
+    </message>
+    <message>
+        <source>Since when?</source>
+        <translation>从何时起？</translation>
+    </message>
+    <message>
+        <source>Enter a revision above, or choose a snapshot or an export.</source>
+        <translation>请在上方输入修订版本，或选择快照或导出文件。</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>未比较</translation>
+    </message>
+    <message>
+        <source>This visit does not apply</source>
+        <translation>此次访问不适用</translation>
+    </message>
+    <message>
+        <source>This revision does not apply</source>
+        <translation>此修订版本不适用</translation>
+    </message>
+    <message>
+        <source>It was a visit to another cluster, whose revisions mean something else.</source>
+        <translation>那次访问的是另一个集群，其修订版本的含义不同。</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced since then, so its revisions mean something else.</source>
+        <translation>此后集群已被恢复或替换，因此其修订版本的含义已不同。</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export instead.</source>
+        <translation>请改为与快照或导出文件比较。</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>已检查的键：%1</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>变更过多</translation>
+    </message>
+    <message>
+        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
+        <translation>变更超过 %1 个键或 64 MiB 的值。请选择更晚的起点或更小的文件夹。</translation>
+    </message>
+    <message>
+        <source>The cluster has not reached this revision.</source>
+        <translation>集群尚未达到此修订版本。</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>没有变更</translation>
+    </message>
+    <message>
+        <source>No changes are known</source>
+        <translation>没有已知的变更</translation>
+    </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>比较于 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) on leases</source>
+        <translation>
+            <numerusform>显示 %Ln 个带租约的键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The history before %1 is compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
+        <translation>
+            <numerusform>%Ln 个键的旧值无法得知，也无法回滚。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before then may be missing from the list.</source>
+        <translation>在此之前删除的键可能不在列表中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
+        <translation>
+            <numerusform>在此之前删除了 %Ln 个键，其名称无法得知。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
+        <translation>
+            <numerusform>标有“?”的 %Ln 个键此前可能已存在，因此“全部”不会勾选它们。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
+        <translation>没有服务器的状态，无法排除此次访问之后发生过恢复。</translation>
+    </message>
+    <message>
+        <source>“Now” is revision %1. Keys have changed since.</source>
+        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
+        <translation>
+            <numerusform>差异中省略了 %Ln 个旧值未知的键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18877,6 +19152,33 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::DiffCopier</name>
+    <message>
+        <source>Copy &amp;Diff</source>
+        <translation>复制差异(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Copy Diff with &amp;Secrets</source>
+        <translation>复制含机密信息的差异(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: there is no difference</source>
+        <translation>未复制：没有差异</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s), with secrets masked</source>
+        <translation>
+            <numerusform>已复制 %Ln 个键的差异，机密信息已遮盖</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copied the diff of %Ln key(s)</source>
+        <translation>
+            <numerusform>已复制 %Ln 个键的差异</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DiffList</name>
     <message>
         <source>Key</source>
@@ -19204,6 +19506,18 @@ Not available: %2</source>
     <message>
         <source>Nothing was staged: these keys cannot be copied in this direction, and deletions are turned off.</source>
         <translation>未暂存任何内容：这些键无法朝此方向复制，且未启用删除。</translation>
+    </message>
+    <message>
+        <source>Applying the ignore rules…</source>
+        <translation>正在应用忽略规则…</translation>
+    </message>
+    <message>
+        <source>%1 ignored</source>
+        <translation>%1 个已忽略</translation>
+    </message>
+    <message>
+        <source>Side by Side stages changes without the ignore rules. Turn them off first.</source>
+        <translation>“并排视图”暂存更改时不使用忽略规则。请先关闭这些规则。</translation>
     </message>
 </context>
 <context>
@@ -21017,6 +21331,22 @@ Not available: %2</source>
         <source>Gr&amp;ay</source>
         <translation>灰色(&amp;A)</translation>
     </message>
+    <message>
+        <source>Keep only the change &amp;history, if a keychain can encrypt it</source>
+        <translation>仅保留变更历史（需由密钥环加密）(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Keep only the change history, if a keychain can encrypt it</source>
+        <translation>仅保留变更历史（需由密钥环加密）</translation>
+    </message>
+    <message>
+        <source>Remember the ti&amp;me and revision of visits</source>
+        <translation>记住每次访问的时间和修订版本(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Remember the time and revision of visits</source>
+        <translation>记住每次访问的时间和修订版本</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -21254,6 +21584,107 @@ Not available: %2</source>
     <message>
         <source>Hidden directory path</source>
         <translation>隐藏目录路径</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::IgnoreForm</name>
+    <message>
+        <source>Ignore secrets</source>
+        <translation>忽略机密信息</translation>
+    </message>
+    <message>
+        <source>Use ignore rules</source>
+        <translation>使用忽略规则</translation>
+    </message>
+    <message>
+        <source>Ignore keys</source>
+        <translation>忽略键</translation>
+    </message>
+    <message>
+        <source>Ignore fields</source>
+        <translation>忽略字段</translation>
+    </message>
+    <message>
+        <source>Word pairs</source>
+        <translation>词对</translation>
+    </message>
+    <message>
+        <source>none; for example %1</source>
+        <translation>无；例如 %1</translation>
+    </message>
+    <message>
+        <source>The ignore rule “%1” is not valid. Write a field like db.host and a word pair like stg=prod, with each word in only one pair.</source>
+        <translation>忽略规则“%1”无效。字段应写成 db.host，词对应写成 stg=prod，且每个词只能属于一个词对。</translation>
+    </message>
+    <message>
+        <source>keys: %1</source>
+        <translation>键：%1</translation>
+    </message>
+    <message>
+        <source>fields: %1</source>
+        <translation>字段：%1</translation>
+    </message>
+    <message>
+        <source>words: %1</source>
+        <translation>词：%1</translation>
+    </message>
+    <message>
+        <source>secrets</source>
+        <translation>机密信息</translation>
+    </message>
+    <message>
+        <source>%1 by pattern</source>
+        <translation>按模式匹配的 %1</translation>
+    </message>
+    <message>
+        <source>fields in %1</source>
+        <translation>%1中的字段</translation>
+    </message>
+    <message>
+        <source>secrets in %1</source>
+        <translation>%1中的机密信息</translation>
+    </message>
+    <message>
+        <source>words in %1</source>
+        <translation>%1中的词</translation>
+    </message>
+    <message>
+        <source>Ignored: %1.</source>
+        <translation>已忽略：%1。</translation>
+    </message>
+    <message>
+        <source>The ignored field “%1” has no clear counterpart on the other side.</source>
+        <translation>被忽略的字段“%1”在另一侧没有明确的对应项。</translation>
+    </message>
+    <message>
+        <source>A secret has no clear counterpart on the other side.</source>
+        <translation>某项机密信息在另一侧没有明确的对应项。</translation>
+    </message>
+    <message>
+        <source>A value cannot be parsed, so its ignored parts cannot be found.</source>
+        <translation>某个值无法解析，因此找不到其中被忽略的部分。</translation>
+    </message>
+    <message>
+        <source>It is not clear whether “%1” should be replaced with its paired word.</source>
+        <translation>无法确定是否应将“%1”替换为与其成对的词。</translation>
+    </message>
+    <message>
+        <source>It is not clear which key is its counterpart under the word pairs.</source>
+        <translation>无法确定按词对哪个键与它对应。</translation>
+    </message>
+    <message>
+        <source>The value cannot be written with its ignored parts unchanged.</source>
+        <translation>无法在保持被忽略部分不变的情况下写入该值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
+        <translation>
+            <numerusform>%Ln 个键无法按忽略规则暂存：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stage fewer keys at a time to see the other reasons.</source>
+        <translation>每次少暂存一些键即可查看其余原因。</translation>
     </message>
 </context>
 <context>
@@ -21775,6 +22206,10 @@ Not available: %2</source>
     <message>
         <source>No matching changes.</source>
         <translation>没有匹配的变更。</translation>
+    </message>
+    <message>
+        <source>History is stored encrypted. Staged changes are kept until you close this tab.</source>
+        <translation>历史已加密存储。暂存的变更仅保留到本标签页关闭。</translation>
     </message>
 </context>
 <context>
@@ -22307,6 +22742,50 @@ Not available: %2</source>
     <message>
         <source>Key actions</source>
         <translation>键操作</translation>
+    </message>
+    <message>
+        <source>A snapshot has no address to link to.</source>
+        <translation>快照没有可供链接的地址。</translation>
+    </message>
+    <message>
+        <source>The playground ends with its tab, so a link would not work.</source>
+        <translation>演练场随其标签页一起结束，因此链接无法使用。</translation>
+    </message>
+    <message>
+        <source>A link cannot lead to a Unix socket.</source>
+        <translation>链接不能指向 Unix 套接字。</translation>
+    </message>
+    <message>
+        <source>Select one key or folder.</source>
+        <translation>请只选择一个键或文件夹。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the key is too long for a link</source>
+        <translation>未复制：键太长，无法放入链接</translation>
+    </message>
+    <message>
+        <source>Copied the link</source>
+        <translation>已复制链接</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>share, URL</source>
+        <translation>分享, URL</translation>
+    </message>
+    <message>
+        <source>Changes Since…</source>
+        <translation>查看变更…</translation>
+    </message>
+    <message>
+        <source>what changed, last visit, yesterday, roll back a deploy</source>
+        <translation>哪些变了, 上次访问, 昨天, 回滚部署</translation>
+    </message>
+    <message>
+        <source>Changes in Folder Since…</source>
+        <translation>查看文件夹的变更…</translation>
     </message>
 </context>
 <context>
@@ -22968,6 +23447,10 @@ Not available: %2</source>
         <source>No read permission</source>
         <translation>无读权限</translation>
     </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>没有打开的键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -23206,6 +23689,10 @@ Not available: %2</source>
     <message>
         <source>The keychain was not unlocked.</source>
         <translation>密钥环未解锁。</translation>
+    </message>
+    <message>
+        <source>Until it is unlocked, the change history is not read from disk or saved there, and lasts until this tab is closed.</source>
+        <translation>解锁之前，变更历史不会从磁盘读取或保存到磁盘，仅保留到本标签页关闭。</translation>
     </message>
 </context>
 <context>
@@ -23861,16 +24348,32 @@ Not available: %2</source>
         <translation>链接中的“%”后面没有两位十六进制数。如果它是键的一部分，请写作 %25。</translation>
     </message>
     <message>
-        <source>Only “?prefix=” is supported in links. If “?” belongs to the key, write %3F.</source>
-        <translation>链接只支持“?prefix=”。如果“?”是键的一部分，请写作 %3F。</translation>
-    </message>
-    <message>
         <source>The link has both a key and a prefix. Remove one of them.</source>
         <translation>链接同时包含键和前缀，请删除其中之一。</translation>
     </message>
     <message>
         <source>The link has more than the limit of 65,536 characters.</source>
         <translation>链接超过了 65,536 个字符的上限。</translation>
+    </message>
+    <message>
+        <source>Tunnel: %1</source>
+        <translation>隧道：%1</translation>
+    </message>
+    <message>
+        <source>Path: %1</source>
+        <translation>路径：%1</translation>
+    </message>
+    <message>
+        <source>You have a saved connection to this address. It opens with its own login and settings.</source>
+        <translation>你已保存指向此地址的连接。它将使用自己的登录信息和设置打开。</translation>
+    </message>
+    <message>
+        <source>To open this link, first save a connection with this tunnel and address.</source>
+        <translation>要打开此链接，请先保存一个使用此隧道和地址的连接。</translation>
+    </message>
+    <message>
+        <source>The link has an unknown or invalid parameter after “?”. If “?” belongs to the key, write %3F.</source>
+        <translation>链接中“?”之后有未知或无效的参数。如果“?”是键的一部分，请写作 %3F。</translation>
     </message>
 </context>
 <context>
@@ -27531,16 +28034,16 @@ Not available: %2</source>
         <translation>不是生产环境</translation>
     </message>
     <message>
-        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
-        <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。其变更历史会从磁盘删除，此后仅在标签页打开期间保留。</translation>
-    </message>
-    <message>
         <source>The address will be saved as a connection.</source>
         <translation>该地址届时将保存为连接。</translation>
     </message>
     <message>
         <source>Mark as Production</source>
         <translation>标记为生产环境</translation>
+    </message>
+    <message>
+        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Only its change history then stays on disk, and only if a keychain can encrypt it.</source>
+        <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。此后磁盘上仅保留其变更历史，且须能由密钥环加密。</translation>
     </message>
 </context>
 <context>
@@ -29426,6 +29929,38 @@ Not available: %2</source>
         <source>~ would get its previous lease</source>
         <translation>~ 将恢复原租约</translation>
     </message>
+    <message>
+        <source>+ created</source>
+        <translation>+ 已创建</translation>
+    </message>
+    <message>
+        <source>~ changed</source>
+        <translation>~ 已修改</translation>
+    </message>
+    <message>
+        <source>~ written, old value unknown</source>
+        <translation>~ 已写入，旧值未知</translation>
+    </message>
+    <message>
+        <source>− deleted</source>
+        <translation>− 已删除</translation>
+    </message>
+    <message>
+        <source>− deleted, old value unknown</source>
+        <translation>− 已删除，旧值未知</translation>
+    </message>
+    <message>
+        <source>? may have existed before</source>
+        <translation>? 此前可能已存在</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>（未知）</translation>
+    </message>
+    <message>
+        <source>Last Write</source>
+        <translation>最后写入</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -29516,6 +30051,32 @@ Not available: %2</source>
     <message>
         <source>%1 · past value</source>
         <translation>%1 · 当时的值</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>已变更的键</translation>
+    </message>
+    <message>
+        <source>Its value was lost in a compaction.</source>
+        <translation>它的值已在压缩中丢失。</translation>
+    </message>
+    <message>
+        <source>%1 created · %2 changed · %3 deleted</source>
+        <translation>创建 %1 · 修改 %2 · 删除 %3</translation>
+    </message>
+    <message>
+        <source>%1 · %2 uncertain</source>
+        <translation>%1 · 不确定 %2</translation>
+    </message>
+    <message>
+        <source>Stage Rollback</source>
+        <translation>暂存回滚</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage Rollback of %Ln Key(s)</source>
+        <translation>
+            <numerusform>暂存 %Ln 个键的回滚</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29744,6 +30305,14 @@ Not available: %2</source>
     <message>
         <source>Bars: changes since connecting</source>
         <translation>柱形：连接以来的变更</translation>
+    </message>
+    <message>
+        <source>Ctrl+Left, Ctrl+Right: previous or next visit</source>
+        <translation>Ctrl+Left、Ctrl+Right：上一次或下一次访问</translation>
+    </message>
+    <message>
+        <source>Visit: %1, revision %2</source>
+        <translation>访问：%1，修订版本 %2</translation>
     </message>
 </context>
 <context>
@@ -35431,6 +36000,18 @@ Not available: %2</source>
     <message>
         <source>Resolve Conflicts…</source>
         <translation>解决冲突…</translation>
+    </message>
+    <message>
+        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
+        <translation>此连接已在其他标签页或窗口中打开。在那里关闭后，才会保存本标签页的变更历史。</translation>
+    </message>
+    <message>
+        <source>The change history cannot be kept on disk or read from there.</source>
+        <translation>无法将变更历史保存到磁盘或从磁盘读取。</translation>
+    </message>
+    <message>
+        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
+        <translation>没有可用于加密的密钥环，因此变更历史仅保留到本标签页关闭。</translation>
     </message>
 </context>
 <context>
