@@ -31,6 +31,7 @@ etcdscope_room(
   base
   apps
   store
+  keys
   values
   query
   edit

@@ -135,7 +135,7 @@ private slots:
         QVERIFY(w->type("sinceFilter", "/app/") && w->says("restoreTitle", "1 changed"));
 
         QVERIFY(w->click("sinceMark") && w->says("changeMarks", "revision 5"));
-        QCOMPARE(markOf("/app/"), u"3 changes"_s);
+        QCOMPARE(markOf("/app/"), u"3 change(s)"_s);
         QCOMPARE(markOf("/app/c"), u"+ created"_s);
         QVERIFY(markOf("/other").isEmpty() && w->click("changeMarksLink") && markOf("/app/").isEmpty());
 
@@ -199,7 +199,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("restoreTitle", kind == "plain"
                                                    ? "0 created · 1 changed · 1 deleted · 2 uncertain"
                                                    : "1 created · 1 changed · 1 deleted"));
-        QCOMPARE(w->says("sinceUnknown", "1 key that the file lacks"), kind == "etcdctl");
+        QCOMPARE(w->says("sinceUnknown", "1 key(s) that the file lacks"), kind == "etcdctl");
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);
         QCOMPARE(entry("old").value, "1");
@@ -322,7 +322,7 @@ private:
         for (const auto &[key, value] : then)
             unnamed += now.contains(key) || changeOf(listed, key) ? 0 : 1;
         QVERIFY(unnamed == 0 || !namesAll);
-        const QByteArray count = QByteArray::number(unnamed) + (unnamed == 1 ? " key was" : " keys were");
+        const QByteArray count = QByteArray::number(unnamed) + " key(s) were";
         QCOMPARE(w->says("sinceUnknown", ". " + count + " deleted"), unnamed > 0);
         QVERIFY(unnamed > 0 || !w->says("sinceUnknown", "deleted before"));
     }
@@ -342,7 +342,8 @@ private:
     [[nodiscard]] QString markOf(const QByteArray &key) const
     {
         auto *const model = w->view->findChild<KeyTreeModel *>();
-        return model->indexOf(key).data(KeyTreeModel::MarkRole).toString();
+        const QModelIndex row = key.endsWith('/') ? model->indexOfDirectory(key) : model->indexOf(key);
+        return row.data(KeyTreeModel::MarkRole).toString();
     }
     void enterRevision(const QByteArray &text) const
     {
