@@ -38,8 +38,8 @@ private slots:
         QVERIFY(tells("differencesStatus", "“prod” is not valid") && !w->part("differencesToRight"));
         QVERIFY(w->type("ignoreWords", "prod=stg"));
         QVERIFY(tells("differencesStatus", "1 different · 1 only left · 0 only right · 1 ignored"));
-        QVERIFY(
-            tells("differencesIgnored", "1 key by pattern, fields in 1 key, secrets in 1 key, words in 1"));
+        QVERIFY(tells("differencesIgnored",
+                      "1 key(s) by pattern, fields in 1 key(s), secrets in 1 key(s), words in 1"));
 
         QVERIFY(w->click("differencesStart") && w->select("differencesRows", "stg/web"));
         ETCDSCOPE_SOON(textOf("differencesValueRows").contains("timeout"));
@@ -56,7 +56,7 @@ private slots:
         ctl("del /stg/token");
         QVERIFY(compare("destination", "destination") && !w->part("ignoreOn"));
         QVERIFY(compare("destination", "source") && tells("differencesEmpty", "No differences") &&
-                tells("differencesEmpty", "Ignored: 1 key by pattern"));
+                tells("differencesEmpty", "Ignored: 1 key(s) by pattern"));
         QVERIFY(w->click("ignoreOn") &&
                 tells("differencesStatus", "1 different · 1 only left · 1 only right"));
         ETCDSCOPE_SOON(bytesOf("preferences.ini").contains("prod=stg"));

@@ -134,7 +134,9 @@ private slots:
         row("gzip", "k", packed(R"({"replicas":1,"b":2})"), packed(R"({"replicas":3,"b":1})"),
             packed(R"({"replicas":3,"b":2})"));
         const auto secret = [](const char *data, const char *type) {
-            return R"({"kind":"Secret","data":{"a":")"_qba + data + R"("},"type":")" + type + "\"}";
+            return QByteArray(R"({"kind":"Secret","data":{"a":"%1"},"type":"%2"})")
+                .replace("%1", data)
+                .replace("%2", type);
         };
         row("Kubernetes Secret", "k", secret("YQ==", "new"), secret("eg==", "old"), secret("eg==", "new"));
 
@@ -156,8 +158,8 @@ private slots:
         row("both words", "k", "stg from prod 2", "prod from prod 1", "refused: word");
         row("a word that both have", "k", "stg stg prod 2", "prod prod stg 1", "refused: word");
         row("alias", "k", "a: &x 1\nreplicas: *x\n", "a: &x 3\nreplicas: *x\n", "refused: unverified");
-        row("nested JSON", "k", R"({"db":"{\"host\":1}","b":2})", R"({"db":"{\"host\":3}","b":1})",
-            "refused: unverified");
+        row("nested JSON", "k", "{\"db\":\"{\\\"host\\\":1}\",\"b\":2}",
+            "{\"db\":\"{\\\"host\\\":3}\",\"b\":1}", "refused: unverified");
         row("another item", "k", R"([{"u":"a","password":"x"},{"u":"b","password":"y"}])",
             R"([{"u":"c","password":"p"},{"u":"b","password":"q"}])", "refused: secret");
     }
