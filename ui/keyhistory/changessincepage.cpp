@@ -254,8 +254,7 @@ QString ChangesSincePage::unknownText(const PastChanges &changes) const
         sentences += tr("%Ln key(s) were deleted before then, and their names cannot be known.", nullptr,
                         int(*changes.unnamedDeletions));
     if (uncertain > 0)
-        sentences += tr("%Ln key(s) marked “?” may have existed before, so All does not check them.", nullptr,
-                        uncertain);
+        sentences += tr("Keys marked “?” may have existed before, so All does not check them.");
     if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
         sentences += tr("Without the server's status, a restore since this visit cannot be ruled out.");
     sentences.removeAll(QString());

@@ -165,6 +165,7 @@ void RestorePanel::showChanges(const Result<PastChanges> &changes)
                 : tr("The keys could not be compared with the current revision. %1")
                       .arg(errorText(changes.error())));
     }
+    m_hasAllDeletions = changes->unnamedDeletions == 0;
     m_model->setChanges(changes->keys);
     const QList<PastChange> &rows = m_model->changes();
     if (rows.isEmpty() && m_tree)
@@ -261,8 +262,9 @@ QString RestorePanel::countsText() const
     const auto count = [this](PastChange::Kind kind) {
         return formatNumber(std::ranges::count(m_model->changes(), kind, &PastChange::kind));
     };
-    const QString known =
-        tr("%1 created · %2 changed · %3 deleted").arg(count(Created), count(Changed), count(Deleted));
+    const QString known = (m_hasAllDeletions ? tr("%1 created · %2 changed · %3 deleted")
+                                             : tr("%1 created · %2 changed · %3 or more deleted"))
+                              .arg(count(Created), count(Changed), count(Deleted));
     const QString uncertain = count(MaybeCreated);
     return uncertain == formatNumber(0) ? known : tr("%1 · %2 uncertain").arg(known, uncertain);
 }

@@ -73,6 +73,7 @@ private:
     AppPanel *m_app = nullptr; // takes the place of m_view for a folder of an app; it ends with the tree
     QPushButton *m_stage;
     QByteArray m_key;
+    bool m_hasAllDeletions = true;
     Call<ReadResult> m_reading;
 };
 

@@ -355,6 +355,13 @@ protected:
             if (id == "session.signIn") // the dialog opens once the keychain has answered
                 QVERIFY(waitFor("secrets.cancel"));
             look(id);
+            if (id == "keys.changesSince") {
+                QWidget *const field = m_view->findChild<QWidget *>(QStringLiteral("sinceRevision"));
+                QTest::keyClicks(field, QStringLiteral("1"));
+                QTest::keyClick(field, Qt::Key_Return);
+                QVERIFY(waitFor("restoreTable"));
+                look("the changes since a revision");
+            }
             leave();
             prepare();
             settle();
