@@ -3,6 +3,7 @@
 
 #include "ui/text/format.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QHelpEvent>
@@ -92,9 +93,10 @@ bool RevisionSlider::event(QEvent *event)
     const Visit *const visit = help ? visitNear(help->x()) : nullptr;
     if (!visit)
         return TimeSlider::event(event);
-    QToolTip::showText(
-        help->globalPos(),
-        visitText(visit->revision) + u'\n' + tr("Ctrl+Left, Ctrl+Right: previous or next visit"), this);
+    QToolTip::showText(help->globalPos(),
+                       plainToolTip(visitText(visit->revision) + u'\n' +
+                                    tr("Ctrl+Left, Ctrl+Right: previous or next visit")),
+                       this);
     return true;
 }
 
