@@ -76,15 +76,18 @@ void complain(const QString &text)
 void showLinkedItem(SessionView &view, const EtcdLink &link)
 {
     const Api api = link.isV2 ? Api::V2 : Api::V3;
-    const bool isReady = std::ranges::any_of(
-        view.session().links(), [&](const Link *one) { return !link.isV2 || one->api() == api; });
+    const std::vector<Link *> links = view.session().links();
+    const auto found =
+        std::ranges::find_if(links, [&](const Link *one) { return !link.isV2 || one->api() == api; });
+    const auto retry = [&view, link] { showLinkedItem(view, link); };
+    const auto once = Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection);
     Workspace *const keys = view.workspace(ToKey::page);
-    if (!isReady || !keys)
-        QObject::connect(
-            &view.session(), &Session::statusChanged, &view, [&view, link] { showLinkedItem(view, link); },
-            Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
+    if (found == links.end() || !keys)
+        QObject::connect(&view.session(), &Session::statusChanged, &view, retry, once);
     else if (link.key)
         Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
+    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // a folder has no row before that
+        QObject::connect(&(*found)->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
     else if (!link.prefix.isEmpty())
         Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
 }

@@ -72,7 +72,8 @@ class TestCopyDiff : public QObject, ChangesFixture
     static QByteArray diffOf(int before, int after, const QByteArray &newKey = "/a/db")
     {
         return "--- /a/db\n+++ " + newKey + "\n@@ -1,2 +1,2 @@\n-port: " + QByteArray::number(before) +
-               "\n-password: ••••••••\n+port: " + QByteArray::number(after) + "\n+password: ••••••••\n";
+               "\n-password: ••••••••\n+port: " + QByteArray::number(after) +
+               "\n+password: ••••••••‹changed›\n";
     }
 
 private slots:

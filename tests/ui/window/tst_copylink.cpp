@@ -60,14 +60,14 @@ class TestCopyLink : public QObject
             button->click();
         return QTest::qWaitFor([&] { return !prompt; }) ? texts : QStringList();
     }
-    void start(const QList<Profile> &profiles = {})
+    void start(const QList<Profile> &profiles = {}, const CommandLine &line = {})
     {
         ProfileStore store(m_folder->filePath(u"profiles.json"_s));
         store.load();
         for (const Profile &profile : profiles)
             store.add(profile);
         QVERIFY(store.saveNow());
-        m_run = std::make_unique<ProgramRun>(*m_folder);
+        m_run = std::make_unique<ProgramRun>(*m_folder, line);
     }
     [[nodiscard]] Profile production() const
     {
@@ -129,14 +129,14 @@ private slots:
                  QStringList({u"Open “payments”"_s, u"Open Read-Only"_s, u"Cancel"_s}));
         QVERIFY(!view());
         follow(key, u"linkOpenSaved"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/db/a b?", 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/db/a b?", 10'000);
         const Session &session = view()->session();
         QVERIFY(!session.settings().profile.isNull() && session.isReadOnly() &&
                 session.settings().environment.isProduction());
         QCOMPARE(copied(), key);
 
-        // Its tab is used again, and the link's other host is not taken over.
-        follow(u"etcd://127.0.0.1:1,%1?prefix=/app/web/"_s.arg(address()), u"linkOpenSaved"_s);
+        // Its tab is used again.
+        follow(u"etcd://%1?prefix=/app/web/"_s.arg(address()), u"linkOpenSaved"_s);
         QTRY_COMPARE(selected(), "/app/web/");
         QCOMPARE(m_run->window->sessions().size(), 1);
         QCOMPARE(copied(), u"etcd://%1?prefix=/app/web/"_s.arg(address()));
@@ -144,7 +144,7 @@ private slots:
         m_run.reset(); // the tab is restored
         start();
         follow(u"etcd://%1//app/db/c"_s.arg(address()), u"linkOpenSaved"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/db/c", 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/db/c", 10'000);
         QCOMPARE(m_run->window->sessions().size(), 1);
     }
 
@@ -152,7 +152,17 @@ private slots:
     {
         start({production()});
         follow(u"etcd://%1?prefix=/app/web/"_s.arg(address()), u"linkOpenSaved"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/web/", 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/web/", 10'000);
+    }
+
+    void aSavedConnectionGetsNoAddressFromTheLink()
+    {
+        CommandLine line;
+        line.link = u"etcd://localhost:%1,%2//app/db/c"_s.arg(QString::number(m_server.port()), address());
+        start({production()}, line);
+        askedQuestion(*m_run->window, "linkPrompt")->firstButton().click();
+        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/app/db/c", 10'000);
+        QCOMPARE(view()->session().settings().endpoints.urls(), QList{m_server.url()});
     }
 
     void aLinkThroughATunnelNeverOpensThisComputer()
@@ -179,7 +189,7 @@ private slots:
         start({production()});
         const QString link = u"etcd://%1//old/k?api=v2"_s.arg(address());
         follow(link, answer);
-        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/old/k", 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(selected(), "/old/k", 10'000);
         QCOMPARE(copied(), link);
     }
 
@@ -188,7 +198,7 @@ private slots:
         start();
         m_run->window->addSession(std::make_unique<Session>(
             SessionSettings{.name = {}, .endpoints = *EndpointSet::parse({address()}), .isTemporary = true}));
-        QTRY_VERIFY_WITH_TIMEOUT(!selected().isEmpty(), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!selected().isEmpty(), 10'000);
         QVERIFY(!command()->isEnabled() && command()->statusTip().contains(u"playground"));
     }
 };
