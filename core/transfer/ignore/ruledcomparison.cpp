@@ -186,6 +186,7 @@ bool RuledComparison::isIgnored(const KeyPair &row)
         return true;
     if (marksWords || areAlike)
         texts = {rules.words.neutral(texts[0]), rules.words.neutral(texts[1])};
+    texts = {sides.values[0].laidOut(texts[0]), sides.values[1].laidOut(texts[1])};
     if (!unmasksSecret(texts[0], row.source.value, sides.encodings[0]) &&
         !unmasksSecret(texts[1], row.there->value, sides.encodings[1]))
         m_outlines[&row] = texts;

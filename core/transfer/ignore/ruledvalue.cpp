@@ -114,7 +114,10 @@ private:
         const char first = node.begin < node.end ? shown.text[node.begin] : '\0';
         const qsizetype quotes = first == '"' || first == '\'' ? 1 : 0;
         for (const SecretSpan span : secretsOf(node)) {
-            if (span.begin <= place.span.begin + quotes && span.end >= place.span.end - quotes)
+            const auto isBlank = [this](qsizetype begin, qsizetype end) { // the masker leaves these out
+                return asStdView(shown.text).find_first_not_of(" \t\r\n\"'|", size_t(begin)) >= size_t(end);
+            };
+            if (isBlank(place.span.begin, span.begin) && isBlank(span.end, place.span.end))
                 return parts.push_back({place.span, place.field, place.id, true, -1, node});
             // The same bytes mean something else in other quotes, or with another indentation.
             const bool hasLines = shown.text.sliced(span.begin, span.end - span.begin).contains('\n');
@@ -154,6 +157,8 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     m_isText = decoder.isText;
     if (!m_isText) {
         m_shown = textOfValue(value, encoding);
+        if (m_shown.syntax == TextSyntax::Notation) // its line breaks would depend on the ignored parts
+            m_shown.text = notationLine(decoded.datum);
         decoded.datum = treeOfText(m_shown);
     }
     if (m_isText || decoded.datum.isScalar())
@@ -230,6 +235,13 @@ QByteArray RuledValue::outline(const RuledValue &other) const
             ++done;
     }
     return result + text.sliced(done);
+}
+
+QByteArray RuledValue::laidOut(const QByteArray &outline) const
+{
+    const bool isOneLine = !m_isText && m_shown.syntax == TextSyntax::Notation;
+    const Datum tree = isOneLine ? treeOfText({.text = outline, .syntax = m_shown.syntax}) : Datum();
+    return tree.isScalar() ? outline : notationOf(tree);
 }
 
 std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words,

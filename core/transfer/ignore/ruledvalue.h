@@ -44,6 +44,8 @@ public:
 
     /// The text with a mark in place of each part. Fields that `other` lacks are left out.
     [[nodiscard]] QByteArray outline(const RuledValue &other) const;
+    /// An outline for the screen.
+    [[nodiscard]] QByteArray laidOut(const QByteArray &outline) const;
     /// Returns the value with the parts of `target`, which must have them all, and with the words of its
     /// side. Empty if the format cannot be written.
     [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
