@@ -126,6 +126,8 @@ bool Measurement::eventFilter(QObject *watched, QEvent *event)
     const bool isWindow = watched == m_window;
     if (isWindow || (watched == m_rows && m_haveRows)) {
         watched->removeEventFilter(this);
+        if (isWindow)
+            m_sincePaint.start();
         // Painting comes after this filter; its turn of the event loop has to end first.
         QMetaObject::invokeMethod(
             this,
@@ -140,10 +142,6 @@ void Measurement::mark(const QString &stretch)
     const qint64 gap = m_heartbeat.longestGap();
     const int gaps = m_heartbeat.gapsAboveAim();
     m_heartbeat.reset();
-    if (stretch != QLatin1String("window")) {
-        m_longestGap = std::max(m_longestGap, gap);
-        m_gapsAboveAim += gaps;
-    }
     m_result.insert(stretch + QStringLiteral("_ms"), elapsed());
     m_result.insert(stretch + QStringLiteral("_longest_gap_us"), gap);
     write({{QStringLiteral("stretch"), stretch},
@@ -196,8 +194,8 @@ void Measurement::act(const QString &stretch, MeasuredActs &acts, std::vector<Me
 void Measurement::end()
 {
     mark(QStringLiteral("after"));
-    m_result.insert(QStringLiteral("longest_gap_us"), m_longestGap);
-    m_result.insert(QStringLiteral("gaps_above_16ms"), m_gapsAboveAim);
+    m_result.insert(QStringLiteral("longest_gap_us"), m_sincePaint.longestGap());
+    m_result.insert(QStringLiteral("gaps_above_16ms"), m_sincePaint.gapsAboveAim());
     m_result.insert(QStringLiteral("vm_hwm_kib"), peakResidentKiB().value_or(-1));
     const auto links = m_view ? m_view->session().links() : std::vector<Link *>();
     qint64 keys = links.empty() ? -1 : 0;

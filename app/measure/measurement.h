@@ -30,9 +30,9 @@ struct CommandLine;
 /// Stretches: "window" until the window was painted, "first_rows" until rows were painted, "live" until the
 /// feeds were live, "arrived" until directories and key of the command line were open, "search" and "folder"
 /// for what the command line asks to be done then, act by act, "after" for the seconds that follow. Times are
-/// milliseconds since the process started; gaps are microseconds. At the end also how many changes the feed
-/// has applied and when it applied the last one, by the clock of the wall. With --measure-state, also how
-/// long it takes to close the tab and to keep its key names.
+/// milliseconds since the process started; gaps are microseconds. At the end also the longest gap since the
+/// first paint began, how many changes the feed has applied and when it applied the last one, by the clock of
+/// the wall. With --measure-state, also how long it takes to close the tab and to keep its key names.
 class Measurement final : public QObject
 {
     Q_OBJECT
@@ -64,7 +64,8 @@ private:
     QFile m_file;
     QString m_searchText;
     std::optional<QByteArray> m_folder;
-    Heartbeat m_heartbeat;
+    Heartbeat m_heartbeat;  // of the present stretch
+    Heartbeat m_sincePaint; // never reset, because a stretch can end in the middle of a UI stall
     QElapsedTimer m_sinceBegin;
     qint64 m_beginAt = 0; // microseconds after the process started
     QTimer m_after;
@@ -74,8 +75,6 @@ private:
     QPointer<QWidget> m_rows;
     QJsonObject m_result;
     qint64 m_lastChange = 0; // milliseconds since 1970
-    qint64 m_longestGap = 0; // of all stretches but the first
-    int m_gapsAboveAim = 0;
     bool m_haveRows = false;
     bool m_live = false;
     bool m_measuresClosing;

@@ -76,6 +76,22 @@ bool waitUntil(const std::function<bool()> &holds, std::chrono::milliseconds lim
     return loop.exec() == 0;
 }
 
+/// Starts the heartbeat when the first paint of a window begins.
+class FirstPaint final : public QObject
+{
+public:
+    bool eventFilter(QObject *window, QEvent *event) override
+    {
+        if (event->type() == QEvent::Paint) {
+            window->removeEventFilter(this);
+            heartbeat.start();
+        }
+        return false;
+    }
+
+    Heartbeat heartbeat;
+};
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -92,16 +108,17 @@ int main(int argc, char **argv)
     commandLine.measure = scratch.filePath(u"unused"_s); // so that nothing of the user's is read
     Application program(commandLine, settings);
 
+    FirstPaint firstPaint;
+    program.window().installEventFilter(&firstPaint);
+    const Heartbeat &heartbeat = firstPaint.heartbeat;
     QElapsedTimer clock;
     clock.start();
     program.start();
-    Heartbeat heartbeat;
-    heartbeat.start();
     const auto rows = [&program] {
         const auto *const table = program.window().findChild<QAbstractItemView *>(u"requestTable"_s);
         return table != nullptr && table->isVisible() ? table->model()->rowCount() : 0;
     };
-    bool isDone = waitUntil([&rows] { return rows() > 1'000; });
+    bool isDone = waitUntil([&] { return rows() > 1'000 && heartbeat.longestGap() > 0; });
     const qint64 firstRows = clock.elapsed();
     const qint64 openingGap = heartbeat.longestGap();
     const int all = rows();
