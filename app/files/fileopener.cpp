@@ -47,6 +47,7 @@ namespace {
 
 constexpr std::chrono::milliseconds timeWithoutProgress(400);
 constexpr std::chrono::milliseconds progressInterval(100);
+constexpr qint64 largeFileBytes = qint64(32) * 1024 * 1024;
 
 /// Says what the file is. Empty for a kind that can be opened.
 QString whyNotOpened(const RecognisedFile &file, const QString &name)
@@ -206,6 +207,7 @@ void FileOpener::open(const QString &path)
         this, [whole = m_path] { return Result<RecognisedFile>(recogniseFile(whole)); });
     m_recognising.then(this,
                        [this](const Result<RecognisedFile> &file) { take(file ? *file : RecognisedFile()); });
+    showProgressAtStart();
 }
 
 void FileOpener::openAll(const QStringList &paths)
@@ -228,6 +230,15 @@ void FileOpener::openSnapshot(const QString &path)
 {
     begin(path);
     readSnapshot({.kind = RecognisedFile::Kind::Snapshot, .path = m_path, .size = QFileInfo(m_path).size()});
+    showProgressAtStart();
+}
+
+/// Making the start page is a UI stall once the window is there. So a long reading has it from the beginning.
+void FileOpener::showProgressAtStart()
+{
+    if (const QFileInfo file(m_path);
+        !m_window.isVisible() && (file.isDir() || file.size() >= largeFileBytes))
+        showProgress();
 }
 
 void FileOpener::take(const RecognisedFile &file)
@@ -321,8 +332,8 @@ void FileOpener::readSnapshot(const RecognisedFile &file)
 void FileOpener::finishSnapshot()
 {
     const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
-    stop();
     const std::optional<SnapshotFault> &fault = opening->fault();
+    fault ? stop() : m_progress.stop(); // the progress stays until the tab replaces the start page
     // A compressed file in which nothing was recognised is opened only to learn whether it is damaged.
     if (fault && m_file.kind == RecognisedFile::Kind::Packed &&
         (fault->kind == SnapshotFault::Kind::NoneInside || fault->kind == SnapshotFault::Kind::NoDatabase))

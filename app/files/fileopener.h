@@ -74,6 +74,7 @@ private:
     void readSnapshot(const RecognisedFile &file);
     void finishSnapshot();
     void showProgress();
+    void showProgressAtStart();
     void lookForCluster();
     [[nodiscard]] bool handTo(SessionView &view) const;
     void stop();

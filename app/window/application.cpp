@@ -72,6 +72,16 @@ void complain(const QString &text)
     printText(stderr, QStringLiteral("etcdscope: %1\n").arg(text));
 }
 
+/// Runs steps that together would be a UI stall. Input and painting get their turn before each.
+void inSeparateTurns(QObject *context, QList<std::function<void()>> steps)
+{
+    QTimer::singleShot(std::chrono::milliseconds(2), context, [context, steps]() mutable {
+        steps.takeFirst()();
+        if (!steps.isEmpty())
+            inSeparateTurns(context, steps);
+    });
+}
+
 /// Goes to the key or folder of the link, as soon as the session has its API.
 void showLinkedItem(SessionView &view, const EtcdLink &link)
 {
@@ -605,11 +615,18 @@ void Application::snapshotReady(std::unique_ptr<Session> &session)
 {
     const bool isDirected = !m_firstShown && (m_commandLine.key || !m_commandLine.workspace.isEmpty());
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(session->snapshot());
-    SessionView *const view = showFiles(std::move(session), nullptr);
-    if (member && !member->faults.empty() && !isDirected) {
-        view->showWorkspace("cluster");
-        view->focusFirst();
-    }
+    const QByteArray page = isDirected                          ? m_commandLine.workspace
+                            : member && !member->faults.empty() ? QByteArray("cluster")
+                                                                : QByteArray();
+    m_definitions->follow(*session);
+    SessionView *const view = m_window->makeView(std::move(session));
+    const auto showTab = [this, view] {
+        followView(m_window->addView(view));
+        if (m_restore)
+            m_restore->leaveOut(view);
+    };
+    inSeparateTurns(view, {[view] { view->showWorkspace("keys"); },
+                           [view, page] { view->showWorkspace(page); }, showTab});
 }
 
 SessionView *Application::showFiles(std::unique_ptr<Session> session, SessionView *replaced)
@@ -669,6 +686,12 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
         m_restore->sessionShown(*view);
     if (isKept)
         new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")), m_workKeys.get());
+    followView(view);
+    return view;
+}
+
+void Application::followView(SessionView *view)
+{
     m_tabs->follow(view);
     connect(new ProductionOffer(*view, m_settings), &ProductionOffer::accepted, m_tabs.get(),
             [this, view] { m_tabs->treatAsProduction(view); });
@@ -686,7 +709,6 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
             complain(tr("There is no page “%1”.").arg(QString::fromUtf8(m_commandLine.workspace)));
     }
     m_firstShown = true;
-    return view;
 }
 
 void Application::takeScreenshot()

@@ -96,6 +96,7 @@ private:
                                                        Prompting prompting = Prompting::Allowed) const;
     /// Shows the session in a new tab, or in place of `replaced`.
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
+    void followView(SessionView *view);
     void replaceSession(SessionView *view, const SessionSettings &settings);
     void applyStorageSettings();
     void takeScreenshot();

@@ -13,6 +13,7 @@
 #include <QComboBox>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QMap>
 #include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QSettings>
@@ -247,12 +248,13 @@ QAction *MainWindow::addWindowAction(const char *id, const QString &text, const 
 void MainWindow::fillMenus()
 {
     const QList<QAction *> actions = reachableActions();
+    QMap<MainMenu, QList<QPointer<QAction>>> byMenu;
+    for (QAction *action : actions) {
+        if (isInMenuBar(action))
+            byMenu[menuOf(ActionRegistry::sectionOf(action))].append(action);
+    }
     for (FilledMenu &menu : m_menus) {
-        QList<QPointer<QAction>> own;
-        for (QAction *action : actions) {
-            if (menuOf(ActionRegistry::sectionOf(action)) == menu.id && isInMenuBar(action))
-                own.append(action);
-        }
+        const QList<QPointer<QAction>> own = byMenu.value(menu.id);
         if (menu.actions == own)
             continue;
         menu.actions = own;

@@ -34,6 +34,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace etcdscope {
@@ -87,11 +88,21 @@ MainWindow::~MainWindow()
 
 SessionView *MainWindow::addSession(std::unique_ptr<Session> session, RestoredPage *restored)
 {
+    return addView(makeView(std::move(session)), restored);
+}
+
+SessionView *MainWindow::makeView(std::unique_ptr<Session> session)
+{
+    return new SessionView(*m_openTabs, std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
+}
+
+SessionView *MainWindow::addView(SessionView *view, RestoredPage *restored)
+{
     QWidget *inFront = m_tabs->currentWidget();
     const bool comesForward = !restored || !inFront || inFront == restored || inFront == m_startPage;
     const QWidget *replaced = restored ? restored : inFront == m_startPage ? inFront : nullptr;
     const int place = replaced ? m_tabs->indexOf(replaced) : m_tabs->count();
-    SessionView *view = insertSession(place, std::move(session));
+    insertView(place, view);
     if (comesForward)
         m_tabs->setCurrentWidget(view);
     if (comesForward && m_startPage)
@@ -109,7 +120,7 @@ SessionView *MainWindow::addSession(std::unique_ptr<Session> session, RestoredPa
 SessionView *MainWindow::replaceSession(SessionView *former, std::unique_ptr<Session> session)
 {
     const bool isInFront = m_tabs->currentWidget() == former;
-    SessionView *view = insertSession(m_tabs->indexOf(former), std::move(session));
+    SessionView *view = insertView(m_tabs->indexOf(former), makeView(std::move(session)));
     if (isInFront)
         m_tabs->setCurrentWidget(view);
     removeTab(former);
@@ -128,10 +139,9 @@ void MainWindow::replaceTab(SessionView &former, SessionView &next)
     closeTab(m_tabs->indexOf(&former));
 }
 
-SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> session)
+SessionView *MainWindow::insertView(int place, SessionView *view)
 {
-    auto *view =
-        new SessionView(*m_openTabs, std::move(session), m_workspaces, m_actions, m_settings, m_tabs);
+    view->showWorkspace(view->currentWorkspace()); // a snapshot may have no page yet
     m_tabs->insertTab(place, view, withPlainAmpersands(view->name()));
     addMark(view, view->session().settings().environment);
     addCloseButton(view);
@@ -503,7 +513,10 @@ QList<QAction *> MainWindow::reachableActions() const
             found[place] = action; // a tab's action takes the place of the window's
         }
     }
-    std::ranges::stable_sort(found, {}, &ActionRegistry::sectionOf); // as in the menus
+    std::multimap<MenuSection, QAction *> inMenuOrder; // sorting would look each section up many times
+    for (QAction *action : std::as_const(found))
+        inMenuOrder.emplace(ActionRegistry::sectionOf(action), action);
+    std::ranges::transform(inMenuOrder, found.begin(), [](const auto &entry) { return entry.second; });
     return found;
 }
 

@@ -47,6 +47,10 @@ public:
     /// `restored`, the session replaces that page instead, and stays in the background if the user has gone
     /// to another tab.
     SessionView *addSession(std::unique_ptr<Session> session, RestoredPage *restored = nullptr);
+    /// addSession() in two steps, between which the view's pages can be made in other turns of the event
+    /// loop. Until addView(), the view is hidden and in no tab. The window owns it.
+    [[nodiscard]] SessionView *makeView(std::unique_ptr<Session> session);
+    SessionView *addView(SessionView *view, RestoredPage *restored = nullptr);
 
     /// Shows a session in place of `former`, which is closed without a question.
     SessionView *replaceSession(SessionView *former, std::unique_ptr<Session> session);
@@ -130,7 +134,7 @@ private:
     void requestPlayground();
     void closeTab(int index);
     void closeCurrentTab();
-    SessionView *insertSession(int place, std::unique_ptr<Session> session);
+    SessionView *insertView(int place, SessionView *view);
     void removeTab(QWidget *tab);
     void tabChanged();
     void updateTab(SessionView *view);

@@ -112,7 +112,8 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     markDamage();
     if (m_session->state() == Session::State::Open)
         makeWorkspaces();
-    setCurrent(0);
+    if (!m_session->snapshot()) // its first page would be made now, see MainWindow::makeView()
+        setCurrent(0);
     updateNow();
     const QString below = QStringLiteral("session/logBelow");
     m_pinLog->setChecked(m_settings.value(below).toBool());
