@@ -15,12 +15,14 @@
 
 #include <QApplication>
 #include <QByteArrayList>
+#include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
 #include <cstdio>
+#include <thread>
 
 namespace etcdscope {
 
@@ -119,6 +121,10 @@ int runAsAsked(int argc, char **argv)
     if (saved.scale != 100)
         qputenv("QT_SCALE_FACTOR", QByteArray::number(saved.scale / 100.0));
     QApplication application(argc, argv);
+#ifdef Q_OS_LINUX
+    // Fontconfig reads its files while this thread decodes the icons and begins the window.
+    const std::jthread fonts([] { (void)QFontDatabase::families(); });
+#endif
     prepareTls();
     QApplication::setApplicationDisplayName(QStringLiteral("Etcdscope"));
     QApplication::setApplicationVersion(version);
