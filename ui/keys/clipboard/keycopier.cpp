@@ -2,6 +2,7 @@
 #include "ui/keys/clipboard/keycopier.h"
 
 #include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
 #include "core/commands/putsource.h"
@@ -294,6 +295,7 @@ void KeyCopier::withEntries(const QByteArrayList &keys, const Use &use)
     m_read.clear();
     m_exit = {};
     m_use = use;
+    m_counting.cancel();
     readNext();
 }
 
@@ -303,7 +305,7 @@ void KeyCopier::readNext()
         if (m_read.empty())
             emit noted(tr("Nothing was copied: the key no longer exists"));
         else
-            m_use(std::exchange(m_read, {}));
+            countSecrets();
         return;
     }
     m_reading = m_store.get(m_toRead.takeFirst());
@@ -312,12 +314,26 @@ void KeyCopier::readNext()
             emit noted(tr("Nothing was copied. %1").arg(errorSentence(result.error())));
             return;
         }
-        if (const std::optional<Entry> &entry = result->entry) {
-            m_read.push_back(*entry);
-            m_exit.passExact(entry->value, m_link.keys().preferences().rules().ruleOf(entry->key).encoding);
-        }
+        if (result->entry)
+            m_read.push_back(*result->entry);
         readNext();
     });
+}
+
+void KeyCopier::countSecrets()
+{
+    m_counting = onWorker(
+        this,
+        [entries = m_read, rules = m_link.keys().preferences().rules()] {
+            ValueExit exit;
+            for (const Entry &entry : entries)
+                exit.passExact(entry.value, rules.ruleOf(entry.key).encoding);
+            return exit;
+        },
+        [this](const ValueExit &exit) {
+            m_exit = exit;
+            m_use(std::exchange(m_read, {}));
+        });
 }
 
 void KeyCopier::put(const QStringList &lines, const QString &note)

@@ -71,6 +71,7 @@ private:
     /// Reads the keys one after the other. Keys that no longer exist are left out.
     void withEntries(const QByteArrayList &keys, const Use &use);
     void readNext();
+    void countSecrets();
     void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
     void copyCommands(const QByteArrayList &keys, const Command &command);
     void put(const QStringList &lines, const QString &note);
@@ -79,6 +80,7 @@ private:
     const Session &m_session;
     Link &m_link;
     Call<ReadResult> m_reading;
+    Call<void> m_counting;
     QByteArrayList m_toRead;
     std::vector<Entry> m_read;
     ValueExit m_exit; // of m_read
