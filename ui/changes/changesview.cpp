@@ -244,6 +244,10 @@ void ChangesView::refresh()
     if (!std::exchange(m_wasBlocked, counts.conflicts + counts.endedLeases > 0) && m_wasBlocked &&
         m_journal->current() == 0)
         m_stage->selectFirstObstacle();
+    if (constexpr qint64 many = 20'000; counts.changes >= many) {
+        setUpdatesEnabled(false); // listing and painting so many changes in one turn would be a UI stall
+        QTimer::singleShot(std::chrono::milliseconds(2), this, [this] { setUpdatesEnabled(true); });
+    }
 }
 
 void ChangesView::fillReview()

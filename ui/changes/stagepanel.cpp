@@ -91,11 +91,11 @@ void StagePanel::refresh()
     m_title->setText(m_rows.isEmpty() ? tr("Staged changes")
                                       : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
     // The rows come last: resizing the list would lay all of them out in this turn.
-    std::vector<QByteArray> keys;
-    keys.reserve(size_t(m_rows.size()));
+    std::vector<ListGroup> groups(1); // setRows() would copy the keys
+    groups.front().rows.reserve(size_t(m_rows.size()));
     for (const SharedChange &change : std::as_const(m_rows))
-        keys.push_back(change->write.key);
-    m_list->setRows(std::move(keys));
+        groups.front().rows.push_back(change->write.key);
+    m_list->setGroups(std::move(groups));
 }
 
 void StagePanel::fill(ReviewPage &review)

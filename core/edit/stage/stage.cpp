@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/stage/stage.h"
 
+#include <QThreadPool>
+
 #include <set>
 #include <utility>
 
@@ -259,6 +261,10 @@ void Stage::update(std::vector<Replacement> replacements)
         if (const SharedChange &next = successors[size_t(i)] ? *successors[size_t(i)] : m_changes.at(i))
             changes += next;
     }
+    // Releasing so many changes takes longer than a turn of the event loop may.
+    if (constexpr qsizetype many = 10'000; m_changes.size() - changes.size() >= many)
+        QThreadPool::globalInstance()->start(
+            [last = std::move(replacements), steps = std::exchange(m_steps, {})] {});
     Edits edits;
     if (changes.size() < m_changes.size()) {
         m_steps.clear();
