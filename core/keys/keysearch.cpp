@@ -89,7 +89,12 @@ bool KeySearch::step()
     const bool isRanked = m_matcher.isRanked();
     int left = workAStep;
     bool atEnd = true;
-    m_index.visit(m_next, [&](QByteArrayView key, const KeyIndex::Row &) {
+    // After a miss, the folder's name cannot contain the substring. So the other keys in that folder are
+    // only searched where a match would reach into their own names.
+    const bool comparesBytes = m_matcher.narrows(m_matcher);
+    const qsizetype reach = m_matcher.literalPrefix().size() - 1;
+    QByteArray missedFolder;
+    m_index.visit(m_next, [&](QByteArrayView key, const KeyIndex::Row &row) {
         if (left <= 0) {
             m_next = key.toByteArray();
             atEnd = false;
@@ -98,8 +103,13 @@ bool KeySearch::step()
         left -= work;
         ++m_counting.searched;
         int score = 0;
-        switch (m_matcher.match(key, &score)) {
+        const QByteArrayView folder = key.chopped(row.label.size());
+        const bool isNeighbour = comparesBytes && folder == QByteArrayView(missedFolder);
+        const qsizetype skipped = isNeighbour ? std::max<qsizetype>(folder.size() - reach, 0) : 0;
+        switch (m_matcher.match(key.sliced(skipped), &score)) {
         case KeyMatcher::Answer::No:
+            if (comparesBytes && !isNeighbour)
+                missedFolder = folder.toByteArray();
             break;
         case KeyMatcher::Answer::Yes:
             if (isRanked)
@@ -122,8 +132,10 @@ bool KeySearch::step()
         return false;
     }
     const bool isFirst = m_counts.searched == 0;
+    const bool hasFirstHits = !isRanked && m_hits.empty() && m_found.count() > 0;
     if (m_firstPass && !atEnd &&
-        m_sincePublished.elapsed() >= (isRanked && !isFirst ? rankedInterval : publishInterval))
+        (hasFirstHits ||
+         m_sincePublished.elapsed() >= (isRanked && !isFirst ? rankedInterval : publishInterval)))
         publish(); // may start another search, or destroy this one
     return !atEnd;
 }

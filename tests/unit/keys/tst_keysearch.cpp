@@ -21,6 +21,7 @@ class TestKeySearch : public QObject
 
 private slots:
     void hitsComeInByteOrder();
+    void aMatchMayBeginInTheFolderOfAMiss();
     void typingOnFindsWhatANewSearchFinds();
     void fuzzyHitsComeBestFirst();
     void moreThanTheBoundAreCounted();
@@ -100,6 +101,22 @@ void TestKeySearch::hitsComeInByteOrder()
     search.start({});
     QVERIFY(!search.isActive());
     QVERIFY(search.hits().empty());
+}
+
+void TestKeySearch::aMatchMayBeginInTheFolderOfAMiss()
+{
+    KeyIndex index;
+    Batch().put("/dir/a", 1).put("/dir/b", 1).put("/dir/c", 1).put("/other/a", 1).put("top", 1).list(index);
+    KeySearch search(index);
+    const auto found = [&search](const char *text, Kind kind = Kind::Substring) {
+        search.start(matcher(text, kind));
+        return QTest::qWaitFor([&search] { return !search.isActive(); }) ? keysOf(search).join(' ') : "late";
+    };
+    QCOMPARE(found("/dir/b"), "/dir/b");
+    QCOMPARE(found("IR/C"), "/dir/c");
+    QCOMPARE(found("other"), "/other/a");
+    QCOMPARE(found("d.*c|^top", Kind::RegularExpression), "/dir/c top");
+    QCOMPARE(found("dc", Kind::Fuzzy), "/dir/c");
 }
 
 void TestKeySearch::typingOnFindsWhatANewSearchFinds()
