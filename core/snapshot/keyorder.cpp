@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <array>
+#include <future>
 #include <numeric>
 #include <string_view>
+#include <utility>
 
 namespace etcdscope {
 
@@ -89,6 +91,62 @@ void sortByDigit(std::span<Sortable> items, std::vector<Sortable> &spare)
         std::ranges::copy(from, items.begin());
 }
 
+/// Sorts the group by its next digit. Adds the parts that still have to be sorted to `waiting`.
+void split(const VersionLog &log, Group group, std::vector<Sortable> &spare, std::vector<Group> &waiting)
+{
+    const auto [items, depth] = group;
+    readDigits(log, items, depth);
+    sortByDigit(items, spare);
+    for (size_t begin = 0, end = 0; begin < items.size(); begin = end) {
+        while (end < items.size() && items[end].digit == items[begin].digit)
+            ++end;
+        if (uchar(items[begin].digit) != goesOn) {
+            for (Sortable &item : items.subspan(begin, end - begin - 1))
+                item.hasLaterVersion = true;
+        } else if (end - begin > 1) {
+            waiting.push_back({items.subspan(begin, end - begin), depth + digitBytes});
+        }
+    }
+}
+
+void sortGroups(const VersionLog &log, std::vector<Group> waiting, const std::atomic<bool> &isCancelled)
+{
+    std::vector<Sortable> spare;
+    while (!waiting.empty() && !isCancelled) {
+        const Group group = waiting.back();
+        waiting.pop_back();
+        split(log, group, spare, waiting);
+    }
+}
+
+/// Splits the group in the middle until none is left there. Then each half of a large log gets a thread.
+bool sortAll(const VersionLog &log, std::span<Sortable> all, const std::atomic<bool> &isCancelled)
+{
+    constexpr size_t worthAThread = 20'000;
+    const Sortable *const middle = all.data() + all.size() / 2;
+    std::vector<Group> left;
+    std::vector<Group> right;
+    for (std::optional<Group> next = Group{all, 0}; next && !isCancelled;) {
+        std::vector<Sortable> spare;
+        std::vector<Group> parts;
+        split(log, *std::exchange(next, std::nullopt), spare, parts);
+        for (const Group &part : parts) {
+            if (part.items.data() >= middle)
+                right.push_back(part);
+            else if (part.items.data() + part.items.size() <= middle)
+                left.push_back(part);
+            else
+                next = part;
+        }
+    }
+    std::future<void> other =
+        std::async(all.size() < worthAThread ? std::launch::deferred : std::launch::async,
+                   [&] { sortGroups(log, std::move(left), isCancelled); });
+    sortGroups(log, std::move(right), isCancelled);
+    other.get();
+    return !isCancelled;
+}
+
 } // namespace
 
 /// Comparing whole keys would fetch two of them from memory for each comparison. Sorting by digits fetches a
@@ -99,27 +157,8 @@ bool KeyOrder::build(const std::atomic<bool> &isCancelled)
     std::vector<Sortable> all(m_log.size());
     for (VersionNumber number = 0; number < m_log.size(); ++number)
         all[number].number = number;
-    std::vector<Sortable> spare;
-    std::vector<Group> waiting{{all, 0}};
-    while (!waiting.empty()) {
-        if (isCancelled)
-            return false;
-        const auto [items, depth] = waiting.back();
-        waiting.pop_back();
-        readDigits(m_log, items, depth);
-        sortByDigit(items, spare);
-        for (size_t begin = 0, end = 0; begin < items.size(); begin = end) {
-            while (end < items.size() && items[end].digit == items[begin].digit)
-                ++end;
-            if (uchar(items[begin].digit) != goesOn) {
-                for (Sortable &item : items.subspan(begin, end - begin - 1))
-                    item.hasLaterVersion = true;
-            } else if (end - begin > 1) {
-                waiting.push_back({items.subspan(begin, end - begin), depth + digitBytes});
-            }
-        }
-    }
-    spare = std::vector<Sortable>();
+    if (!sortAll(m_log, all, isCancelled))
+        return false;
     m_lives.reserve(all.size());
     for (size_t i = 0; i < all.size(); ++i) {
         const VersionNumber number = all[i].number;
