@@ -18,9 +18,9 @@ struct ExportRun::Writing
     Result<ExportCounts> write(SourceFacts facts, const SharedPart &part)
     {
         facts.prefix = order.prefix;
-        std::optional<std::jthread> counting; // takes about as long as formatting, so it runs beside that
+        std::thread counting; // takes about as long as formatting, so it runs beside that
         if (part)
-            counting.emplace([&] { part->passThrough(exit, order.rules); });
+            counting = std::thread([&] { part->passThrough(exit, order.rules); });
         QByteArray text;
         if (!file) {
             file.emplace(order.path, WholeFile::Rights::Owner);
@@ -39,6 +39,8 @@ struct ExportRun::Writing
             written = file->synchronize();
         if (written && !part && !isDecided.exchange(true))
             written = file->commit();
+        if (counting.joinable()) // Apple's library has no std::jthread
+            counting.join();
         return written ? Result<ExportCounts>(counts) : written.error();
     }
 
