@@ -9,12 +9,14 @@
 #include "app/verbs/verbs.h"
 #include "app/window/application.h"
 #include "core/base/owneronly.h"
+#include "core/base/searchpath.h"
 #include "core/keychain/keychainsecretstore.h"
 #include "core/net/tlsidentity.h"
 #include "ui/settings/programsettings.h"
 
 #include <QApplication>
 #include <QByteArrayList>
+#include <QDir>
 #include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
@@ -98,6 +100,9 @@ int runAsAsked(int argc, char **argv)
 {
     if (const std::optional<int> status = prepareProcess("etcdscope", argc, argv))
         return *status;
+#ifdef Q_OS_MACOS
+    addMacFoldersToPath({}, QDir::homePath());
+#endif
     const QStringList arguments = takeArguments(argc, argv);
     const QString version = QStringLiteral(ETCDSCOPE_VERSION);
     const ParsedCommandLine parsed = parseCommandLine(arguments, version);

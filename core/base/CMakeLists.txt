@@ -41,6 +41,8 @@ etcdscope_room(
   printable.h
   refusingalarm.h
   result.h
+  searchpath.cpp
+  searchpath.h
   severity.h
   shell.h
   slicer.cpp
