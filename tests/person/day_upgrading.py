@@ -27,7 +27,8 @@ def apply_one_change(person, key, value):
     person.expects_on_server(key, value)
 
 
-@each(release=sorted(path.name for path in STORED.iterdir() if path.is_dir()))
+# A folder with a key.json needs a keyring, which a bare system lacks. tst_storedfiles opens it.
+@each(release=sorted(path.name for path in STORED.iterdir() if path.is_dir() and not (path / "key.json").exists()))
 def go_on_with_the_work_of(me, release):
     me.closes_the_window()
     me.desk.forget()
