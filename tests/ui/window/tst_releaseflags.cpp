@@ -87,6 +87,7 @@ private slots:
             << false;
         QTest::newRow("--endpoint URL --api v2 --version-prefix /v2 --load everything --theme system")
             << true;
+        QTest::newRow("--endpoint URL --api v2 --quorum") << true;
         QTest::newRow("--playground --theme light") << false;
         QTest::newRow("--snapshot a.db") << false;
         QTest::newRow(
