@@ -7,6 +7,9 @@ on:
 permissions:
   contents: read
 
+env:
+  LANG: C.UTF-8 # the images set no locale
+
 jobs:
   linux:
     runs-on: ubuntu-24.04
@@ -17,31 +20,38 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - run: |
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          ./dev package
-          test "$(build/package/etcdscope-cli --version)" = "etcdscope-cli ${GITHUB_REF_NAME#v}"
+      - run: .ci/package-linux
+        env:
+          ETCDSCOPE_MAINTAINER: ${{ vars.ETCDSCOPE_MAINTAINER }}
       - uses: actions/upload-artifact@v4
         with:
           name: packages-linux
           path: build/packages/etcdscope*
+          if-no-files-found: error
 
   windows:
     uses: ./.github/workflows/windows.yml
 
+  macos:
+    uses: ./.github/workflows/macos.yml
+
   draft:
-    needs: [linux, windows]
+    needs: [linux, windows, macos]
+    # It waits for macOS, but does without it.
+    if: ${{ !cancelled() && needs.linux.result == 'success' && needs.windows.result == 'success' }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v4
         with:
           pattern: packages-*
           merge-multiple: true
-      - env:
+          path: build/upload
+      - run: .ci/checksums
+      - run: .ci/draft
+        env:
           GH_TOKEN: ${{ github.token }}
-        run: |
-          sha256sum etcdscope* >SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag \
-            --notes "See CHANGELOG.md." etcdscope* SHA256SUMS

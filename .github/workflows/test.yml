@@ -8,6 +8,9 @@ on:
 permissions:
   contents: read
 
+env:
+  LANG: C.UTF-8 # the images set no locale
+
 concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: true
@@ -28,21 +31,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run # ./dev lint and ./dev test
 
   macos:
-    name: macOS (experimental)
-    runs-on: macos-15
-    continue-on-error: true
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - run: >-
-          brew install bash cmake ninja pkgconf qt qtkeychain protobuf libnghttp2 openssl libarchive libsodium
-          zstd lz4 snappy libyaml flatbuffers tomlplusplus etcd
-      - run: |
-          PKG_CONFIG_PATH=$(brew --prefix libarchive)/lib/pkgconfig ./dev build macos
-          build/macos/etcdscope-cli --version
+    uses: ./.github/workflows/macos.yml

@@ -8,6 +8,9 @@ on:
 permissions:
   contents: read
 
+env:
+  LANG: C.UTF-8 # the images set no locale
+
 jobs:
   package:
     runs-on: ubuntu-24.04
@@ -23,15 +26,12 @@ jobs:
         with:
           path: build/windows-cache
           key: windows-${{ hashFiles('packaging/windows/*') }}
-      - run: |
-          export ETCDSCOPE_WINDOWS_CACHE="$PWD/build/windows-cache"
-          ./dev package --windows
-          ./dev build windows-cross
-          tests/windows/native pack build/windows-cross build/windows-tests
+      - run: .ci/package-windows
       - uses: actions/upload-artifact@v4
         with:
           name: packages-windows
           path: build/packages/windows/etcdscope-*
+          if-no-files-found: error
       - uses: actions/upload-artifact@v4
         with:
           name: windows-tests

@@ -2,7 +2,9 @@
 add_test(NAME installed_files COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/installed" "${CMAKE_COMMAND}" "${CMAKE_BINARY_DIR}")
 add_test(NAME portable_sources COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/portable")
 add_test(NAME dev_packages COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/needs")
-set_tests_properties(installed_files portable_sources dev_packages PROPERTIES LABELS unit TIMEOUT 120)
+add_test(NAME workflows COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/workflows")
+set_tests_properties(installed_files portable_sources dev_packages workflows PROPERTIES LABELS unit TIMEOUT 120)
+set_tests_properties(workflows PROPERTIES SKIP_RETURN_CODE 77)
 
 # packaging/make checks the program that is shipped. Here the same flags and the same check meet a small one.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ETCDSCOPE_SANITIZE)

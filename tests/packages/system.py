@@ -40,21 +40,39 @@ def bare_folder(cache, suite):
     return folder
 
 
+def copy_tracked(source, clone, owner):
+    """Copies the files that git tracks. Leaves unchanged files alone, so that they are not compiled again."""
+    tracked = run("git", "-c", f"safe.directory={source}", "-C", source, "ls-files", "-z").split("\0")
+    copies = {clone / name: source / name for name in tracked if (source / name).is_file()}
+    for old in list(clone.rglob("*")):
+        if old.is_file() and old not in copies and not old.is_relative_to(clone / "build"):
+            old.unlink()
+    for copy, original in copies.items():
+        if not copy.exists() or copy.read_bytes() != original.read_bytes():
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(original, copy)
+    run("chown", "-R", f"{owner}:{owner}", clone)
+
+
 class System:
     """A bare system to spoil: what is written goes to `work`, and the cached system stays as it is.
 
     The system shares the network, /tmp and /dev with this machine, so it reaches the screens that run outside.
     """
 
-    def __init__(self, cache, suite, work):
+    def __init__(self, cache, suite, work, shares_tmp=True):
         bare = bare_folder(cache, suite)
         found = [path.name for name in NOT_IN_A_BARE_SYSTEM for path in bare.glob(f"usr/lib/*/{name}")]
         assert not found, f"{bare} is not bare: it has {found}"
         self.root = work / "root"
         work.mkdir(parents=True, exist_ok=True)
         if not self.root.exists():
-            run("cp", "-a", "--reflink=auto", bare, self.root)
-        self._shared = {"/dev": "dev", "/proc": "proc", "/tmp": "tmp", cache / f"{suite}.downloads": "var/cache/apt/archives"}
+            unfinished = work / "unfinished"  # an interrupted copy must not be reused
+            run("cp", "-a", "--reflink=auto", "--no-target-directory", bare, unfinished)
+            unfinished.rename(self.root)
+        self._shared = {"/dev": "dev", "/proc": "proc", cache / f"{suite}.downloads": "var/cache/apt/archives"}
+        if shares_tmp:
+            self.share("/tmp")
         for name in ("etc/resolv.conf", "etc/hosts"):
             (self.root / name).unlink(missing_ok=True)
             shutil.copy("/" + name, self.root / name)
@@ -63,6 +81,21 @@ class System:
         (self.root / "etc/apt/apt.conf.d/reach").write_text(
             run("apt-config", "dump", "--no-empty", "Acquire::http", "Acquire::Check-Valid-Until", "Acquire::Check-Date"))
         self._has_lists = False
+
+    def inside(self, path):
+        """Where an absolute path of the system is on this machine."""
+        return self.root / str(path).lstrip("/")
+
+    def share(self, folder):
+        """Later commands see this folder of the machine at the same path."""
+        self.inside(folder).mkdir(parents=True, exist_ok=True)
+        self._shared[folder] = str(folder).lstrip("/")
+
+    def forbid_services(self):
+        """The network is the host's, so no package may start its service."""
+        policy = self.root / "usr/sbin/policy-rc.d"
+        policy.write_text("#!/bin/sh\nexit 101\n")
+        policy.chmod(0o755)
 
     def command(self, *words, user=0):
         """The command line that runs `words` inside. The process id stays the same, and the mounts end with it."""
