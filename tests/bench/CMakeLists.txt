@@ -12,7 +12,7 @@ function(etcdscope_bench name)
 endfunction()
 
 foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_search bench_values bench_bulk
-              bench_save bench_beside)
+              bench_save bench_beside bench_floor)
   etcdscope_bench(
     ${bench}
     Qt6::Network
