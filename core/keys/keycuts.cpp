@@ -81,6 +81,19 @@ std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &firs
     return parts;
 }
 
+std::vector<KeyRange> cutAfterStream(const KeyRange &range, const QByteArray &first, const QByteArray &last)
+{
+    const qsizetype depth = std::ranges::mismatch(first, last).in2 - last.begin() + 1;
+    const QByteArray nextSibling = prefixSuccessor(last.left(depth));
+    std::vector<KeyRange> parts;
+    for (const KeyRange &part : cutAfterPage(range, first, last)) {
+        const std::vector<KeyRange> pieces =
+            part.begin == nextSibling ? cutAtLastByte(part) : std::vector{part};
+        parts.insert(parts.end(), pieces.begin(), pieces.end());
+    }
+    return parts;
+}
+
 std::optional<KeyRange> stepToward(const QByteArray &key, const KeyRange &range)
 {
     for (qsizetype depth = 0; depth < std::min(key.size(), maxStepBytes); ++depth) {

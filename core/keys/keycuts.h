@@ -19,6 +19,12 @@ namespace etcdscope {
 [[nodiscard]] std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &first,
                                                  const QByteArray &last);
 
+/// Like cutAfterPage(), for a stream that was cancelled. It also cuts between the later siblings of the name
+/// in which `first` and `last` differ, since each of them is likely to be worth a request. For a stream from
+/// `/a/0/x` to `/a/1/y`, that is at `/a/2`, `/a/3` and so on.
+[[nodiscard]] std::vector<KeyRange> cutAfterStream(const KeyRange &range, const QByteArray &first,
+                                                   const QByteArray &last);
+
 /// Returns the next part at the begin of `range` that lies before `key`, and that is likely to be empty or to
 /// hold the names numbered with 0. For `/a/27` these parts end at `/1`, `/a/1` and `/a/21`. Empty when there
 /// is no such part within the first bytes of `key`.

@@ -23,6 +23,10 @@ constexpr qint64 largestPart = 2'000;
 constexpr qint64 largestGuessedPart = 5'000; // each cut that is guessed costs some empty requests
 constexpr qint64 partBytes = 1024 * 1024;
 constexpr qsizetype batchBytes = 128 * 1024; // are worth a turn on another thread
+// A stream that has brought this much is cancelled, and its rest is cut into parts. The server has then read
+// up to one more chunk of about a megabyte in vain.
+constexpr qint64 streamBytes = 2 * partBytes;
+constexpr qint64 minStreamedPart = 1'000; // keys; with larger values, a count costs less than that chunk
 
 /// The size for the next parts on a slow link, after one of `size` keys took `time` milliseconds. It keeps
 /// the queue near one round trip. The connection's window alone does not: ssh compresses names far better
@@ -46,6 +50,8 @@ struct RangeScan::Part
     qint64 bytes = 0;
     qint64 wantedKeys = 0;
     QElapsedTimer age;
+    bool isStreamed = false;
+    bool isCutOff = false; // a stream that has reached streamBytes
 };
 
 RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency)
@@ -102,8 +108,9 @@ void RangeScan::setPaused(bool paused)
 {
     if (std::exchange(m_isPaused, paused) == paused)
         return;
+    // A stream soon ends by itself. If it were held back, its deadline would pass.
     for (const auto &part : m_parts)
-        part->listing->setPaused(paused);
+        part->listing->setPaused(paused && !part->isStreamed);
     pump();
 }
 
@@ -129,20 +136,29 @@ void RangeScan::pump()
                           (m_isGentle && !m_store.linkSpeed().isRemote);
     const bool isWide = m_knowsSizes && m_store.linkSpeed().isRemote;
     const size_t most = isSerial ? 1 : isWide ? remotePartsAtOnce : partsAtOnce;
+    // A guessed range may be huge, and for a page the server counts all of it.
+    const bool streams = m_store.features().streams && m_at.isValid() && m_index.keyCount() == 0 &&
+                         !m_store.linkSpeed().isRemote && (!m_knowsSizes || m_partSize >= minStreamedPart);
     while (m_isActive && !m_isPaused && m_parts.size() < most) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)
             break;
-        ListQuery query{.range = *range, .at = m_at, .keysOnly = m_keysOnly};
-        if (m_store.features().pages) // the range has more only where the index lacks keys
+        ListQuery query{.range = *range, .at = m_at, .keysOnly = m_keysOnly, .isStreamed = streams};
+        if (m_store.features().pages && !streams) // the range has more only where the index lacks keys
             query.limit =
                 std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : maxPartSize(), m_store.pageLimit());
         Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
         part->range = *range;
         part->wantedKeys = m_partSize;
+        part->isStreamed = streams;
         part->age.start();
         part->listing = m_store.list(query);
-        connect(part->listing.get(), &Listing::received, this, [this, part] { take(*part, batchBytes); });
+        connect(part->listing.get(), &Listing::received, this, [this, part] {
+            take(*part, batchBytes);
+            part->isCutOff = part->isStreamed && part->bytes >= streamBytes;
+            if (part->isCutOff)
+                partFinished(part, std::nullopt);
+        });
         connect(part->listing.get(), &Listing::finished, this,
                 [this, part](const std::optional<Error> &error) { partFinished(part, error); });
     }
@@ -185,7 +201,10 @@ std::optional<KeyRange> RangeScan::nextRange()
 /// etcd counts all that is left of a range for every page, so a long rest is not paged through.
 void RangeScan::queueRest(const Part &part)
 {
-    if (part.listing->total() <= 3 * part.keys) {
+    if (part.isCutOff) {
+        const std::vector<KeyRange> rest = cutAfterStream(part.range, part.firstKey, part.lastKey);
+        m_ranges.insert(m_ranges.end(), rest.begin(), rest.end());
+    } else if (part.listing->total() <= 3 * part.keys) {
         m_ranges.push_back(part.range.startingAt(successorOf(part.lastKey)));
     } else {
         const std::vector<KeyRange> rest = cutAfterPage(part.range, part.firstKey, part.lastKey);
@@ -215,6 +234,10 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
     // The rest of a broken part has to be of the same position as its first keys.
     if (m_wantsOnePosition && !m_at.isValid() && (!error || part->keys > 0))
         m_at = part->listing->position();
+    if (error && error->kind == ErrorKind::Unsupported && part->isStreamed && !m_store.features().streams) {
+        requeueParts();
+        return pump();
+    }
     if (error) {
         const bool hasArrived =
             std::ranges::any_of(m_parts, [](const auto &one) { return !one->listing->pending().isEmpty(); });
@@ -232,7 +255,7 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         emit finished(error);
         return;
     }
-    if (part->listing->more() && part->keys > 0)
+    if ((part->isCutOff || part->listing->more()) && part->keys > 0)
         queueRest(*part);
     if (part->keys > 0) {
         if (m_wantsOnePosition)
@@ -244,7 +267,8 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
             link.isSlow() && !m_keysOnly && m_index.keyCount() > 0)
             size =
                 std::min(size, pacedPartSize(part->wantedKeys, keySize, part->age.elapsed(), link.roundTrip));
-        m_partSize = std::clamp<qint64>(size, 4, std::min(2 * m_partSize, maxPartSize()));
+        const qint64 largest = part->isStreamed ? maxPartSize() : std::min(2 * m_partSize, maxPartSize());
+        m_partSize = std::clamp<qint64>(size, 4, largest);
         m_knowsSizes = true;
     }
     drop(*part);

@@ -11,6 +11,7 @@ etcdscope_test_classes(
   keysearch
   livefeedranges
   livefeedstates
+  rangescan
   rowdetails
   unlistedkeys
   valuepreviews
