@@ -56,6 +56,7 @@ etcdscope_room(
   treeplace.h
   USES
   base
+  net
   apps
   store
   values
