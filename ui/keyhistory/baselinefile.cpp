@@ -79,6 +79,7 @@ void BaselineFile::compare(std::unique_ptr<KeySource> file)
         std::make_unique<FileComparison>(std::move(file), m_snapshot != nullptr, m_present, m_ranges);
     connect(m_comparison.get(), &FileComparison::finished, this, [this](const Result<PastChanges> &changes) {
         const QByteArray &prefix = m_comparison->file().facts().prefix;
+        m_now = changes ? changes->now : Position();
         if (m_comparison->hasFileFailed())
             emit unreadable(name() + QLatin1String(": ") + failureText());
         else if (changes && m_ranges.within(KeyRange::prefix(prefix)).isEmpty())
@@ -103,8 +104,11 @@ QString BaselineFile::limitsText() const
     QStringList sentences;
     if (facts.prefix.size() > m_folder.size())
         sentences += tr("%1 has only the keys that begin with %2.").arg(name(), printable(facts.prefix));
-    if (facts.clusterId != 0 && facts.clusterId != m_present.feed().clusterId())
+    const quint64 cluster = m_present.feed().clusterId(); // a snapshot has none
+    if (facts.clusterId != 0 && cluster != 0 && facts.clusterId != cluster)
         sentences += tr("The file is from another cluster.");
+    else if (facts.position > m_now)
+        sentences += tr("The file has a higher revision than these keys, but is shown as “Then”.");
     if (const qint64 leftOut = m_comparison->leftOut(); leftOut > 0)
         sentences += tr("%Ln key(s) that the file lacks are older than it, and are not listed.", nullptr,
                         int(leftOut));

@@ -51,6 +51,7 @@ private:
     KeySpace &m_present;
     const QByteArray m_folder;
     const KeyRanges m_ranges;
+    Position m_now;
     std::unique_ptr<SnapshotOpening> m_opening;
     Services m_services;                          // of a snapshot, without its keys
     std::unique_ptr<KeySpace> m_snapshot;         // borrows from m_services

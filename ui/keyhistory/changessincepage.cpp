@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyhistory/changessincepage.h"
 
+#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/history/revisioncomparison.h"
@@ -14,6 +15,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -69,6 +71,10 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
     connect(m_outdated, &NoteLine::linkClicked, this, &ChangesSincePage::compare);
     connect(&m_progress, &QTimer::timeout, this, &ChangesSincePage::showProgress);
     connect(&sources.keys.feed(), &LiveFeed::applied, this, &ChangesSincePage::noteLaterChanges);
+    connect(&sources.keys.feed(), &LiveFeed::stateChanged, this, [this] {
+        if (m_awaitsCluster && m_sources.keys.feed().state() == LiveFeed::State::Live)
+            compare();
+    });
     connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
         if (m_sinceRevision) // with a file, all values would be read again
             compare();
@@ -105,7 +111,7 @@ void ChangesSincePage::addControls()
     connect(mark, &QPushButton::clicked, this, [this] {
         emit marksRequested(m_panel->model().changes(),
                             tr("Marked: changes from %1 to %2.")
-                                .arg(m_chooser->baselineText(), revisionText(m_comparedAt.value)));
+                                .arg(m_chooser->baselineText(), revisionText(m_result.now.value)));
     });
     for (QPushButton *const button : {copy, mark}) {
         m_panel->addButton(button);
@@ -123,8 +129,18 @@ void ChangesSincePage::buildLayout()
     QToolButton *const back = newBackButton("sinceBack", tr("Back to Keys"), this);
     connect(back, &QToolButton::clicked, this, &ChangesSincePage::left);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    for (QWidget *const part : QList<QWidget *>{back, m_title, m_chooser})
+    auto *const widen = new QPushButton(tr("All Keys"), this);
+    widen->setObjectName(QStringLiteral("sinceAllKeys"));
+    setButtonRole(*widen, ButtonRole::Link);
+    connect(widen, &QPushButton::clicked, this, [this, widen] {
+        m_chooser->setFocus(Qt::OtherFocusReason);
+        widen->hide();
+        m_folder.clear();
+        compare();
+    });
+    for (QWidget *const part : QList<QWidget *>{back, m_title, widen, m_chooser})
         head->parts().addWidget(part, part == m_title ? 1 : 0);
+    widen->setVisible(!m_folder.isEmpty());
     m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
     framePage(
         *this,
@@ -139,7 +155,8 @@ void ChangesSincePage::stop()
     m_progress.stop();
     m_sinceRevision.reset();
     m_sinceFile.reset();
-    m_comparedAt = {};
+    m_result = {};
+    m_awaitsCluster = false;
     m_unknown->setText({});
     m_outdated->setText({});
     m_message->dismiss();
@@ -207,6 +224,7 @@ void ChangesSincePage::showEmpty(const QString &title, const QString &explanatio
 void ChangesSincePage::showResult(const Result<PastChanges> &changes)
 {
     m_progress.stop();
+    m_awaitsCluster = !changes && changes.error().mayPass();
     if (!changes && changes.error().kind == ErrorKind::TooLarge)
         return showEmpty(tr("Too many changes"),
                          tr("More than %1 keys or 64 MiB of values have changed. Choose a later point, or a "
@@ -218,32 +236,34 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
                              ? tr("The cluster has not reached this revision.")
                              : errorText(changes.error()),
                          tr("Compare Again"), [this] { compare(); });
-    m_comparedAt = changes->now;
-    const QString unknown = unknownText(*changes);
-    m_unknown->setText(unknown);
+    m_result = *changes;
+    m_panel->showChanges(changes);
+    m_unknown->setText(unknownText());
     noteLaterChanges();
     if (changes->keys.isEmpty()) {
         const bool isCertain = changes->unnamedDeletions == 0;
         return showEmpty(isCertain ? tr("No changes") : tr("No changes are known"),
-                         tr("Compared at %1.").arg(revisionText(m_comparedAt.value)));
+                         tr("Compared at %1.").arg(revisionText(m_result.now.value)));
     }
     const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
     m_leased->setText(tr("Show %Ln key(s) on leases", nullptr, leased));
     m_leased->setVisible(leased > 0);
-    m_panel->showChanges(changes);
     m_panel->show();
     if (m_empty->isAncestorOf(window()->focusWidget()))
         m_panel->focusList();
     m_empty->hide();
 }
 
-QString ChangesSincePage::unknownText(const PastChanges &changes) const
+/// It counts the rows that are shown.
+QString ChangesSincePage::unknownText() const
 {
-    const int uncertain =
-        int(std::ranges::count(changes.keys, PastChange::Kind::MaybeCreated, &PastChange::kind));
-    const int withoutValue =
-        int(std::ranges::count(changes.keys, false, &PastChange::isOldValueKnown)) - uncertain;
+    const PastChanges &changes = m_result;
+    const QList<PastChange> &rows = m_panel->model().changes();
+    const int uncertain = int(std::ranges::count(rows, PastChange::Kind::MaybeCreated, &PastChange::kind));
+    const int withoutValue = int(std::ranges::count(rows, false, &PastChange::isOldValueKnown)) - uncertain;
     QStringList sentences{m_sinceFile ? m_sinceFile->limitsText() : QString()};
+    if (!m_sources.keys.feed().ranges().covers(KeyRange::prefix(m_folder)))
+        sentences += tr("Only the keys that this connection shows are compared.");
     if (changes.compactedAt > 0 && (withoutValue > 0 || changes.unnamedDeletions != 0))
         sentences += tr("The history before %1 is compacted.").arg(revisionText(changes.compactedAt));
     if (withoutValue > 0)
@@ -265,17 +285,19 @@ void ChangesSincePage::filter()
 {
     m_panel->model().setFilter(m_filter->text(), m_leased->isChecked());
     m_panel->showKey(m_panel->key());
+    if (m_result.now.isValid())
+        m_unknown->setText(unknownText());
 }
 
 void ChangesSincePage::noteLaterChanges()
 {
     const auto isLater = [this](const SeenChanges::Change &change) {
-        return change.revision > m_comparedAt.value && change.key.startsWith(m_folder);
+        return change.revision > m_result.now.value && change.key.startsWith(m_folder);
     };
-    if (m_comparedAt.isValid() && m_outdated->isHidden() &&
+    if (m_result.now.isValid() && m_outdated->isHidden() &&
         std::ranges::any_of(m_sources.keys.feed().seen().all(), isLater))
         m_outdated->setText(
-            tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_comparedAt.value)),
+            tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_result.now.value)),
             tr("Compare Again"));
 }
 
@@ -283,17 +305,19 @@ void ChangesSincePage::copyDiff()
 {
     const RestoreModel &model = m_panel->model();
     std::vector<ComparedValues> keys;
+    QStringList remarks{unknownText().replace(u'\n', u' ')};
+    remarks.removeAll(QString());
     for (const PastChange &change : model.changes()) {
-        if (change.isOldValueKnown())
+        if (!change.isOldValueKnown())
+            remarks += printable(change.key) + u' ' + RestoreModel::markOf(change);
+        else if (change.then && change.now && change.then->value == change.now->value)
+            remarks += tr("%1 has another lease").arg(printable(change.key));
+        else
             keys.push_back(ComparedValues::of(change.then ? std::optional(change.then->value) : std::nullopt,
                                               change.now ? std::optional(change.now->value) : std::nullopt,
                                               model.encodingOf(change.key)));
     }
-    if (const int unknown = model.rowCount() - int(keys.size()); unknown > 0)
-        m_message->showMessage(
-            Severity::Note,
-            tr("The diff leaves out %Ln key(s) whose old value is not known.", nullptr, unknown));
-    m_copier->copy(std::move(keys));
+    m_copier->copy(std::move(keys), DiffCopier::Secrets::Masked, remarks);
 }
 
 void ChangesSincePage::keyPressEvent(QKeyEvent *event)

@@ -65,13 +65,13 @@ private:
     void showResult(const Result<PastChanges> &changes);
     void showEmpty(const QString &title, const QString &explanation, const QString &button = {},
                    std::function<void()> pressed = {});
-    [[nodiscard]] QString unknownText(const PastChanges &changes) const;
+    [[nodiscard]] QString unknownText() const;
     void filter();
     void noteLaterChanges();
     void copyDiff();
 
     const Sources m_sources;
-    const QByteArray m_folder;
+    QByteArray m_folder;
     CutLabel *m_title;
     BaselineChooser *m_chooser;
     RestorePanel *m_panel;
@@ -85,7 +85,8 @@ private:
     std::function<void()> m_pressed; // the button of m_empty
     std::unique_ptr<RevisionComparison> m_sinceRevision;
     std::unique_ptr<BaselineFile> m_sinceFile;
-    Position m_comparedAt; // invalid without a result
+    PastChanges m_result;         // without one, `now` is invalid
+    bool m_awaitsCluster = false; // to compare again after an error
     QTimer m_progress;
 };
 

@@ -192,7 +192,9 @@ void RestorePanel::showChange(const PastChange &change)
 /// Without the old value there is no diff, so it shows the present value alone.
 void RestorePanel::showPastChange(const PastChange &change)
 {
-    const QString title = shortName(change.key) + u' ' + RestoreModel::markOf(change);
+    QString title = shortName(change.key) + u' ' + RestoreModel::markOf(change);
+    if (change.isOldValueKnown() && !change.rollback)
+        title = tr("%1 · only its holder may write the key of a lock").arg(title);
     const std::optional<QByteArray> now = change.now ? std::optional(change.now->value) : std::nullopt;
     const std::optional<QByteArray> then = change.then ? std::optional(change.then->value) : std::nullopt;
     if (now || then)
@@ -294,11 +296,17 @@ void RestorePanel::countTicks()
 
 void RestorePanel::stage()
 {
-    StagedChanges changes = m_model->ticked();
-    if (const qint64 leftOut = m_present.pending().addUnstaged(changes); leftOut > 0)
-        emit noted(tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skipped(leftOut));
-    else
-        Workspace::lead(this, ToStage{.api = m_present.store().api()});
+    const StagedChanges ticked = m_model->ticked();
+    StagedChanges changes = ticked;
+    const qint64 leftOut = m_present.pending().addUnstaged(changes);
+    if (leftOut == 0)
+        return Workspace::lead(this, ToStage{.api = m_present.store().api()});
+    QString text = tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skipped(leftOut);
+    if (const auto skipped = std::ranges::mismatch(ticked, changes).in1; skipped != ticked.end()) {
+        showKey((*skipped)->write.key);
+        text += u' ' + tr("The first is selected.");
+    }
+    emit noted(text);
 }
 
 } // namespace etcdscope

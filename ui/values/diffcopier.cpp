@@ -65,12 +65,17 @@ void DiffCopier::offerIn(const QWidgetList &widgets, const std::function<Compare
     add(tr("Copy Diff with &Secrets"), "copyDiffWithSecrets", Secrets::Clear, {});
 }
 
-void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets)
+void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets, const QStringList &remarks)
 {
     m_comparing = onWorker(
         this, [keys = std::move(keys), secrets] { return copiedDiffOf(keys, secrets == Secrets::Clear); },
-        [this](const CopiedDiff &copied) {
+        [this, remarks](CopiedDiff copied) {
             auto *const owner = static_cast<QWidget *>(parent());
+            if (!remarks.isEmpty())
+                copied.text.prepend(QLatin1String("# ") + remarks.join(QLatin1String("\n# ")) + u'\n');
+            if (copied.keys == 0 && !remarks.isEmpty())
+                return Workspace::say(owner, copyValues(copied.text, copied.exit,
+                                                        tr("Copied the list of keys, without a diff")));
             if (copied.keys == 0)
                 return Workspace::say(owner, tr("Nothing was copied: there is no difference"));
             const QString note = copied.isMasked ? tr("Copied the diff of %Ln key(s), with secrets masked",

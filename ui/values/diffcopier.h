@@ -27,7 +27,9 @@ public:
     static void offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown);
 
     /// Compares on a worker, and leaves out equal values. What is revealed on screen does not matter.
-    void copy(std::vector<ComparedValues> keys, Secrets secrets = Secrets::Masked);
+    /// `remarks` become comment lines before the diff, for what it cannot show.
+    void copy(std::vector<ComparedValues> keys, Secrets secrets = Secrets::Masked,
+              const QStringList &remarks = {});
 
 private:
     Call<void> m_comparing;

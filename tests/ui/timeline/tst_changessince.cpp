@@ -171,6 +171,26 @@ private slots:
         ctl("compact 7");
         enterRevision("6");
         ETCDSCOPE_SOON(emptyTitle() == u"No changes are known" && w->says("sinceUnknown", "may be missing"));
+        QVERIFY(w->click("sinceAllKeys"));
+        enterRevision("5");
+        ETCDSCOPE_SOON(w->says("restoreTitle", "0 or more deleted") &&
+                       w->says("sinceUnknown", "Only the keys that this connection shows"));
+        QVERIFY(w->click("sinceCopy"));
+        ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"# /outside ? may have existed before\n"));
+    }
+
+    void aSkippedKeyIsShownAndALostClusterIsAwaited()
+    {
+        for (const char *words : {"put /a 1", "put /b 1", "put /a 2", "put /b 2"})
+            ctl(words);
+        open();
+        QVERIFY(edit("/b", "mine") && w->trigger("keys.changesSince"));
+        server->kill();
+        enterRevision("3");
+        ETCDSCOPE_SOON(emptyTitle() == u"Not compared");
+        QVERIFY(server->restart() && w->click("restoreStage"));
+        QVERIFY(w->says("sinceMessage", "Skipped 1") && w->says("pastTitle", "/b"));
+        QVERIFY(keys().drafts().contains("/b") && keys().stage().changes().size() == 1);
     }
 
     void aFileIsTheBaseline_data()
