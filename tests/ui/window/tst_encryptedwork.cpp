@@ -81,7 +81,8 @@ bool editProduction(SessionView &view, KeySpace &keys, const QByteArray &key)
     keys.preferences().noteRecent(key);
     keys.drafts().put({.key = key + "/draft", .base = {}, .isNew = true, .value = key});
     const Entry before = awaited(keys.store().get(key))->entry.value_or(Entry());
-    return endsWell(keys.writer().outcomeOf(keys.writer().start(Write::save(before, key + " changed"))));
+    return endsWell(keys.writer().outcomeOf(
+        keys.writer().start(Write::save(before, key + " changed"), {.isConfirmed = true})));
 }
 
 bool undoInChangeHistory(SessionView &view, KeySpace &keys)
@@ -93,14 +94,14 @@ bool undoInChangeHistory(SessionView &view, KeySpace &keys)
     auto *const list = view.findChild<QAbstractItemView *>(u"journalList"_s);
     auto *const undo = view.findChild<QAction *>(u"changes.undo"_s);
     const auto isStaged = [&] {
-        list->setCurrentIndex(list->model()->index(0, 0, list->model()->index(0, 0)));
+        list->setCurrentIndex(list->model()->index(1, 0)); // below the heading of its day
         if (keys.stage().counts().changes == 0)
             undo->trigger();
         return keys.stage().counts().changes > 0;
     };
     return list && undo && QTest::qWaitFor(isStaged, keychainPatience) &&
-           endsWell(
-               keys.writer().outcomeOf(keys.writer().start(keys.stage().find(plantedKey("edit"))->write)));
+           endsWell(keys.writer().outcomeOf(
+               keys.writer().start(keys.stage().find(plantedKey("edit"))->write, {.isConfirmed = true})));
 }
 
 /// Returns the number of changes in the history, and why that is not kept.

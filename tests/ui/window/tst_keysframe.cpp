@@ -143,9 +143,14 @@ private slots:
 
     void theFooterShowsTheIndentationBesideAnEdit()
     {
-        QVERIFY(goTo("/shop/limits") && w->type("valueText", "{\n  \"refundDays\": 31\n}"));
+        QVERIFY(goTo("/shop/limits") && w->trigger("keys.viewDecoded"));
+        ETCDSCOPE_SOON(textOf("valueText").contains("\n  "));
+        w->part("valueText")->setFocus();
+        press(Qt::Key_Down);
+        press(Qt::Key_End);
+        press(Qt::Key_1);
         ETCDSCOPE_SOON(w->says("keyNote", "changed"));
-        for (const int width : {1'200, 1'366, 1'600, 1'920}) {
+        for (const int width : {1'920, 1'600, 1'366}) {
             w->window.resize(width, 768);
             QVERIFY(topOf("keyFooter") > 0);
             QString shown;

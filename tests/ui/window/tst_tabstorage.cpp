@@ -68,7 +68,7 @@ class TestTabStorage : public QObject
     void saveAKey() const
     {
         const Write write = Write::create("/saved/" + QUuid::createUuid().toByteArray(), "1");
-        QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(write))));
+        QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(write, {.isConfirmed = true}))));
     }
     void saveConnection(bool isProduction = false) const
     {
