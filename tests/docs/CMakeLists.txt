@@ -1,3 +1,4 @@
-add_test(NAME docs_links COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/links")
-add_test(NAME docs_modules COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/modules")
-set_tests_properties(docs_links docs_modules PROPERTIES LABELS unit TIMEOUT 120)
+foreach(name figures findings links modules)
+  add_test(NAME docs_${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/${name}")
+  set_tests_properties(docs_${name} PROPERTIES LABELS unit TIMEOUT 120)
+endforeach()
