@@ -16600,6 +16600,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel fehlen in der Datei, sind aber älter als sie und werden nicht aufgeführt.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The file has a higher revision than these keys, but is shown as “Then”.</source>
+        <translation>Die Datei hat eine höhere Revision als diese Schlüssel, wird aber als „Damals“ gezeigt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -17011,13 +17015,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel wurden davor gelöscht, ihre Namen sind unbekannt.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ ihn nicht an.</numerusform>
-            <numerusform>%Ln Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ sie nicht an.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
         <translation>Ohne den Status des Servers ist eine Wiederherstellung seit diesem Besuch nicht auszuschließen.</translation>
@@ -17026,12 +17023,21 @@ Nicht verfügbar: %2</translation>
         <source>“Now” is revision %1. Keys have changed since.</source>
         <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
     </message>
-    <message numerus="yes">
-        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
-        <translation>
-            <numerusform>Im Diff fehlt %Ln Schlüssel, dessen alter Wert unbekannt ist.</numerusform>
-            <numerusform>Im Diff fehlen %Ln Schlüssel, deren alter Wert unbekannt ist.</numerusform>
-        </translation>
+    <message>
+        <source>All Keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>Only the keys that this connection shows are compared.</source>
+        <translation>Verglichen werden nur die Schlüssel, die diese Verbindung zeigt.</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so All does not check them.</source>
+        <translation>Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ sie nicht an.</translation>
+    </message>
+    <message>
+        <source>%1 has another lease</source>
+        <translation>%1 hat eine andere Lease</translation>
     </message>
 </context>
 <context>
@@ -19354,6 +19360,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Diff von %Ln Schlüssel kopiert</numerusform>
             <numerusform>Diff von %Ln Schlüsseln kopiert</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Copied the list of keys, without a diff</source>
+        <translation>Liste der Schlüssel kopiert, ohne Diff</translation>
     </message>
 </context>
 <context>
@@ -30336,6 +30346,18 @@ Nicht verfügbar: %2</translation>
             <numerusform>Rollback von %Ln Schlüssel vormerken</numerusform>
             <numerusform>Rollback von %Ln Schlüsseln vormerken</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 · only its holder may write the key of a lock</source>
+        <translation>%1 · den Schlüssel einer Sperre darf nur ihr Inhaber schreiben</translation>
+    </message>
+    <message>
+        <source>%1 created · %2 changed · %3 or more deleted</source>
+        <translation>%1 erstellt · %2 geändert · %3 oder mehr gelöscht</translation>
+    </message>
+    <message>
+        <source>The first is selected.</source>
+        <translation>Der erste ist ausgewählt.</translation>
     </message>
 </context>
 <context>

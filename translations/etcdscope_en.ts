@@ -1201,20 +1201,6 @@
             <numerusform>%Ln keys were deleted before then, and their names cannot be known.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
-        <translation>
-            <numerusform>%Ln key marked “?” may have existed before, so All does not check it.</numerusform>
-            <numerusform>%Ln keys marked “?” may have existed before, so All does not check them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
-        <translation>
-            <numerusform>The diff leaves out %Ln key whose old value is not known.</numerusform>
-            <numerusform>The diff leaves out %Ln keys whose old values are not known.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::ChangesView</name>

@@ -16454,6 +16454,10 @@ Not available: %2</source>
             <numerusform>文件中缺少的 %Ln 个键早于该文件，因此未列出。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The file has a higher revision than these keys, but is shown as “Then”.</source>
+        <translation>该文件的修订版本高于这些键，但显示为“当时”。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BreakSheet</name>
@@ -16861,12 +16865,6 @@ Not available: %2</source>
             <numerusform>在此之前删除了 %Ln 个键，其名称无法得知。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) marked “?” may have existed before, so All does not check them.</source>
-        <translation>
-            <numerusform>标有“?”的 %Ln 个键此前可能已存在，因此“全部”不会勾选它们。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
         <translation>没有服务器的状态，无法排除此次访问之后发生过恢复。</translation>
@@ -16875,11 +16873,21 @@ Not available: %2</source>
         <source>“Now” is revision %1. Keys have changed since.</source>
         <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
     </message>
-    <message numerus="yes">
-        <source>The diff leaves out %Ln key(s) whose old value is not known.</source>
-        <translation>
-            <numerusform>差异中省略了 %Ln 个旧值未知的键。</numerusform>
-        </translation>
+    <message>
+        <source>All Keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Only the keys that this connection shows are compared.</source>
+        <translation>仅比较此连接显示的键。</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so All does not check them.</source>
+        <translation>标有“?”的键此前可能已存在，因此“全部”不会勾选它们。</translation>
+    </message>
+    <message>
+        <source>%1 has another lease</source>
+        <translation>%1 的租约已改变</translation>
     </message>
 </context>
 <context>
@@ -19176,6 +19184,10 @@ Not available: %2</source>
         <translation>
             <numerusform>已复制 %Ln 个键的差异</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Copied the list of keys, without a diff</source>
+        <translation>已复制键的列表，不含差异</translation>
     </message>
 </context>
 <context>
@@ -30077,6 +30089,18 @@ Not available: %2</source>
         <translation>
             <numerusform>暂存 %Ln 个键的回滚</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 · only its holder may write the key of a lock</source>
+        <translation>%1 · 锁的键只能由其持有者写入</translation>
+    </message>
+    <message>
+        <source>%1 created · %2 changed · %3 or more deleted</source>
+        <translation>创建 %1 · 修改 %2 · 至少删除 %3</translation>
+    </message>
+    <message>
+        <source>The first is selected.</source>
+        <translation>已选中第一个。</translation>
     </message>
 </context>
 <context>
