@@ -10,6 +10,7 @@
 #include "core/preferences/preferences.h"
 #include "core/profiles/profiledocument.h"
 #include "core/timeline/savedtimeline.h"
+#include "core/timeline/savedvisits.h"
 #include "core/transfer/copyjob.h"
 #include "core/watch/replay.h"
 #include "tests/support/keysaccess.h"
@@ -111,13 +112,13 @@ private slots:
                 kept.keepWork && !kept.readOnly && !kept.tunnel.isSet());
     }
 
-    void theFoldersOfRelease110Open()
+    void theFoldersSinceRelease110Open()
     {
         const QString encrypted = dataPath(u"stored/1.1.0-encrypted"_s);
         const auto key = WorkKey::fromText(
             QJsonDocument::fromJson(bytesOf(encrypted + u"/key.json"_s))[u"secret"].toString());
         QVERIFY(key);
-        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted}) {
+        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s)}) {
             QList<UnreadField> unread;
             const auto saved =
                 ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
@@ -357,6 +358,36 @@ private slots:
         const auto timeline = SavedTimeline::fromBytes(bytes);
         QVERIFY(bytes.contains("timeline 5\n") && timeline && !timeline->contents.series.empty());
         QCOMPARE(timeline->cluster.members.at(0).version, "3.4.23");
+    }
+
+    void visitsOfVersion1()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.2.0/cluster.visits"_s));
+        const Result<SavedVisits> saved = SavedVisits::fromBytes(bytes);
+        QVERIFY(bytes.startsWith("etcdscope visits 1\n") && saved && saved->visits.size() == 2);
+        const SavedVisit &newer = saved->visits[0];
+        const SavedVisit &older = saved->visits[1];
+        QVERIFY(older.revision == 5 && older.keyCount == 3 && newer.revision == 6 && newer.keyCount == 4);
+        QVERIFY(older.time > 0 && newer.time > older.time && newer.applies());
+        QCOMPARE(newer.clusterId, 0xa258262114317988ULL);
+    }
+
+    void choicesOfRelease120()
+    {
+        QList<UnreadField> unread;
+        const auto saved = ProfileDocument::fromBytes(bytesOf(storedPath(u"1.2.0/profiles.json"_s)), &unread);
+        QVERIFY(saved && unread.isEmpty() && saved->entries.size() == 2);
+        const Profile &plain = saved->entries[0].profile;
+        const Profile &production = saved->entries[1].profile;
+        QVERIFY(plain.keepVisits && plain.keepWork && !plain.keepHistory);
+        QVERIFY(!production.keepVisits && !production.keepWork && production.keepHistory);
+
+        Preferences choices;
+        choices.readOnly(storedPath(u"1.2.0/preferences.ini"_s));
+        const QJsonDocument rules =
+            QJsonDocument::fromJson(choices.tableChoice(plain.id.toByteArray(), "ignoreRules").toByteArray());
+        QVERIFY(rules[u"keys"] == u"*/leader"_s && rules[u"fields"] == u"replicas, db.host"_s);
+        QVERIFY(rules[u"words"] == u"stg=prod"_s && rules[u"secrets"].toBool() && rules[u"on"].toBool());
     }
 
     void otherFilesOfTheThirdRelease()
