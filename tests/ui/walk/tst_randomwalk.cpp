@@ -77,6 +77,9 @@ class TestRandomWalk : public QObject, walk::WalkSheets
                 key = QByteArray("/w/") + "aabbccde"[random.bounded(8)];
             steps += Step{drawn[random.bounded(drawn.size())], key, random.generate()};
         }
+        // By chance alone, a key of v2 seldom has an earlier version when its history is opened.
+        for (const char *const act : {"another client writes", "keys.history"})
+            steps += Step{act, key, random.generate()};
         return steps;
     }
 
