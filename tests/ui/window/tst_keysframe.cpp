@@ -5,7 +5,9 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/transfer/transferworkspace.h"
+#include "ui/values/valueeditor.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keyhint.h"
 
 #include <QAbstractScrollArea>
@@ -144,8 +146,9 @@ private slots:
     void theFooterShowsTheIndentationBesideAnEdit()
     {
         QVERIFY(goTo("/shop/limits") && w->trigger("keys.viewDecoded"));
-        ETCDSCOPE_SOON(textOf("valueText").contains("\n  "));
-        w->part("valueText")->setFocus();
+        ValueEditor &editor = *w->part<ValueEditor>("valueEditor");
+        ETCDSCOPE_SOON(editor.showsFormatted() && editor.textEditor() && !editor.textEditor()->isReadOnly());
+        editor.focusViewer();
         press(Qt::Key_Down);
         press(Qt::Key_End);
         press(Qt::Key_1);
