@@ -31804,11 +31804,6 @@ Nicht verfügbar: %2</translation>
         <translation>Lokale Daten</translation>
     </message>
     <message>
-        <source>Uses %1 in %2. Data of open tabs is not cleared.</source>
-        <comment>a size, a folder</comment>
-        <translation>Belegt %1 in %2. Daten offener Tabs werden nicht gelöscht.</translation>
-    </message>
-    <message>
         <source>No local data.</source>
         <translation>Keine lokalen Daten.</translation>
     </message>
@@ -31819,14 +31814,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Default for connections without their own proxy. Local addresses bypass it.</source>
         <translation>Standard für Verbindungen ohne eigenen Proxy. Gilt nicht für Adressen dieses Rechners.</translation>
-    </message>
-    <message>
-        <source>Delete unsaved edits, the change history and the key cache from this computer?</source>
-        <translation>Ungespeicherte Änderungen, Änderungsverlauf und Schlüssel-Cache von diesem Rechner löschen?</translation>
-    </message>
-    <message>
-        <source>This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected.</source>
-        <translation>Das lässt sich nicht rückgängig machen. Offene Tabs, gespeicherte Verbindungen, Favoriten und Cluster bleiben unverändert.</translation>
     </message>
     <message>
         <source>Open Folder</source>
@@ -31847,6 +31834,19 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Open app definitions folder</source>
         <translation>Ordner der App-Definitionen öffnen</translation>
+    </message>
+    <message>
+        <source>Uses %1 in %2. Open tabs keep their edits.</source>
+        <comment>a size, a folder</comment>
+        <translation>Belegt %1 in %2. Offene Tabs behalten ihre Änderungen.</translation>
+    </message>
+    <message>
+        <source>Delete unsaved edits, the change history and other local data?</source>
+        <translation>Ungespeicherte Änderungen, Änderungsverlauf und andere lokale Daten löschen?</translation>
+    </message>
+    <message>
+        <source>Timelines, visits and the key cache go too. This cannot be undone. Open tabs keep their edits, history and timeline. Saved connections, favorites and clusters are not affected.</source>
+        <translation>Auch Zeitleisten, Besuche und der Schlüssel-Cache werden gelöscht. Das lässt sich nicht rückgängig machen. Offene Tabs behalten Änderungen, Verlauf und Zeitleiste. Gespeicherte Verbindungen, Favoriten und Cluster bleiben unverändert.</translation>
     </message>
 </context>
 <context>

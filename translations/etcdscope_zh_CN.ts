@@ -31546,11 +31546,6 @@ Not available: %2</source>
         <translation>本地数据</translation>
     </message>
     <message>
-        <source>Uses %1 in %2. Data of open tabs is not cleared.</source>
-        <comment>a size, a folder</comment>
-        <translation>在 %2 中占用 %1。不会清除已打开标签页的数据。</translation>
-    </message>
-    <message>
         <source>No local data.</source>
         <translation>没有本地数据。</translation>
     </message>
@@ -31561,14 +31556,6 @@ Not available: %2</source>
     <message>
         <source>Default for connections without their own proxy. Local addresses bypass it.</source>
         <translation>用于未单独设置代理的连接。本机地址直接访问。</translation>
-    </message>
-    <message>
-        <source>Delete unsaved edits, the change history and the key cache from this computer?</source>
-        <translation>从本机删除未保存的编辑、变更历史和键缓存？</translation>
-    </message>
-    <message>
-        <source>This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected.</source>
-        <translation>此操作无法撤销。已打开的标签页、已保存的连接、收藏和集群不受影响。</translation>
     </message>
     <message>
         <source>Open Folder</source>
@@ -31589,6 +31576,19 @@ Not available: %2</source>
     <message>
         <source>Open app definitions folder</source>
         <translation>打开应用定义文件夹</translation>
+    </message>
+    <message>
+        <source>Uses %1 in %2. Open tabs keep their edits.</source>
+        <comment>a size, a folder</comment>
+        <translation>在 %2 中占用 %1。已打开的标签页会保留其编辑。</translation>
+    </message>
+    <message>
+        <source>Delete unsaved edits, the change history and other local data?</source>
+        <translation>删除未保存的编辑、变更历史和其他本地数据？</translation>
+    </message>
+    <message>
+        <source>Timelines, visits and the key cache go too. This cannot be undone. Open tabs keep their edits, history and timeline. Saved connections, favorites and clusters are not affected.</source>
+        <translation>时间线、访问记录和键缓存也会被删除。此操作无法撤销。已打开的标签页会保留其编辑、历史和时间线。已保存的连接、收藏和集群不受影响。</translation>
     </message>
 </context>
 <context>

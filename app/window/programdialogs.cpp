@@ -4,6 +4,7 @@
 #include "app/common/language.h"
 #include "core/base/background.h"
 #include "core/base/fileaccess.h"
+#include "core/base/fileclaim.h"
 #include "core/edit/workkeeper.h"
 #include "core/net/systemproxies.h"
 #include "core/preferences/preferences.h"
@@ -63,6 +64,10 @@ void deleteKept(const QString &stateFolder)
 {
     for (const QFileInfo &file : keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "visits", "*"))
         removeFile(file.filePath());
+    for (const QFileInfo &file : keptFiles(stateFolder, "timelines", "*.timeline")) {
+        if (FileClaim claim(file.filePath()); claim.take() == FileClaim::Outcome::Ours)
+            removeFile(file.filePath());
+    }
     for (const QFileInfo &file : keptFiles(stateFolder, "work", "*.work.copy")) {
         if (WorkKeeper::remove(file.dir().filePath(file.completeBaseName())))
             removeFile(file.filePath());
@@ -81,7 +86,7 @@ qint64 keptBytes(const QString &stateFolder)
     for (const QFileInfo &file :
          keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "work", "*.work") +
              keptFiles(stateFolder, "work", "*.wal") + keptFiles(stateFolder, "work", "*.copy") +
-             keptFiles(stateFolder, "visits", "*"))
+             keptFiles(stateFolder, "visits", "*") + keptFiles(stateFolder, "timelines", "*.timeline"))
         bytes += file.size();
     return bytes;
 }

@@ -241,7 +241,7 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
 void SettingsDialog::showKept(const QString &folder, qint64 bytes)
 {
     m_delete->setEnabled(!folder.isEmpty());
-    m_kept->explain(bytes > 0 ? tr("Uses %1 in %2. Data of open tabs is not cleared.", "a size, a folder")
+    m_kept->explain(bytes > 0 ? tr("Uses %1 in %2. Open tabs keep their edits.", "a size, a folder")
                                     .arg(formatSize(bytes), QDir::toNativeSeparators(folder))
                               : tr("No local data."));
 }
@@ -308,9 +308,10 @@ void SettingsDialog::confirmDeletion()
 {
     ask(*this,
         {.name = "settings.question",
-         .title = tr("Delete unsaved edits, the change history and the key cache from this computer?"),
-         .text = tr(
-             "This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected."),
+         .title = tr("Delete unsaved edits, the change history and other local data?"),
+         .text =
+             tr("Timelines, visits and the key cache go too. This cannot be undone. Open tabs keep their "
+                "edits, history and timeline. Saved connections, favorites and clusters are not affected."),
          .answers = {{tr("Delete"), "settings.question.delete", [this] { emit deletionRequested(); }}},
          .cancel = {.name = "settings.question.cancel"}});
 }

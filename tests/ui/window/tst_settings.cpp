@@ -159,10 +159,12 @@ private slots:
         QTRY_VERIFY(part<QPushButton>(run, "settings.delete")->isEnabled());
         part<QPushButton>(run, "settings.delete")->click();
         QCOMPARE(files().size(), 1);
+        const QDir timelines(folder.filePath(QStringLiteral("timelines")));
+        QTRY_COMPARE(timelines.entryList(QDir::Files).size(), 1);
         part<QPushButton>(run, "settings.question.delete")->click();
         QTRY_VERIFY(
             part<QPushButton>(run, "settings.delete")->accessibleDescription().startsWith(u"No local data"));
-        QCOMPARE(files(), QStringList());
+        QCOMPARE(files() + timelines.entryList(QDir::Files), QStringList());
         part<QCheckBox>(run, "settings.keepWork")->setChecked(false);
         save(run);
         SessionView *const view = connectTo(run, address());
