@@ -212,7 +212,7 @@ Verb getVerb()
             .summary = GetRun::tr("Prints the decoded value of a key."),
             .details = GetRun::tr("Secrets are not masked.\nExit status: 0 if the key was found, 1 if it was "
                                   "not, 2 after an error."),
-            .options = own + sourceOptions(),
+            .options = own + sourceOptions({u"prefix"_s}),
             .start = startGet};
 }
 

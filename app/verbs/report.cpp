@@ -398,12 +398,7 @@ Verb reportVerb()
          u"URL"_s},
         {u"json"_s, ReportRun::tr("Prints one JSON object with the health checks and the findings.")}};
     options += saveSnapshotOption();
-    const QStringList refused{u"prefix"_s, u"rev"_s}; // known, to be refused clearly
-    for (QCommandLineOption option : sourceOptions()) {
-        if (refused.contains(option.names().constFirst()))
-            option.setFlags(QCommandLineOption::HiddenFromHelp);
-        options += option;
-    }
+    options += sourceOptions({u"prefix"_s, u"rev"_s});
     return {
         .name = u"report"_s,
         .arguments = {},

@@ -258,9 +258,9 @@ QCommandLineOption encryptionOption()
             u"FILE"_s};
 }
 
-QList<QCommandLineOption> sourceOptions()
+QList<QCommandLineOption> sourceOptions(const QStringList &refused)
 {
-    const QList<QCommandLineOption> own{
+    QList<QCommandLineOption> own{
         {u"prefix"_s,
          OptionText::tr("Only reads keys starting with this prefix. Write other bytes as \\xNN. Can be "
                         "repeated."),
@@ -280,6 +280,10 @@ QList<QCommandLineOption> sourceOptions()
          u"WHICH"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
+    for (QCommandLineOption &option : own) {
+        if (refused.contains(option.names().constFirst()))
+            option.setFlags(QCommandLineOption::HiddenFromHelp);
+    }
     return own + connectionOptions() + QList{listProfiles};
 }
 

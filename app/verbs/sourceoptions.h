@@ -45,7 +45,8 @@ struct SourceRequest
 };
 
 /// The options with which every verb is given its source: its own, and the connection flags of etcdctl.
-[[nodiscard]] QList<QCommandLineOption> sourceOptions();
+/// Those named in `refused` are left out of the help, but stay known, so that they can be refused clearly.
+[[nodiscard]] QList<QCommandLineOption> sourceOptions(const QStringList &refused = {});
 /// For a verb that reads the objects of Kubernetes. VerbSource puts the keys of that file into the rules of
 /// its key space.
 [[nodiscard]] QCommandLineOption encryptionOption();
