@@ -620,13 +620,17 @@ void Application::snapshotReady(std::unique_ptr<Session> &session)
                                                                 : QByteArray();
     m_definitions->follow(*session);
     SessionView *const view = m_window->makeView(std::move(session));
-    const auto showTab = [this, view] {
+    // The other page is only made ahead. It is shown once the session is open, because it may start work
+    // then.
+    const auto showTab = [this, view, page, isDirected] {
         followView(m_window->addView(view));
+        if (!isDirected && view->showWorkspace(page))
+            view->focusFirst();
         if (m_restore)
             m_restore->leaveOut(view);
     };
-    inSeparateTurns(view, {[view] { view->showWorkspace("keys"); },
-                           [view, page] { view->showWorkspace(page); }, showTab});
+    inSeparateTurns(view, {[view, page] { view->showWorkspace(page); },
+                           [view] { view->showWorkspace("keys"); }, showTab});
 }
 
 SessionView *Application::showFiles(std::unique_ptr<Session> session, SessionView *replaced)
