@@ -20,8 +20,8 @@ struct Visit
 
     qint64 revision = 0; ///< the last one that the session saw
     qint64 time = 0;     ///< when it last knew the cluster to be there, in milliseconds since 1970
-    /// How many keys there were at `revision`, in the ranges that the present session shows. Empty if they were
-    /// not all loaded, or if the visit saw other ranges.
+    /// How many keys there were at `revision`, in the ranges that the present session shows. Empty if they
+    /// were not all loaded, or if the visit saw other ranges.
     std::optional<qint64> keyCount = {};
     History history = History::Unchecked;
 

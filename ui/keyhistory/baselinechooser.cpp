@@ -7,6 +7,7 @@
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/typedrevision.h"
@@ -75,7 +76,7 @@ void BaselineChooser::takeVisits()
     }
     m_visits = visits;
     m_visit->setVisible(!visits.empty());
-    setFocusProxy(visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
+    setFirstFocus(*this, visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
     const auto same = std::ranges::find(visits, m_baseline.visit.time, &Visit::time);
     m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
     if (!isWaiting() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())

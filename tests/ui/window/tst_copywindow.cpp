@@ -123,7 +123,7 @@ private slots:
         ctl("put /a/1 x");
         openTransfer();
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
-                standTogether("leftRevision", "differencesStart"));
+                standTogether("ignoreFields", "differencesStart"));
         QVERIFY(w->click("transferCopy") && standTogether("copyExpiring", "copyPreview"));
         QVERIFY(preview("source", "/a/", "/b/") && standTogether("copyEffect", "copyStart") &&
                 w->click("copyStart"));
