@@ -97,6 +97,14 @@ void DifferencesPage::present(const TransferRequest &request)
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
 }
 
+void DifferencesPage::resizeEvent(QResizeEvent *event)
+{
+    SurveyPage::resizeEvent(event);
+    const bool isLow = height() < 30 * fontMetrics().height();
+    if (std::exchange(m_isLow, isLow) != isLow && !survey())
+        refresh();
+}
+
 bool DifferencesPage::hasFolder() const
 {
     return m_source->isFolder() || m_destination->isFolder();
@@ -179,7 +187,7 @@ void DifferencesPage::showResult()
     m_deletes->setChecked(false); // it is asked for each comparison
     m_salvaged->setText(salvagedSides());
     if (!m_result) {
-        const bool isBegun = found || isWorking() || m_source->hasSelection() ||
+        const bool isBegun = m_isLow || found || isWorking() || m_source->hasSelection() ||
                              !m_source->choice().query.isEmpty(); // the card needs the room
         m_list->showNothing(isBegun ? QString() : tr("Compare two folders or clusters"),
                             isBegun ? QString()

@@ -32,6 +32,9 @@ public:
     /// Selected results of a query are compared by their names. Without a query, the whole prefix is meant.
     void present(const TransferRequest &request);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     [[nodiscard]] bool hasFolder() const;
     [[nodiscard]] bool sharesPrefix() const override { return !hasFolder(); }
@@ -56,6 +59,7 @@ private:
     QPushButton *m_toLeft;
     QPushButton *m_toRight;
     QPushButton *m_compare;
+    bool m_isLow = false; // the forms leave no room for the introduction
 };
 
 } // namespace etcdscope

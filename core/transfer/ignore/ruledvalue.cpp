@@ -63,7 +63,7 @@ public:
             return parts.push_back(std::move(place));
         }
         if (node.isScalar())
-            return addSecrets(node, std::move(place));
+            return addSecrets(node, place);
         const bool isMap = node.kind == Datum::Kind::Map;
         const Datum *const kind = rules.secrets ? node.find("kind") : nullptr;
         for (size_t i = isMap ? 1 : 0; i < node.items.size(); i += isMap ? 2 : 1) {
@@ -109,7 +109,7 @@ private:
                 std::ranges::lower_bound(first, secrets.end(), qsizetype(node.end), {}, &SecretSpan::begin)};
     }
 
-    void addSecrets(const Datum &node, Part place)
+    void addSecrets(const Datum &node, const Part &place)
     {
         const char first = node.begin < node.end ? shown.text[node.begin] : '\0';
         const qsizetype quotes = first == '"' || first == '\'' ? 1 : 0;

@@ -177,7 +177,7 @@ private slots:
             [](const QAction *one) { return menuOf(ActionRegistry::sectionOf(one)) != MainMenu::Key; });
         QMenu menu;
         fillMenu(menu, actions);
-        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 19);
+        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 20);
         QCOMPARE(ActionRegistry::fullTextOf(f->action("keys.history")), u"History"_s);
         f->select("/app/a");
         f->press(Qt::Key_H, Qt::ControlModifier);

@@ -45,7 +45,7 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Favorites and Recent &Keys…"),
          .terms = tr("Favourites and Recent Keys"),
          .shortcut = Qt::CTRL | Qt::Key_E,
-         .places = {MenuBar, ListMenu},
+         .places = {ListMenu},
          .run = [](const KeyContext &c) { c.places.showMenu(); }},
         {.id = "keys.favourite",
          .text = tr("Fav&orite"),
