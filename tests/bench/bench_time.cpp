@@ -61,7 +61,7 @@ void measureSince(WorkspaceBench &bench, QJsonObject &figures)
         bench.live(300);
         bench.begin();
         emit field->returnPressed();
-        figures[name + u"_ms"] = bench.waitFor([table] { return table->isVisible(); });
+        figures[QString(name + u"_ms"_s)] = bench.waitFor([table] { return table->isVisible(); });
         bench.live(300);
         figures[u"since_gap_ms"] = std::max(figures[u"since_gap_ms"].toDouble(), bench.longestGap());
     };
