@@ -1,6 +1,8 @@
 etcdscope_room(
   history
   SOURCES
+  deletionsearch.cpp
+  deletionsearch.h
   historyspan.cpp
   historyspan.h
   indexscan.cpp

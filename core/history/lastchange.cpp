@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/edit/keyspace.h"
+#include "core/history/deletionsearch.h"
 #include "core/history/indexscan.h"
 
 #include <algorithm>
@@ -45,19 +46,6 @@ Call<qint64> findLastWrite(KeySpace &keys, const KeyRanges &ranges)
     };
     return scanIndex(keys.index(), ranges, visit).transform([last](const Result<void> &) {
         return Result<qint64>(*last);
-    });
-}
-
-Call<qint64> countKeysAt(KeyStore &store, const KeyRanges &ranges, qint64 revision)
-{
-    Transaction reads{.conditions = {}, .success = {}, .failure = {}, .isAutomatic = true};
-    for (const KeyRange &range : ranges)
-        reads.success.emplace_back(ReadStep{.range = range, .keysOnly = true, .limit = 1, .at = {revision}});
-    return store.commit(reads).transform([](const Result<TransactionResult> &read) -> Result<qint64> {
-        if (!read)
-            return read.error();
-        return std::accumulate(read->steps.begin(), read->steps.end(), qint64(0),
-                               [](qint64 sum, const StepResult &step) { return sum + step.count; });
     });
 }
 

@@ -123,7 +123,7 @@ void PastComparison::listPresent()
 {
     m_listed = std::make_unique<KeySpace>(std::make_unique<PastStore>(m_present.store(), m_now),
                                           m_present.index().separator());
-    whenLoaded(*m_listed, &PastComparison::scanPresent);
+    whenLoaded(*m_listed, m_ranges, &PastComparison::scanPresent);
 }
 
 void PastComparison::stopWaiting()
@@ -133,7 +133,7 @@ void PastComparison::stopWaiting()
         feed->disconnect(this);
 }
 
-void PastComparison::whenLoaded(KeySpace &keys, Step next)
+void PastComparison::whenLoaded(KeySpace &keys, const KeyRanges &ranges, Step next)
 {
     LiveFeed &feed = keys.feed();
     const auto look = [this, &feed, next] {
@@ -145,7 +145,7 @@ void PastComparison::whenLoaded(KeySpace &keys, Step next)
     stopWaiting();
     m_awaited = &feed;
     if (feed.state() == LiveFeed::State::Idle && !feed.isComplete())
-        feed.start(m_ranges);
+        feed.start(ranges);
     connect(&feed, &LiveFeed::stateChanged, this, look);
     look();
 }
@@ -154,6 +154,7 @@ void PastComparison::scanPresent()
 {
     const auto visit = [this](QByteArrayView key, const KeyIndex::Row &row) {
         ++m_lookedAt;
+        m_deletions.addPresent(key, row.modRevision <= m_entries->since);
         m_unchanged += row.modRevision <= m_entries->since ? 1 : 0;
         return row.modRevision <= m_entries->since || add(key);
     };
@@ -189,18 +190,30 @@ void PastComparison::countPast()
     for (const KeyRange &range : m_ranges)
         parts.push_back({range, {m_entries->readAt}});
     connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
-        if (error || m_count.keys() != m_unchanged + qint64(m_entries->past.size()))
-            return whenLoaded(m_past, &PastComparison::scanPast);
+        if (error)
+            return whenLoaded(m_past, m_ranges, &PastComparison::scanPast);
         m_entries->keysAtReading = m_count.keys();
-        readPresent();
+        m_count.keys() == m_unchanged + qint64(m_entries->past.size()) ? readPresent() : findDeletions();
     });
     m_count.start(std::move(parts));
+}
+
+void PastComparison::findDeletions()
+{
+    if (m_past.feed().state() != LiveFeed::State::Idle) // whoever shows the past lists all of it anyway
+        return whenLoaded(m_past, m_ranges, &PastComparison::scanPast);
+    for (const Entry &entry : m_entries->past)
+        m_deletions.addPast(entry.key);
+    m_finding = m_deletions.find(m_past.store(), m_ranges, m_entries->readAt, m_count.keys());
+    m_finding.then(this, [this](const Result<KeyRanges> &ranges) {
+        whenLoaded(m_past, *ranges, &PastComparison::scanPast);
+    });
 }
 
 void PastComparison::scanPast()
 {
     m_hasAllKeys = true;
-    m_entries->keysAtReading = m_past.index().keyCount();
+    m_entries->keysAtReading = m_entries->keysAtReading.value_or(m_past.index().keyCount());
     const auto visit = [this](QByteArrayView key, const KeyIndex::Row &) {
         return isUnchanged(key) || add(key);
     };

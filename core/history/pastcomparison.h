@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/history/deletionsearch.h"
 #include "core/history/pastentries.h"
 #include "core/history/restoring.h"
 #include "core/keys/keycount.h"
@@ -41,7 +42,7 @@ public:
     /// For a watch from this far back, the server holds up other clients' writes for some milliseconds.
     static constexpr qint64 mostWatched = 2'000;
 
-    /// Starts at once. `past` is on a PastStore at `then`, and is loaded if that is needed. Both key spaces
+    /// Starts at once. `past` is on a PastStore at `then`, and is loaded as far as needed. Both key spaces
     /// are borrowed. With `earlier`, the changes are those since that state, as far as they can be known.
     PastComparison(KeySpace &present, KeySpace &past, KeyRanges ranges, Position then, Position now,
                    CompactedState earlier = {});
@@ -67,11 +68,12 @@ private:
     void awaitPresent();
     void listPresent();
     void stopWaiting();
-    void whenLoaded(KeySpace &keys, Step next);
+    void whenLoaded(KeySpace &keys, const KeyRanges &ranges, Step next);
     void scanPresent();
     void scanCachedNames();
     void readPast();
     void countPast();
+    void findDeletions();
     void scanPast();
     void readPresent();
     [[nodiscard]] bool add(QByteArrayView key);
@@ -91,6 +93,7 @@ private:
     QTimer m_patience; // with the watch
     QTimer m_lagging;  // while the session's index is behind
     KeyCount m_count;
+    DeletionSearch m_deletions;
     std::set<QByteArray> m_keys;
     std::vector<QByteArray> m_unread; // of m_keys, in the past
     const std::shared_ptr<PastEntries> m_entries;
@@ -98,6 +101,7 @@ private:
     qint64 m_lookedAt = 0;
     bool m_usesIndexes = false;
     bool m_hasAllKeys = false;
+    Call<KeyRanges> m_finding;
     Call<void> m_work;
 };
 

@@ -179,6 +179,22 @@ private slots:
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"# /outside ? may have existed before\n"));
     }
 
+    void deletionsAreFoundInEverySlice()
+    {
+        fill(3'200);
+        const QByteArray before = all();
+        settings.prefixes = {"/"};
+        for (const char *words :
+             {"del /many/1000", "del /many/1999", "put /many/1999a 1", "del /many/4199", "put /many/3500 x"})
+            ctl(words);
+        open();
+        QVERIFY(w->trigger("keys.changesSince"));
+        enterRevision("33");
+        ETCDSCOPE_SOON(w->says("restoreTitle", "1 created · 1 changed · 3 deleted"));
+        QVERIFY(checkAll() && w->click("restoreStage") && apply());
+        QVERIFY(all() == before);
+    }
+
     void aSkippedKeyIsShownAndALostClusterIsAwaited()
     {
         for (const char *words : {"put /a 1", "put /b 1", "put /a 2", "put /b 2"})
