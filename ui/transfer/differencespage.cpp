@@ -210,7 +210,7 @@ void DifferencesPage::showResult()
         tr("%1 same").arg(formatNumber(counts.of(Same))),
         tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting) + ruled.different)),
         tr("%1 only left").arg(formatNumber(only.first)), tr("%1 only right").arg(formatNumber(only.second))};
-    if (!m_ignore->rules().isEmpty())
+    if (ruled.hidden > 0) // a 0 would contradict the note about ignored parts of listed keys
         facts += tr("%1 ignored").arg(formatNumber(ruled.hidden));
     if (found->notCompared() > 0)
         facts += tr("%1 not compared (skipped files)").arg(formatNumber(found->notCompared()));
