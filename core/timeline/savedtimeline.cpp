@@ -16,7 +16,7 @@ namespace etcdscope {
 namespace {
 
 constexpr QByteArrayView timelineFormat = "etcdscope timeline ";
-constexpr int timelineVersion = 5; // each version has only added kinds of events
+constexpr int timelineVersion = 6; // the versions up to 5 have only added kinds of events
 constexpr qsizetype timelineChecksumSize = 32;
 
 struct TimelineWriter
@@ -81,7 +81,7 @@ struct TimelineReader
     QDataStream &stream;
 };
 
-template<class Io, class Saved> void transfer(Io &io, Saved &saved)
+template<class Io, class Saved> void transfer(Io &io, Saved &saved, int version)
 {
     constexpr size_t maxMembers = 1'024;
     constexpr size_t maxMarks = 1'000'000;
@@ -128,6 +128,8 @@ template<class Io, class Saved> void transfer(Io &io, Saved &saved)
         io.counts(mark.revision);
         io.times(mark.seenBy, mark.notBeyondAt);
     });
+    if (version >= 6)
+        io.choice(saved.counter, SavedTimeline::Counter::V2Index);
 }
 
 /// A Timeline searches in its lists.
@@ -158,7 +160,7 @@ QByteArray SavedTimeline::toBytes() const
     QDataStream stream(&body, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_4);
     TimelineWriter writer{stream};
-    transfer(writer, *this);
+    transfer(writer, *this, timelineVersion);
     return timelineFormat.toByteArray() + QByteArray::number(timelineVersion) + '\n' +
            QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
 }
@@ -180,7 +182,7 @@ Result<SavedTimeline> SavedTimeline::fromBytes(const QByteArray &bytes)
     stream.setVersion(QDataStream::Qt_6_4);
     TimelineReader reader{stream};
     SavedTimeline saved;
-    transfer(reader, saved);
+    transfer(reader, saved, version);
     if (stream.status() != QDataStream::Ok || !stream.atEnd() || !isInOrder(saved.contents))
         return Error::local(QStringLiteral("the contents are not valid"));
     return saved;

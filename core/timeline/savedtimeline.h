@@ -22,16 +22,19 @@ struct HistoryWitness
     KeyIndex::NewestChange change = {};
 };
 
-/// The file of a timeline, in the format "timeline 5". A plain value; its functions may run on any thread.
+/// The file of a timeline, in the format "timeline 6". A plain value; its functions may run on any thread.
 struct SavedTimeline
 {
     static constexpr qint64 maxBytes = 64 * 1024 * 1024;
+    /// What the revisions count. The two APIs of one cluster have unrelated counters.
+    enum class Counter { Unknown, V3Revision, V2Index };
 
     TimelineContents contents = {};
     KnownCluster cluster = {};
     HistoryWitness witness = {}; ///< of the history that the marks and the events' revisions belong to
     std::vector<RevisionClock::Mark> marks = {};
-    qint64 savedAt = 0; ///< in milliseconds since 1970
+    qint64 savedAt = 0;                 ///< in milliseconds since 1970
+    Counter counter = Counter::Unknown; ///< Unknown before version 6
 
     [[nodiscard]] QByteArray toBytes() const;
     /// Fails with ErrorKind::Unsupported for the file of a newer release, and with Local for a damaged one.

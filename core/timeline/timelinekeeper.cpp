@@ -14,6 +14,15 @@
 
 namespace etcdscope {
 
+namespace {
+
+SavedTimeline::Counter counterOf(const KeyStore &store)
+{
+    return store.api() == Api::V2 ? SavedTimeline::Counter::V2Index : SavedTimeline::Counter::V3Revision;
+}
+
+} // namespace
+
 TimelineKeeper::EventRevisions TimelineKeeper::Earlier::revisionsOf(quint64 id) const
 {
     return id >= firstId && id - firstId < revisions.size() ? revisions[id - firstId] : EventRevisions();
@@ -41,6 +50,11 @@ TimelineKeeper::~TimelineKeeper()
 
 void TimelineKeeper::load(SavedTimeline &saved)
 {
+    // The other API's counter would look like another history, and so like a restore.
+    if (saved.counter != SavedTimeline::Counter::Unknown && saved.counter != counterOf(m_keys.store())) {
+        saved.witness = {};
+        saved.cluster.revision = 0;
+    }
     Earlier earlier{
         .witness = std::move(saved.witness), .marks = std::move(saved.marks), .revisions = {}, .firstId = 0};
     earlier.revisions.reserve(saved.contents.events.size());
@@ -129,6 +143,7 @@ void TimelineKeeper::save()
         return;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     SavedTimeline saved{.contents = m_timeline.contents(), .cluster = m_observer.known(), .savedAt = now};
+    saved.counter = counterOf(m_keys.store());
     const LiveFeed &feed = m_keys.feed();
     if (m_earlier) { // a file has the revisions of one history only
         saved.witness = m_earlier->witness;

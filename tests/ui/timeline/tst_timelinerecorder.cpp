@@ -179,6 +179,30 @@ private slots:
         close(tab);
     }
 
+    void theOtherApiIsNoRestore()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        EtcdServer server(v2Options());
+        QVERIFY(server.start());
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"timelines/a.timeline"_s);
+        using enum Profile::ApiChoice;
+        for (const Profile::ApiChoice api : {V2, V3, V2}) {
+            auto tab = std::make_unique<Tab>(QList{server.url()}, path, api);
+            QTRY_VERIFY(tab->recorder->isKept());
+            QVERIFY(tab->looks());
+            QTest::qWait(300); // for the check of the saved history
+            QCOMPARE(tab->told(), u""_s);
+            if (api == V3) { // v2's index was ahead at first, and shall be behind now
+                for (int i = 0; i < 20; ++i)
+                    server.etcdctl({"put", "/a", "1"});
+                QTRY_COMPARE(tab->feed().position().value, 21);
+            }
+            close(tab);
+        }
+    }
+
     void theSecondTabTakesOver()
     {
         EtcdServer server;
@@ -261,9 +285,9 @@ private slots:
         write(path, whole.chopped(1));
         QVERIFY(record().contains(u"could not be read"));
         QCOMPARE(bytesOf(path + u".damaged"_s), whole.chopped(1));
-        write(path, "etcdscope timeline 6\n");
+        write(path, "etcdscope timeline 7\n");
         QVERIFY(record().contains(u"newer version"));
-        QCOMPARE(bytesOf(path + u".newer"_s), "etcdscope timeline 6\n");
+        QCOMPARE(bytesOf(path + u".newer"_s), "etcdscope timeline 7\n");
         QVERIFY(SavedTimeline::fromBytes(bytesOf(path)));
 
         saveProfile(false, false);

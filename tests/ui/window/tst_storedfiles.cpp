@@ -360,6 +360,14 @@ private slots:
         QCOMPARE(timeline->cluster.members.at(0).version, "3.4.23");
     }
 
+    void timelineOfVersion6()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.2.0/cluster.timeline"_s));
+        const auto timeline = SavedTimeline::fromBytes(bytes);
+        QVERIFY(bytes.contains("timeline 6\n") && timeline && !timeline->contents.series.empty());
+        QVERIFY(timeline->counter == SavedTimeline::Counter::V3Revision && timeline->witness.revision == 2);
+    }
+
     void visitsOfVersion1()
     {
         const QByteArray bytes = bytesOf(storedPath(u"1.2.0/cluster.visits"_s));
@@ -441,8 +449,9 @@ private slots:
         QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
         QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
         QCOMPARE(saved->marks.at(1).revision, 900);
-        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 5\n"));
-        for (const char *const head : {"timeline 2\n", "timeline 3\n", "timeline 4\n"}) {
+        const qsizetype body = bytes.indexOf('\n') + 1 + 32;
+        QCOMPARE(saved->toBytes().sliced(body), bytes.sliced(body) + '\0'); // the counter is unknown
+        for (const char *const head : {"timeline 2\n", "timeline 3\n", "timeline 4\n", "timeline 5\n"}) {
             const auto later = SavedTimeline::fromBytes(QByteArray(bytes).replace("timeline 1\n", head));
             QVERIFY(later && later->toBytes() == saved->toBytes());
         }
