@@ -149,6 +149,8 @@ add_library(
   storage/workshelf.h
   tabs/arrival.cpp
   tabs/arrival.h
+  tabs/linkopener.cpp
+  tabs/linkopener.h
   tabs/productionoffer.cpp
   tabs/productionoffer.h
   tabs/rememberedtabs.cpp

@@ -16269,8 +16269,8 @@ Nicht verfügbar: %2</translation>
         <translation>T&amp;our</translation>
     </message>
     <message>
-        <source>Open “%1”</source>
-        <translation>„%1“ öffnen</translation>
+        <source>--screenshot and --measure do not read saved connections. Use --endpoint.</source>
+        <translation>--screenshot und --measure lesen keine gespeicherten Verbindungen. Verwenden Sie --endpoint.</translation>
     </message>
 </context>
 <context>
@@ -18316,15 +18316,6 @@ Nicht verfügbar: %2</translation>
         <translation>Adresse eingeben, oder einen Link oder eine etcdctl-Zeile einfügen.</translation>
     </message>
     <message>
-        <source>A link to %1. It opens read-only.</source>
-        <translation>Ein Link zu %1. Er wird schreibgeschützt geöffnet.</translation>
-    </message>
-    <message>
-        <source>A link to %1 on %2. It opens read-only.</source>
-        <comment>a key, an address</comment>
-        <translation>Ein Link zu %1 auf %2. Er wird schreibgeschützt geöffnet.</translation>
-    </message>
-    <message>
         <source>The text has no endpoint.</source>
         <translation>Der Text enthält keinen Endpunkt.</translation>
     </message>
@@ -18347,6 +18338,15 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Enter connects to %1.</source>
         <translation>Die Eingabetaste verbindet mit %1.</translation>
+    </message>
+    <message>
+        <source>A link to %1. Enter asks before opening it.</source>
+        <translation>Ein Link zu %1. Die Eingabetaste fragt vor dem Öffnen nach.</translation>
+    </message>
+    <message>
+        <source>A link to %1 on %2. Enter asks before opening it.</source>
+        <comment>a key, an address</comment>
+        <translation>Ein Link zu %1 auf %2. Die Eingabetaste fragt vor dem Öffnen nach.</translation>
     </message>
 </context>
 <context>
@@ -24507,6 +24507,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not in snapshot</source>
         <translation>Nicht im Snapshot</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LinkOpener</name>
+    <message>
+        <source>Open “%1”</source>
+        <translation>„%1“ öffnen</translation>
     </message>
 </context>
 <context>

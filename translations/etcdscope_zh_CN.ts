@@ -16131,8 +16131,8 @@ Not available: %2</source>
         <translation>导览(&amp;O)</translation>
     </message>
     <message>
-        <source>Open “%1”</source>
-        <translation>打开“%1”</translation>
+        <source>--screenshot and --measure do not read saved connections. Use --endpoint.</source>
+        <translation>--screenshot 和 --measure 不读取已保存的连接。请使用 --endpoint。</translation>
     </message>
 </context>
 <context>
@@ -18152,15 +18152,6 @@ Not available: %2</source>
         <translation>输入地址，或粘贴链接或带有证书和用户的 etcdctl 命令行。</translation>
     </message>
     <message>
-        <source>A link to %1. It opens read-only.</source>
-        <translation>指向 %1 的链接，将以只读方式打开。</translation>
-    </message>
-    <message>
-        <source>A link to %1 on %2. It opens read-only.</source>
-        <comment>a key, an address</comment>
-        <translation>指向 %2 上的 %1 的链接，将以只读方式打开。</translation>
-    </message>
-    <message>
         <source>The text has no endpoint.</source>
         <translation>文本中没有端点。</translation>
     </message>
@@ -18183,6 +18174,15 @@ Not available: %2</source>
     <message>
         <source>Enter connects to %1.</source>
         <translation>按 Enter 连接到 %1。</translation>
+    </message>
+    <message>
+        <source>A link to %1. Enter asks before opening it.</source>
+        <translation>指向 %1 的链接。按 Enter 后会先询问再打开。</translation>
+    </message>
+    <message>
+        <source>A link to %1 on %2. Enter asks before opening it.</source>
+        <comment>a key, an address</comment>
+        <translation>指向 %2 上的 %1 的链接。按 Enter 后会先询问再打开。</translation>
     </message>
 </context>
 <context>
@@ -24299,6 +24299,13 @@ Not available: %2</source>
     <message>
         <source>Not in snapshot</source>
         <translation>不在快照中</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LinkOpener</name>
+    <message>
+        <source>Open “%1”</source>
+        <translation>打开“%1”</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "app/storage/workkeyring.h"
 #include "app/storage/workshelf.h"
 #include "app/tabs/arrival.h"
+#include "app/tabs/linkopener.h"
 #include "app/tabs/productionoffer.h"
 #include "app/tabs/sessionrestore.h"
 #include "app/tabs/tabconnections.h"
@@ -23,8 +24,6 @@
 #include "core/playground/etcdprogram.h"
 #include "core/playground/playgroundfolder.h"
 #include "core/profiles/profileimport.h"
-#include "core/session/clusterlink.h"
-#include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "ui/access/accessworkspace.h"
 #include "ui/changes/changesworkspace.h"
@@ -41,7 +40,6 @@
 #include "ui/watch/watchworkspace.h"
 #include "ui/widgets/palette.h"
 #include "ui/window/connectingpage.h"
-#include "ui/window/linkprompt.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
 #include "ui/window/sessionview.h"
@@ -80,26 +78,6 @@ void inSeparateTurns(QObject *context, QList<std::function<void()>> steps)
         if (!steps.isEmpty())
             inSeparateTurns(context, steps);
     });
-}
-
-/// Goes to the key or folder of the link, as soon as the session has its API.
-void showLinkedItem(SessionView &view, const EtcdLink &link)
-{
-    const Api api = link.isV2 ? Api::V2 : Api::V3;
-    const std::vector<Link *> links = view.session().links();
-    const auto found =
-        std::ranges::find_if(links, [&](const Link *one) { return !link.isV2 || one->api() == api; });
-    const auto retry = [&view, link] { showLinkedItem(view, link); };
-    const auto once = Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection);
-    Workspace *const keys = view.workspace(ToKey::page);
-    if (found == links.end() || !keys)
-        QObject::connect(&view.session(), &Session::statusChanged, &view, retry, once);
-    else if (link.key)
-        Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
-    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // a folder has no row before that
-        QObject::connect(&(*found)->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
-    else if (!link.prefix.isEmpty())
-        Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
 }
 
 } // namespace
@@ -162,6 +140,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     if (!m_stateFolder.isEmpty())
         m_caches = new CacheShelf(m_stateFolder, m_profiles->store, this);
     buildFiles();
+    buildLinks();
     buildStartList();
     if (!m_stateFolder.isEmpty() && !(m_commandLine.opensSession() && m_commandLine.runsAnErrand())) {
         m_restore = std::make_unique<SessionRestore>(
@@ -181,6 +160,18 @@ void Application::buildFiles()
     if (!m_commandLine.screenshot.isEmpty())
         connect(m_files.get(), &FileOpener::offered, this,
                 [this] { QTimer::singleShot(startPageTime, this, &Application::takeScreenshot); });
+}
+
+void Application::buildLinks()
+{
+    const auto open = [this](SessionSettings settings) {
+        settings.separator = m_dialogs->settings().separator;
+        return openByAddress(std::move(settings));
+    };
+    m_links = std::make_unique<LinkOpener>(
+        *m_window, *m_profiles,
+        LinkOpener::Tabs{.showSaved = std::bind_front(&Application::showConnectionThen, this),
+                         .openByAddress = open});
 }
 
 void Application::buildStartList()
@@ -219,11 +210,14 @@ bool Application::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::FileOpen || watched != qApp)
         return false;
-    const QUrl url = static_cast<QFileOpenEvent *>(event)->url();
-    if (url.isLocalFile())
+    const auto *const opening = static_cast<QFileOpenEvent *>(event);
+    const QUrl url = opening->url();
+    if (EtcdLink::isLink(opening->file())) // with several endpoints it is no URL, so it comes as a file name
+        m_links->ask(opening->file());
+    else if (url.isLocalFile())
         m_files->open(url.toLocalFile());
     else
-        askLink(url.toString(QUrl::FullyEncoded));
+        m_links->ask(url.toString(QUrl::FullyEncoded));
     return true;
 }
 
@@ -262,7 +256,7 @@ void Application::start()
             m_window->showStartPage();
         openAutomatically();
         if (!m_commandLine.link.isEmpty())
-            askLink(m_commandLine.link);
+            m_links->ask(m_commandLine.link);
         if (!m_commandLine.screenshot.isEmpty())
             QTimer::singleShot(startPageTime, this, &Application::takeScreenshot);
     }
@@ -338,42 +332,11 @@ void Application::openUnasked(const Profile &profile)
         });
 }
 
-void Application::askLink(const QString &text)
+void Application::showConnectionThen(const QUuid &id, const std::function<void(SessionView &)> &then)
 {
-    EtcdLink::Fault fault{};
-    const auto link = EtcdLink::parse(text, &fault);
-    if (!link) {
-        m_window->showStartPage()->showProblem(LinkPrompt::refusal(fault));
-        return;
-    }
-    SessionSettings settings;
-    settings.endpoints = link->endpoints;
-    auto production = link->via.isEmpty() ? m_profiles->productionAt(settings) : std::nullopt;
-    QList<Answer> saved;
-    const auto profiles = m_profiles->store.profiles();
-    for (const Profile &profile : profiles) {
-        if (const auto own = sessionSettings(profile); !own || !leadsTo(*link, *own))
-            continue;
-        const bool isProduction = profile.environment.isProduction();
-        if (isProduction)
-            production = profile;
-        saved.insert(isProduction ? 0 : saved.size(),
-                     {tr("Open “%1”").arg(profileTitle(profile).replace(u'&', QLatin1String("&&"))),
-                      "linkOpenSaved", [this, id = profile.id, link = *link] { openLinkIn(id, link); },
-                      ButtonRole::Ordinary});
-    }
-    constexpr qsizetype maxOffers = 3; // more buttons do not fit
-    LinkPrompt::show(
-        *m_window, *link, production ? profileTitle(*production) : QString(),
-        [this, link = *link] { openLink(link); }, saved.mid(0, maxOffers));
-}
-
-/// Only the key comes from the link. The connection keeps its own addresses and limits.
-void Application::openLinkIn(const QUuid &id, const EtcdLink &link)
-{
-    const auto arrive = [this, id, link] {
+    const auto arrive = [this, id, then] {
         if (SessionView *const view = viewOf(id))
-            showLinkedItem(*view, link);
+            then(*view);
     };
     if (viewOf(id)) {
         showConnection(id);
@@ -390,23 +353,6 @@ void Application::openLinkIn(const QUuid &id, const EtcdLink &link)
     }
 }
 
-void Application::openLink(const EtcdLink &link)
-{
-    SessionSettings settings;
-    settings.endpoints = link.endpoints;
-    settings.api = link.isV2 ? Profile::ApiChoice::V2 : Profile::ApiChoice::Auto;
-    settings.basePath = link.basePath;
-    settings.versionPrefix = link.versionPrefix;
-    if (!link.prefix.isEmpty())
-        settings.prefixes = {link.prefix};
-    settings.readOnly = true;
-    settings.isFromOthers = true;
-    settings.separator = m_dialogs->settings().separator;
-    SessionView *view = openByAddress(std::move(settings));
-    if (link.key)
-        view->restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(*link.key)}});
-}
-
 void Application::openNamed(const QString &name)
 {
     const QUuid id = m_profiles->named(name);
@@ -414,7 +360,9 @@ void Application::openNamed(const QString &name)
         m_profiles->connections.open(id, m_window.get());
         return;
     }
-    const QString text = tr("There is no connection named %1.").arg(name);
+    const QString text = m_commandLine.runsAnErrand()
+                             ? tr("--screenshot and --measure do not read saved connections. Use --endpoint.")
+                             : tr("There is no connection named %1.").arg(name);
     m_window->showStartPage()->showProblem(text);
     failErrand(text, {});
 }
@@ -549,7 +497,7 @@ void Application::fillStartPage(StartPage *page)
     takeSettings();
     m_startList->fill(*connections);
     page->setConnections(connections);
-    connect(page, &StartPage::linkRequested, this, &Application::askLink);
+    connect(page, &StartPage::linkRequested, m_links.get(), &LinkOpener::ask);
     connect(page, &StartPage::commandRequested, this, [this](const ProfileImport &read) {
         Connections::askAboutSudo(read, m_window.get(), [this, password = read.password](const Profile &way) {
             openUnsaved(way, password);

@@ -9,6 +9,7 @@
 #include <QPointer>
 #include <QUuid>
 
+#include <functional>
 #include <memory>
 
 class QSettings;
@@ -17,6 +18,7 @@ namespace etcdscope {
 
 class Arrival;
 class CacheShelf;
+class LinkOpener;
 class MainWindow;
 class PlaygroundLauncher;
 class ConnectionFinder;
@@ -28,7 +30,6 @@ class SessionView;
 class FileOpener;
 class FileReopener;
 class StartList;
-struct EtcdLink;
 struct RememberedTab;
 class StartPage;
 class TabConnections;
@@ -68,13 +69,11 @@ private:
     void openRemembered(const RememberedTab &tab, Prompting prompting);
     void openUnasked(const Profile &profile);
     void openUnsaved(const Profile &way, const std::optional<QString> &password);
-    void askLink(const QString &text);
-    void openLink(const EtcdLink &link);
-    void openLinkIn(const QUuid &id, const EtcdLink &link);
     [[nodiscard]] SessionView *viewOf(const QUuid &id) const;
     SessionView *openByAddress(SessionSettings settings, Prompting prompting = Prompting::Allowed);
     void openNamed(const QString &name);
     void showConnection(const QUuid &id);
+    void showConnectionThen(const QUuid &id, const std::function<void(SessionView &)> &then);
     void openAutomatically();
     void openSettings(const SessionSettings &settings, Prompting prompting);
     void showProblem(const QString &text, const QString &details);
@@ -82,6 +81,7 @@ private:
     void failErrand(const QString &text, const QString &details);
     void tellOfTabs(const QString &details);
     void buildFiles();
+    void buildLinks();
     void buildStartList();
     void fillStartPage(StartPage *page);
     void openPlayground();
@@ -116,6 +116,7 @@ private:
     std::unique_ptr<PlaygroundLauncher> m_playground;
     std::unique_ptr<FileOpener> m_files;
     std::unique_ptr<FileReopener> m_reopener;
+    std::unique_ptr<LinkOpener> m_links;
     std::unique_ptr<StartList> m_startList;
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem;          // from loading the connections; still to be shown

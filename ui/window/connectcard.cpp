@@ -228,8 +228,9 @@ void ConnectCard::readLink(const QString &text)
     const QByteArray key = link->key.value_or(link->prefix);
     const QString shown = printable(key.left(longestShownKey)) +
                           (key.size() > longestShownKey ? QStringLiteral("…") : QString());
-    offer(key.isEmpty() ? tr("A link to %1. It opens read-only.").arg(host)
-                        : tr("A link to %1 on %2. It opens read-only.", "a key, an address").arg(shown, host),
+    offer(key.isEmpty()
+              ? tr("A link to %1. Enter asks before opening it.").arg(host)
+              : tr("A link to %1 on %2. Enter asks before opening it.", "a key, an address").arg(shown, host),
           [this, text] { emit linkEntered(text); });
 }
 

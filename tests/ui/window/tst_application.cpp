@@ -129,6 +129,9 @@ void TestApplication::theSystemCanPassFilesAndLinksAsEvents()
     QFileOpenEvent link(QUrl(QStringLiteral("etcd://root:hunter2@h/key")));
     QCoreApplication::sendEvent(qApp, &link);
     QTRY_VERIFY2(run.said().contains(QStringLiteral("password")), qPrintable(run.said()));
+    QFileOpenEvent several(QUrl::fromLocalFile(QStringLiteral("etcd://a:1,b:2/key%zz")));
+    QCoreApplication::sendEvent(qApp, &several);
+    QTRY_VERIFY2(run.said().contains(QStringLiteral("hexadecimal")), qPrintable(run.said()));
     QFileOpenEvent file(m_folder->filePath(QStringLiteral("absent.db")));
     QCoreApplication::sendEvent(qApp, &file);
     QTRY_VERIFY2(run.said().contains(QStringLiteral("absent.db")), qPrintable(run.said()));

@@ -149,7 +149,8 @@ void TestStartPage::aLinkIsDescribedAndHandedOn()
 {
     const QSignalSpy links(m_page.get(), &StartPage::linkRequested);
     m_field->setText(u"etcd://a:2379//app/port"_s);
-    QCOMPARE(part<QLabel>("start.hint")->text(), u"A link to /app/port on a:2379. It opens read-only."_s);
+    QCOMPARE(part<QLabel>("start.hint")->text(),
+             u"A link to /app/port on a:2379. Enter asks before opening it."_s);
     QTest::keyClick(m_field, Qt::Key_Return);
     QCOMPARE(links.size(), 1);
     QCOMPARE(m_opened->size(), 0);

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QUuid>
+
+#include <functional>
+
+namespace etcdscope {
+
+class MainWindow;
+class SessionView;
+struct EtcdLink;
+struct ProfileServices;
+struct SessionSettings;
+
+/// Asks what to do with an `etcd://` link, and opens it: in a saved connection to the same cluster, or in a
+/// read-only session of its own.
+class LinkOpener final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LinkOpener)
+
+public:
+    using Arrive = std::function<void(SessionView &)>;
+    /// How tabs are opened.
+    struct Tabs
+    {
+        /// Shows the tab of a saved connection, and calls `arrive` once it has a session.
+        std::function<void(const QUuid &id, const Arrive &arrive)> showSaved;
+        std::function<SessionView *(SessionSettings)> openByAddress;
+    };
+
+    /// `window` and `profiles` are borrowed and must outlive this object.
+    LinkOpener(MainWindow &window, const ProfileServices &profiles, Tabs tabs);
+
+    /// A text that is no valid link is refused on the start page.
+    void ask(const QString &text);
+
+private:
+    void openReadOnly(const EtcdLink &link) const;
+    void openSaved(const QUuid &id, const EtcdLink &link) const;
+
+    MainWindow &m_window;
+    const ProfileServices &m_profiles;
+    const Tabs m_tabs;
+};
+
+} // namespace etcdscope
