@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope find QUERY` prints the keys that match a query. docs/command-line.md describes it.
+/// `etcdscope find QUERY` prints the keys that match a query. See docs/command-line/find.md.
 [[nodiscard]] Verb findVerb();
 
 } // namespace etcdscope

@@ -11,7 +11,7 @@
 
 namespace etcdscope {
 
-// The subcommands get, diff and check, and what they share. docs/command-line.md describes them.
+// The subcommands get, diff and check, and what they share. docs/command-line/ describes them.
 [[nodiscard]] Verb getVerb();
 [[nodiscard]] Verb diffVerb();
 [[nodiscard]] Verb checkVerb();

@@ -6,7 +6,7 @@
 namespace etcdscope {
 
 /// `etcdscope manifests --namespace NAME` prints a namespace of Kubernetes for `kubectl apply`.
-/// docs/command-line.md describes it.
+/// docs/command-line/manifests.md describes it.
 [[nodiscard]] Verb manifestsVerb();
 
 } // namespace etcdscope

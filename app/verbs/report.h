@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// `etcdscope report` prints the health of a cluster and what its logs say. docs/command-line.md describes
-/// it.
+/// `etcdscope report` prints the health of a cluster and what its logs say. docs/command-line/report.md
+/// describes it.
 [[nodiscard]] Verb reportVerb();
 
 } // namespace etcdscope

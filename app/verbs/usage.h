@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope usage` prints what fills the database file. docs/command-line.md describes it.
+/// `etcdscope usage` prints what fills the database file. docs/command-line/usage.md describes it.
 [[nodiscard]] Verb usageVerb();
 
 } // namespace etcdscope

@@ -22,7 +22,7 @@ struct UsageOutput
 };
 
 [[nodiscard]] QString usageAsText(const UsageReport &report, const UsageOutput &output);
-/// One object on one line. docs/command-line.md lists its members.
+/// One object on one line. docs/command-line/usage.md lists its members.
 [[nodiscard]] QByteArray usageAsJson(const UsageReport &report, const UsageOutput &output);
 
 } // namespace etcdscope

@@ -6,7 +6,7 @@
 namespace etcdscope {
 
 /// `etcdscope wal FOLDER [QUERY]` prints the requests in a member's write-ahead log.
-/// docs/command-line.md describes it.
+/// docs/command-line/wal.md describes it.
 [[nodiscard]] Verb walVerb();
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 [[nodiscard]] ReportDocument reportAsDocument(const ReportFacts &facts,
                                               const std::vector<ReportFinding> &findings);
-/// The object that docs/command-line.md promises.
+/// The object that docs/command-line/report.md promises.
 [[nodiscard]] QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFinding> &findings);
 
 } // namespace etcdscope
