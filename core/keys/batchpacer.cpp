@@ -6,8 +6,9 @@
 namespace etcdscope {
 
 namespace {
-constexpr qint64 batchTime = 2'000;    // microseconds after which a batch takes no further step
-constexpr qint64 freeOfCharge = 5'000; // a turn this short needs no pause
+constexpr qint64 batchTime = 2'000;      // microseconds after which a batch takes no further step
+constexpr qint64 freeOfCharge = 5'000;   // a turn this short needs no pause
+constexpr qint64 backlogCredit = 11'000; // with it, the turn may be as long as a frame
 constexpr qint64 longestPause = 400'000;
 } // namespace
 
@@ -53,6 +54,10 @@ bool BatchPacer::hasTime() const
 
 void BatchPacer::batchApplied()
 {
+    // A full batch has more waiting behind it. Pausing whenever a repaint falls into its turn would idle away
+    // a quarter of a load.
+    if (!m_measuring && !hasTime())
+        m_started += backlogCredit;
     m_measuring = true;
     m_turn.start();
 }

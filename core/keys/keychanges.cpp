@@ -35,12 +35,20 @@ int compare(const KeyChanges::Change &a, const KeyChanges::Change &b)
     return int(b.isDirectory()) - int(a.isDirectory());
 }
 
-void setCommon(std::vector<KeyChanges::Change> &changes)
+/// Returns whether the keys ascend. It looks only at the first byte in which neighbours differ.
+bool setCommon(std::vector<KeyChanges::Change> &changes)
 {
-    for (size_t i = 1; i < changes.size(); ++i)
-        changes[i].common = commonSize(changes[i - 1].key, changes[i].key);
+    bool ascends = true;
+    for (size_t i = 1; i < changes.size(); ++i) {
+        const QByteArrayView before = changes[i - 1].key;
+        const QByteArrayView key = changes[i].key;
+        const qsizetype common = changes[i].common = commonSize(before, key);
+        ascends &=
+            common < key.size() && (common == before.size() || uchar(before[common]) < uchar(key[common]));
+    }
     if (!changes.empty())
         changes.front().common = 0;
+    return ascends;
 }
 
 } // namespace
@@ -68,11 +76,8 @@ KeyChanges::KeyChanges(const EntryBatch &batch, qsizetype first, qsizetype last,
 void KeyChanges::sort()
 {
     const auto before = [](const Change &a, const Change &b) { return compare(a, b) < 0; };
-    const auto notAscending = [](const Change &a, const Change &b) { return compare(a, b) >= 0; };
-    if (std::adjacent_find(m_all.begin(), m_all.end(), notAscending) == m_all.end()) {
-        setCommon(m_all);
+    if (setCommon(m_all))
         return;
-    }
     std::stable_sort(m_all.begin(), m_all.end(), before);
     size_t kept = 0;
     for (const Change &one : m_all) {

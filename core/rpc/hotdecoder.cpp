@@ -29,7 +29,8 @@ template<class Take> std::optional<QString> walk(QByteArrayView message, const c
 }
 
 // The hottest loop of all loading: kept apart from walk(), so that nothing but these few lines is in it.
-bool parseKeyValue(QByteArrayView message, KeyValueView &result)
+// At -O2, readHead() would otherwise stay a call.
+[[gnu::flatten]] bool parseKeyValue(QByteArrayView message, KeyValueView &result)
 {
     const char *at = message.data();
     const char *const end = at + message.size();

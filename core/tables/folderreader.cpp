@@ -79,12 +79,17 @@ void FolderReader::setPaused(bool paused)
 
 void FolderReader::keyChanged(const Change &change)
 {
-    if (m_needsPass || !change.key.startsWith(m_scope.prefix))
+    if (m_needsPass)
         return;
-    const QByteArrayView row = m_scope.rowOf(change.key, m_keys.index().separator());
     // A load tells of a million keys in order, and most of them lie in the subfolder of the one before.
-    if ((!m_changed.empty() && row == QByteArrayView(*m_changed.rbegin())) ||
-        (m_next && row >= QByteArrayView(*m_next) && !(m_isBusy && m_isInPass)))
+    const char separator = m_keys.index().separator();
+    const QByteArrayView last = m_changed.empty() ? QByteArrayView() : *m_changed.rbegin();
+    const bool isSubfolder =
+        !m_scope.isDeep && last.size() > m_scope.prefix.size() && last.back() == separator;
+    if ((isSubfolder && change.key.startsWith(last)) || !change.key.startsWith(m_scope.prefix))
+        return;
+    const QByteArrayView row = m_scope.rowOf(change.key, separator);
+    if (m_next && row >= QByteArrayView(*m_next) && !(m_isBusy && m_isInPass))
         return;
     m_changed.insert(row.toByteArray());
     m_needsPass = m_changed.size() > mostChanged;
