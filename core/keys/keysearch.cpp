@@ -22,6 +22,7 @@ constexpr int undecidedWork = 4'000;
 constexpr qint64 mostUndecided = 1'000;
 constexpr int publishInterval = 25; // milliseconds
 constexpr int rankedInterval = 200; // sorting and showing a changed order is dearer
+constexpr int emptyInterval = 100;  // painting the mere progress would delay the first hits
 constexpr qint64 shortestPause = 300;
 constexpr qint64 longestBreak = 10'000;
 
@@ -90,9 +91,10 @@ bool KeySearch::step()
     int left = workAStep;
     bool atEnd = true;
     // After a miss, the folder's name cannot contain the substring. So the other keys in that folder are
-    // only searched where a match would reach into their own names.
+    // only searched where a match would reach into their own names, which takes a separator in the text.
     const bool comparesBytes = m_matcher.narrows(m_matcher);
-    const qsizetype reach = m_matcher.literalPrefix().size() - 1;
+    const QByteArray wanted = m_matcher.literalPrefix().toLower();
+    const qsizetype reach = wanted.lastIndexOf(QByteArray(1, m_index.separator()).toLower()) + 1;
     QByteArray missedFolder;
     m_index.visit(m_next, [&](QByteArrayView key, const KeyIndex::Row &row) {
         if (left <= 0) {
@@ -133,9 +135,10 @@ bool KeySearch::step()
     }
     const bool isFirst = m_counts.searched == 0;
     const bool hasFirstHits = !isRanked && m_hits.empty() && m_found.count() > 0;
-    if (m_firstPass && !atEnd &&
-        (hasFirstHits ||
-         m_sincePublished.elapsed() >= (isRanked && !isFirst ? rankedInterval : publishInterval)))
+    const int interval = m_found.count() == 0   ? emptyInterval
+                         : isRanked && !isFirst ? rankedInterval
+                                                : publishInterval;
+    if (m_firstPass && !atEnd && (hasFirstHits || m_sincePublished.elapsed() >= interval))
         publish(); // may start another search, or destroy this one
     return !atEnd;
 }
