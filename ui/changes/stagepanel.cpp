@@ -24,6 +24,7 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -90,7 +91,9 @@ void StagePanel::refresh()
                      (m_rows.isEmpty() ? 2 * fontMetrics().height() + 16 : rows));
     m_title->setText(m_rows.isEmpty() ? tr("Staged changes")
                                       : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
-    // The rows come last: resizing the list would lay all of them out in this turn.
+    // The rows come last: resizing the list would lay all of them out at once.
+    if (constexpr qsizetype many = 20'000; m_rows.size() >= many)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     std::vector<ListGroup> groups(1); // setRows() would copy the keys
     groups.front().rows.reserve(size_t(m_rows.size()));
     for (const SharedChange &change : std::as_const(m_rows))

@@ -142,7 +142,9 @@ void CodeEditor::setBytes(const QByteArray &bytes)
 void CodeEditor::updateWrapping()
 {
     const bool wraps = m_hasLongLines || !m_breaks->starts().empty() || EditorOptions::shared().wrapsWords();
-    setLineWrapMode(wraps && m_canWrap ? QPlainTextEdit::WidgetWidth : QPlainTextEdit::NoWrap);
+    // Until it is shown, an editor may be a few letters wide, and Qt then takes long to break a long word.
+    const bool hasWidth = isVisible() || width() > 200 || !m_hasLongLines;
+    setLineWrapMode(wraps && m_canWrap && hasWidth ? QPlainTextEdit::WidgetWidth : QPlainTextEdit::NoWrap);
 }
 
 void CodeEditor::applyOptions()
@@ -162,7 +164,10 @@ void CodeEditor::applyOptions()
 
 void CodeEditor::showEvent(QShowEvent *event)
 {
+    const LineWrapMode before = lineWrapMode();
     applyOptions();
+    if (m_hasLongLines && lineWrapMode() != before)
+        ensureCursorVisible();
     SpacedTextEdit::showEvent(event);
 }
 
