@@ -16,7 +16,8 @@ namespace etcdscope {
 
 namespace {
 
-KeyIndex::Row rowOfRecord(const IndexData &data, const KeyRecord &record, QByteArrayView label)
+[[gnu::always_inline]] inline KeyIndex::Row rowOfRecord(const IndexData &data, const KeyRecord &record,
+                                                        QByteArrayView label)
 {
     KeyIndex::Row row;
     row.label = label;

@@ -6,6 +6,8 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace etcdscope {
@@ -37,6 +39,16 @@ int workOf(KeyPattern::Kind kind)
         break;
     }
     return expressionWork;
+}
+
+/// One bit for each kind of byte, the same for both cases of a letter. A text cannot contain another one that
+/// has a bit more, and most keys are ruled out by that faster than by a search.
+quint32 kindsOfBytes(QByteArrayView bytes)
+{
+    quint32 kinds = 0;
+    for (const char byte : bytes)
+        kinds |= 1U << (uchar(byte) % 32U);
+    return kinds;
 }
 
 } // namespace
@@ -95,7 +107,8 @@ bool KeySearch::step()
     const bool comparesBytes = m_matcher.narrows(m_matcher);
     const QByteArray wanted = m_matcher.literalPrefix().toLower();
     const qsizetype reach = wanted.lastIndexOf(QByteArray(1, m_index.separator()).toLower()) + 1;
-    QByteArray missedFolder;
+    const quint32 wantedKinds = kindsOfBytes(wanted);
+    std::string missedFolder;
     m_index.visit(m_next, [&](QByteArrayView key, const KeyIndex::Row &row) {
         if (left <= 0) {
             m_next = key.toByteArray();
@@ -105,13 +118,15 @@ bool KeySearch::step()
         left -= work;
         ++m_counting.searched;
         int score = 0;
-        const QByteArrayView folder = key.chopped(row.label.size());
-        const bool isNeighbour = comparesBytes && folder == QByteArrayView(missedFolder);
-        const qsizetype skipped = isNeighbour ? std::max<qsizetype>(folder.size() - reach, 0) : 0;
+        const std::string_view folder(key.data(), size_t(key.size() - row.label.size()));
+        const bool isNeighbour = comparesBytes && folder == missedFolder;
+        const qsizetype skipped = isNeighbour ? std::max<qsizetype>(std::ssize(folder) - reach, 0) : 0;
+        if (isNeighbour && (wantedKinds & ~kindsOfBytes(key.sliced(skipped))) != 0)
+            return true;
         switch (m_matcher.match(key.sliced(skipped), &score)) {
         case KeyMatcher::Answer::No:
             if (comparesBytes && !isNeighbour)
-                missedFolder = folder.toByteArray();
+                missedFolder = folder;
             break;
         case KeyMatcher::Answer::Yes:
             if (isRanked)
