@@ -94,7 +94,9 @@ std::optional<Revision> revision(QByteArrayView bytes)
     return read.main >= 0 && read.main < largestRevision ? std::optional(read) : std::nullopt;
 }
 
-std::optional<StoredVersion> keyVersion(const Revision &at, QByteArrayView message, qint64 offset)
+// It runs for every version in a file. At -O2, wire::readHead() would otherwise stay a call.
+[[gnu::flatten]] std::optional<StoredVersion> keyVersion(const Revision &at, QByteArrayView message,
+                                                         qint64 offset)
 {
     StoredVersion read;
     const bool isRead = readFields(message, [&](quint32 field, qint64 number, QByteArrayView contents) {

@@ -37,6 +37,7 @@
 #include <QDir>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPointer>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -143,11 +144,15 @@ void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matchi
     QList<QAction *> ways{m_showCommands, guide, m_saveSnapshot};
     if (m_files->faults.empty()) // the server's own log may know why it does not start
         ways = registered("file.openFile", window()) + ways;
-    QWidget *const steps = withHead(tr("How to Fix"), newWhatToDo(*m_files, ways, this));
-    for (QWidget *page : std::initializer_list<QWidget *>{m_memberPage, overview, steps})
-        m_pages->addWidget(page);
+    m_pages->addWidget(m_memberPage);
+    m_pages->addWidget(overview);
 
-    connect(whatToDo, &QAction::triggered, this, [this, steps] { showPage(steps); });
+    // Made on request, because laying out its texts would lengthen the UI stall of a new tab.
+    connect(whatToDo, &QAction::triggered, this, [this, ways, steps = QPointer<QWidget>()]() mutable {
+        if (!steps)
+            steps = withHead(tr("How to Fix"), newWhatToDo(*m_files, ways, this));
+        showPage(steps);
+    });
     connect(details, &QAction::triggered, this, [this, overview] { showPage(overview); });
     connect(guide, &QAction::triggered, this,
             [this, &session] { showQuorumGuide(m_openTabs, session, this); });
