@@ -13,6 +13,7 @@
 #include <QStyleOption>
 #include <QTabBar>
 #include <QTableView>
+#include <QTextLayout>
 #include <QTreeView>
 
 #include <algorithm>
@@ -55,6 +56,54 @@ int morePadding(const QStyleOption *option, const QWidget *view)
     return item ? morePadding(view, item->viewItemPosition == QStyleOptionViewItem::Beginning ||
                                         item->viewItemPosition == QStyleOptionViewItem::OnlyOne)
                 : 0;
+}
+
+/// Draws a cell that has only a line of text, as Qt would. Qt lays such a text out three times, and this is
+/// most of the time that a list takes to paint. False, and nothing drawn, for any other cell.
+bool drawPlainCell(const QStyle &style, QPainter &painter, const QStyleOptionViewItem &item,
+                   const QWidget *view)
+{
+    using Item = QStyleOptionViewItem;
+    if (item.features & (Item::HasDecoration | Item::HasCheckIndicator) || !item.showDecorationSelected ||
+        item.state & (QStyle::State_Editing | QStyle::State_HasFocus) || item.text.contains(u'\n') ||
+        item.text.contains(QChar::LineSeparator))
+        return false;
+    const int margin =
+        style.pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, view) + 1 + morePadding(&item, view);
+    const QRect room = item.rect.adjusted(margin, 0, -margin, 0);
+    QTextOption options(QStyle::visualAlignment(Qt::LeftToRight, item.displayAlignment));
+    options.setWrapMode(QTextOption::ManualWrap);
+    options.setTextDirection(Qt::LeftToRight);
+    QTextLayout layout(QString(), item.font);
+    layout.setTextOption(options);
+    layout.setCacheEnabled(true);
+    const auto widthOf = [&](const QString &text) {
+        layout.setText(text);
+        layout.beginLayout();
+        QTextLine line = layout.createLine();
+        line.setLineWidth(room.width());
+        layout.endLayout();
+        return line.naturalTextWidth();
+    };
+    if (!item.text.isEmpty() && widthOf(item.text) > room.width()) {
+        if (item.features & Item::WrapText)
+            return false;
+        const QFontMetrics metrics(item.font);
+        (void)widthOf(
+            metrics.elidedText(item.text, item.textElideMode, room.width(), Qt::TextLongestVariant));
+    }
+    painter.save();
+    painter.setClipRect(item.rect, Qt::IntersectClip);
+    style.drawPrimitive(QStyle::PE_PanelItemViewItem, &item, &painter, view);
+    const QPalette::ColorGroup group = !(item.state & QStyle::State_Enabled) ? QPalette::Disabled
+                                       : item.state & QStyle::State_Active   ? QPalette::Active
+                                                                             : QPalette::Inactive;
+    painter.setPen(item.palette.color(group, QPalette::Text));
+    const QSize size = layout.boundingRect().size().toSize();
+    const QRect place = QStyle::alignedRect(Qt::LeftToRight, item.displayAlignment, size, room);
+    layout.draw(&painter, QPointF(room.left(), place.top()));
+    painter.restore();
+    return true;
 }
 
 /// Whether the button has words and opens a menu wherever it is clicked.
@@ -197,6 +246,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
                                            item.palette.color(group, QPalette::Highlight)));
         return QProxyStyle::drawControl(element, &item, painter, widget);
     }
+    if (const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
+        element == CE_ItemViewItem && item && drawPlainCell(*proxy(), *painter, *item, widget))
+        return;
     if (element == CE_HeaderLabel) {
         QStyleOptionHeaderV2 label;
         if (const auto *v2 = qstyleoption_cast<const QStyleOptionHeaderV2 *>(option))

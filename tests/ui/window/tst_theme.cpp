@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/theme.h"
 #include "tests/support/testclass.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/palette.h"
 
 #include <QApplication>
+#include <QPainter>
 #include <QProxyStyle>
+#include <QRandomGenerator>
 #include <QSettings>
 #include <QStyle>
+#include <QStyleOptionViewItem>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeView>
 
 using namespace etcdscope;
 
@@ -23,7 +28,44 @@ private slots:
     void textIsLegible();
     void appliesAndGoesBackToTheSystem();
     void choiceIsRemembered();
+    void plainCellsLookAsQtDrawsThem();
 };
+
+/// A cell with the focus takes Qt's way, and has no frame.
+void TestTheme::plainCellsLookAsQtDrawsThem()
+{
+    const FlatStyle style;
+    const QTreeView view;
+    const QStringList words =
+        QStringLiteral("/app/key|12,345|Zürich|名称|שלום| |\t|a&b|…|\u009c").split(u'|');
+    QRandomGenerator random(82);
+    for (int round = 0; round < 1'000; ++round) {
+        QStyleOptionViewItem item;
+        item.initFrom(&view);
+        item.widget = &view;
+        item.rect = QRect(3, 2, random.bounded(5, 200), random.bounded(12, 30));
+        item.showDecorationSelected = true;
+        item.features = QStyleOptionViewItem::HasDisplay;
+        item.features.setFlag(QStyleOptionViewItem::WrapText, random.bounded(2));
+        item.viewItemPosition = QStyleOptionViewItem::ViewItemPosition(random.bounded(1, 5));
+        item.state.setFlag(QStyle::State_Enabled, random.bounded(4));
+        item.font.setBold(random.bounded(2));
+        item.textElideMode = Qt::TextElideMode(random.bounded(4));
+        item.displayAlignment = Qt::AlignVCenter | Qt::Alignment(1 << random.bounded(3));
+        item.backgroundBrush = random.bounded(2) ? QBrush(Qt::yellow) : QBrush();
+        for (int count = random.bounded(5); count > 0; --count)
+            item.text += words[random.bounded(words.size())];
+        const auto picture = [&](bool hasFocus) {
+            QImage image(210, 36, QImage::Format_RGB32);
+            image.fill(Qt::white);
+            QPainter painter(&image);
+            item.state.setFlag(QStyle::State_HasFocus, hasFocus);
+            style.drawControl(QStyle::CE_ItemViewItem, &item, &painter, &view);
+            return image;
+        };
+        QVERIFY2(picture(false) == picture(true), qPrintable(QString::number(round) + u' ' + item.text));
+    }
+}
 
 void TestTheme::everyRoleIsSet_data()
 {
