@@ -5,21 +5,28 @@
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/requestoutcomes.h"
 
+#include <QTimer>
+
+#include <chrono>
 #include <utility>
 
 namespace etcdscope {
 
 OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
 {
-    m_matching = onWorker(
-        this,
-        [files = std::move(files), isCancelled = m_isCancelled] {
-            return RequestOutcomes::match(*files, *isCancelled);
-        },
-        [this](std::shared_ptr<const RequestOutcomes> outcomes) {
-            m_outcomes = std::move(outcomes);
-            emit finished();
-        });
+    const bool isLong = files->log && files->log->size() > 100'000;
+    const auto start = [this, files = std::move(files)] {
+        m_matching = onWorker(
+            this,
+            [files, isCancelled = m_isCancelled] { return RequestOutcomes::match(*files, *isCancelled); },
+            [this](std::shared_ptr<const RequestOutcomes> outcomes) {
+                m_outcomes = std::move(outcomes);
+                emit finished();
+            });
+    };
+    // The tab is being made, and its rows are listed. With two cores, a third long task would stall the
+    // window.
+    isLong ? QTimer::singleShot(std::chrono::milliseconds(200), this, start) : start();
 }
 
 OutcomeMatching::~OutcomeMatching()

@@ -142,7 +142,10 @@ void CodeEditor::setBytes(const QByteArray &bytes)
 void CodeEditor::updateWrapping()
 {
     const bool wraps = m_hasLongLines || !m_breaks->starts().empty() || EditorOptions::shared().wrapsWords();
-    // Until it is shown, an editor may be a few letters wide, and Qt then takes long to break a long word.
+    // For each row, Qt measures the whole rest of a word that does not fit. That is slow in a long one.
+    const bool keepsWords = !m_hasLongLines || EditorOptions::shared().wrapsWords();
+    setWordWrapMode(keepsWords ? QTextOption::WrapAtWordBoundaryOrAnywhere : QTextOption::WrapAnywhere);
+    // Until it is shown, an editor may be a few letters wide.
     const bool hasWidth = isVisible() || width() > 200 || !m_hasLongLines;
     setLineWrapMode(wraps && m_canWrap && hasWidth ? QPlainTextEdit::WidgetWidth : QPlainTextEdit::NoWrap);
 }
