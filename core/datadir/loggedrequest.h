@@ -67,7 +67,7 @@ struct LoggedRequest
     };
 
     Kind kind = Kind::Unknown;
-    /// For scripts: "put", "delete", "txn", "lease-grant", "user-add", … docs/command-line.md lists them.
+    /// For scripts: "put", "delete", "txn", "lease-grant", "user-add", … See docs/command-line/wal.md.
     QByteArray name = {};
     QByteArray user = {}; ///< empty = authentication was off, or etcd itself asked
     qint64 authRevision = 0;

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
 {
-    const bool isLong = files->log && files->log->size() > 100'000;
+    const bool isLong = files->log->size() > 100'000;
     const auto start = [this, files = std::move(files)] {
         m_matching = onWorker(
             this,

@@ -9,8 +9,9 @@ namespace etcdscope {
 
 /// Limits how much time batches of changes may take, so that the window stays responsive. After each batch it
 /// measures the processor time that this thread used until the event loop came round again: the batch itself,
-/// layout and painting. Then it pauses for four times as long. So batches take at most a fifth of the time,
-/// even with a slow view. Other threads and programs do not count.
+/// layout and painting. Then it pauses for four times as long, so that a slow view leaves most of the time
+/// free. A turn of 5 ms needs no pause. A full batch, which has more waiting behind it, gets 11 ms more.
+/// Other threads and programs do not count.
 class BatchPacer final : public QObject
 {
     Q_OBJECT

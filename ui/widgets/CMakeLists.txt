@@ -43,6 +43,8 @@ etcdscope_room(
   filterfield.h
   findbar.cpp
   findbar.h
+  flatcells.cpp
+  flatcells.h
   flatshapes.cpp
   flatshapes.h
   flatstyle.cpp

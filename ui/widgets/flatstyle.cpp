@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/flatstyle.h"
 
+#include "ui/widgets/flatcells.h"
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -8,13 +9,10 @@
 #include "ui/widgets/textdirection.h"
 
 #include <QAbstractButton>
-#include <QListView>
+#include <QAbstractItemView>
 #include <QPainter>
 #include <QStyleOption>
 #include <QTabBar>
-#include <QTableView>
-#include <QTextLayout>
-#include <QTreeView>
 
 #include <algorithm>
 
@@ -27,83 +25,12 @@ constexpr auto joinProperty = "joinedTo";
 constexpr int scrollBarWidth = 12;
 constexpr int iconGap = 6; // more between the icon of a tool button and its text
 constexpr int shortestHandle = 28;
-constexpr int cellPadding = 8;
-constexpr int usualCellPadding = 3; // that of Fusion
 constexpr int arrowSide = 8;
 constexpr int separatorHeight = 7; // of menus
 
 ButtonRole roleOf(const QWidget *widget)
 {
     return widget ? ButtonRole(widget->property(roleProperty).toInt()) : ButtonRole::Ordinary;
-}
-
-/// What cells and their heads keep free beside their text, beyond what Fusion does. Behind the branches of a
-/// tree the text begins at once.
-int morePadding(const QWidget *view, bool isFirst)
-{
-    if (!qobject_cast<const QAbstractItemView *>(view))
-        return 0;
-    const auto *const tree = qobject_cast<const QTreeView *>(view);
-    const bool isFlat = tree
-                            ? !tree->rootIsDecorated()
-                            : qobject_cast<const QTableView *>(view) || qobject_cast<const QListView *>(view);
-    return isFirst && !isFlat ? 0 : cellPadding - usualCellPadding;
-}
-
-int morePadding(const QStyleOption *option, const QWidget *view)
-{
-    const auto *const item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
-    return item ? morePadding(view, item->viewItemPosition == QStyleOptionViewItem::Beginning ||
-                                        item->viewItemPosition == QStyleOptionViewItem::OnlyOne)
-                : 0;
-}
-
-/// Draws a cell that has only a line of text, as Qt would. Qt lays such a text out three times, and this is
-/// most of the time that a list takes to paint. False, and nothing drawn, for any other cell.
-bool drawPlainCell(const QStyle &style, QPainter &painter, const QStyleOptionViewItem &item,
-                   const QWidget *view)
-{
-    using Item = QStyleOptionViewItem;
-    if (item.features & (Item::HasDecoration | Item::HasCheckIndicator) || !item.showDecorationSelected ||
-        item.state & (QStyle::State_Editing | QStyle::State_HasFocus) || item.text.contains(u'\n') ||
-        item.text.contains(QChar::LineSeparator))
-        return false;
-    const int margin =
-        style.pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, view) + 1 + morePadding(&item, view);
-    const QRect room = item.rect.adjusted(margin, 0, -margin, 0);
-    QTextOption options(QStyle::visualAlignment(Qt::LeftToRight, item.displayAlignment));
-    options.setWrapMode(QTextOption::ManualWrap);
-    options.setTextDirection(Qt::LeftToRight);
-    QTextLayout layout(QString(), item.font);
-    layout.setTextOption(options);
-    layout.setCacheEnabled(true);
-    const auto widthOf = [&](const QString &text) {
-        layout.setText(text);
-        layout.beginLayout();
-        QTextLine line = layout.createLine();
-        line.setLineWidth(room.width());
-        layout.endLayout();
-        return line.naturalTextWidth();
-    };
-    if (!item.text.isEmpty() && widthOf(item.text) > room.width()) {
-        if (item.features & Item::WrapText)
-            return false;
-        const QFontMetrics metrics(item.font);
-        (void)widthOf(
-            metrics.elidedText(item.text, item.textElideMode, room.width(), Qt::TextLongestVariant));
-    }
-    painter.save();
-    painter.setClipRect(item.rect, Qt::IntersectClip);
-    style.drawPrimitive(QStyle::PE_PanelItemViewItem, &item, &painter, view);
-    const QPalette::ColorGroup group = !(item.state & QStyle::State_Enabled) ? QPalette::Disabled
-                                       : item.state & QStyle::State_Active   ? QPalette::Active
-                                                                             : QPalette::Inactive;
-    painter.setPen(item.palette.color(group, QPalette::Text));
-    const QSize size = layout.boundingRect().size().toSize();
-    const QRect place = QStyle::alignedRect(Qt::LeftToRight, item.displayAlignment, size, room);
-    layout.draw(&painter, QPointF(room.left(), place.top()));
-    painter.restore();
-    return true;
 }
 
 /// Whether the button has words and opens a menu wherever it is clicked.
@@ -247,7 +174,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         return QProxyStyle::drawControl(element, &item, painter, widget);
     }
     if (const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
-        element == CE_ItemViewItem && item && drawPlainCell(*proxy(), *painter, *item, widget))
+        element == CE_ItemViewItem && item && flat::drawPlainCell(*proxy(), *painter, *item, widget))
         return;
     if (element == CE_HeaderLabel) {
         QStyleOptionHeaderV2 label;
@@ -259,7 +186,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         label.state &= ~State_On; // not in bold for the column of the current cell
         const bool isFirst = label.position == QStyleOptionHeader::Beginning ||
                              label.position == QStyleOptionHeader::OnlyOneSection;
-        const int more = widget ? morePadding(widget->parentWidget(), isFirst) : 0;
+        const int more = widget ? flat::morePadding(widget->parentWidget(), isFirst) : 0;
         label.rect.adjust(more, 0, -more, 0);
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;
@@ -429,7 +356,7 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption *option,
         break;
     case CT_ItemViewItem:
         size.setHeight(std::max(size.height(), listRowHeight(font)));
-        size.rwidth() += 2 * morePadding(option, widget);
+        size.rwidth() += 2 * flat::morePadding(option, widget);
         break;
     case CT_MenuItem:
         if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
@@ -437,7 +364,7 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption *option,
             size.setHeight(separatorHeight);
         break;
     case CT_HeaderSection:
-        size = {size.width() + 2 * cellPadding, FrameRow::heightOf(FrameRow::Kind::Second, font)};
+        size = {size.width() + 2 * flat::cellPadding, FrameRow::heightOf(FrameRow::Kind::Second, font)};
         break;
     default:
         break;
@@ -468,7 +395,7 @@ QRect FlatStyle::subElementRect(SubElement element, const QStyleOption *option, 
 {
     const QRect place = QProxyStyle::subElementRect(element, option, widget);
     if (element == SE_ItemViewItemText) {
-        const int more = morePadding(option, widget);
+        const int more = flat::morePadding(option, widget);
         return place.adjusted(more, 0, -more, 0);
     }
     const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
@@ -482,7 +409,7 @@ int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, const
     case PM_ScrollBarExtent:
         return scrollBarWidth;
     case PM_HeaderMargin:
-        return usualCellPadding;
+        return flat::usualCellPadding;
     case PM_SplitterWidth:
         return 1; // a handle this narrow takes the mouse two pixels beside it too
     case PM_TabBarTabShiftVertical:
