@@ -19,6 +19,7 @@
 #include "app/window/programdialogs.h"
 #include "app/window/userdefinitions.h"
 #include "core/base/filepaths.h"
+#include "core/base/ownturn.h"
 #include "core/datadir/memberfiles.h"
 #include "core/net/etcdlink.h"
 #include "core/playground/etcdprogram.h"
@@ -68,16 +69,6 @@ constexpr std::chrono::milliseconds startPageTime(300);
 void complain(const QString &text)
 {
     printText(stderr, QStringLiteral("etcdscope: %1\n").arg(text));
-}
-
-/// Runs steps that together would be a UI stall. Input and painting get their turn before each.
-void inSeparateTurns(QObject *context, QList<std::function<void()>> steps)
-{
-    QTimer::singleShot(std::chrono::milliseconds(2), context, [context, steps]() mutable {
-        steps.takeFirst()();
-        if (!steps.isEmpty())
-            inSeparateTurns(context, steps);
-    });
 }
 
 } // namespace
@@ -577,8 +568,9 @@ void Application::snapshotReady(std::unique_ptr<Session> &session)
         if (m_restore)
             m_restore->leaveOut(view);
     };
-    inSeparateTurns(view, {[view, page] { view->showWorkspace(page); },
-                           [view] { view->showWorkspace("keys"); }, showTab});
+    inOwnTurn(view, [view, page] { view->showWorkspace(page); });
+    inOwnTurn(view, [view] { view->showWorkspace("keys"); });
+    inOwnTurn(view, showTab);
 }
 
 SessionView *Application::showFiles(std::unique_ptr<Session> session, SessionView *replaced)

@@ -37,6 +37,8 @@ etcdscope_room(
   owneronly.cpp
   owneronly.h
   owneronlywindows.cpp
+  ownturn.cpp
+  ownturn.h
   printable.cpp
   printable.h
   refusingalarm.h

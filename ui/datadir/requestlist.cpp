@@ -2,6 +2,7 @@
 #include "ui/datadir/requestlist.h"
 
 #include "core/base/onworker.h"
+#include "core/base/ownturn.h"
 #include "core/datadir/memberfiles.h"
 #include "core/preferences/preferences.h"
 #include "ui/datadir/longwork.h"
@@ -214,31 +215,35 @@ void RequestList::search(const RequestFilter &filter)
                       .scope = isMistaken ? tr("The list shows all requests.") : QString(),
                       .asText = isMistaken && filter.query.couldBeText() ? tr("Search as text") : QString()});
     takesAll ? m_clock.stop() : m_clock.start();
-    m_searching = onWorker(
-        this,
-        [files = m_files, filter, takesAll, progress = m_progress]() -> Searched {
-            if (takesAll)
-                return {.rows = std::make_shared<RequestRows>(*files, std::nullopt)};
-            const LongWork reading;
-            std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
-            if (!found)
-                return {};
-            const auto matches = qint64(found->rows.size());
-            auto rows = std::make_shared<RequestRows>(*files, std::exchange(found->rows, {}));
-            return {std::move(rows), std::move(*found), matches};
-        },
-        [this, filter, takesAll](const Searched &searched) {
-            m_clock.stop();
-            m_bar->hide();
-            m_stop->hide();
-            if (!searched.rows)
-                return;
-            emit filtered(takesAll ? RequestFilter() : filter);
-            m_model->setFilter(takesAll ? RequestFilter() : filter);
-            showRows(searched.rows);
-            if (!takesAll)
-                showFound(filter, searched.found, searched.matches);
-        });
+    const auto find = [files = m_files, filter, takesAll, progress = m_progress]() -> Searched {
+        if (takesAll)
+            return {.rows = std::make_shared<RequestRows>(*files, std::nullopt)};
+        const LongWork reading;
+        std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
+        if (!found)
+            return {};
+        const auto matches = qint64(found->rows.size());
+        auto rows = std::make_shared<RequestRows>(*files, std::exchange(found->rows, {}));
+        return {std::move(rows), std::move(*found), matches};
+    };
+    const auto show = [this, filter, takesAll](const Searched &searched) {
+        m_clock.stop();
+        m_bar->hide();
+        m_stop->hide();
+        if (!searched.rows)
+            return;
+        emit filtered(takesAll ? RequestFilter() : filter);
+        m_model->setFilter(takesAll ? RequestFilter() : filter);
+        showRows(searched.rows);
+        if (!takesAll)
+            showFound(filter, searched.found, searched.matches);
+    };
+    m_searching = onWorker(this, find, [this, show](const Searched &searched) {
+        // The table's header takes 15 ms for a million rows.
+        const Promise<void> turn;
+        m_searching = turn.call().then(this, [show, searched](const Result<void> &) { show(searched); });
+        inOwnTurn(this, [turn] { turn.finish({}); });
+    });
 }
 
 void RequestList::showProgress()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/sessionview.h"
 
+#include "core/base/ownturn.h"
 #include "core/models/operationlogmodel.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
@@ -471,7 +472,7 @@ void SessionView::makeEntries()
 
 void SessionView::makeEntriesFrom(int index)
 {
-    QTimer::singleShot(std::chrono::milliseconds(2), this, [this, index] {
+    inOwnTurn(this, [this, index] {
         setUpdatesEnabled(true);
         if (index < int(m_entries.size())) {
             makeEntry(index);

@@ -1,5 +1,5 @@
 etcdscope_tests(base USES base)
-etcdscope_test_classes(base CLASSES backoff call diagnosticlog error fileaccess fileclaim filepaths firstanswer heartbeat onworker owneronly printable result slicer varint wholefile LABELS unit)
+etcdscope_test_classes(base CLASSES backoff call diagnosticlog error fileaccess fileclaim filepaths firstanswer heartbeat onworker owneronly ownturn printable result slicer varint wholefile LABELS unit)
 if(NOT WIN32)
   etcdscope_test_classes(base CLASSES searchpath LABELS unit)
 endif()
