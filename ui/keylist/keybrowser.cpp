@@ -305,7 +305,8 @@ void KeyBrowser::turnTo(Page page)
     const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() ||
                           m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
     const bool wasWide = isWide();
-    const bool wereResults = m_stack->currentIndex() == ResultsPage || wasWide;
+    const bool wereResults = m_hadResults || m_stack->currentIndex() == ResultsPage || wasWide;
+    m_hadResults = wereResults && page != TreePage;
     m_stack->setCurrentIndex(page);
     if (wasWide != isWide())
         emit wideChanged(isWide());

@@ -192,6 +192,7 @@ private:
     std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
     bool m_hasSeveralResults = false;
     bool m_revealing = false;
+    bool m_hadResults = false;    // since the tree was last shown, so one of them may be open
     bool m_fieldStandsIn = false; // it has the focus only because there was no list
 };
 

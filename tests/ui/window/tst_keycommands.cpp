@@ -2,6 +2,7 @@
 #include "core/base/result.h"
 #include "core/datadir/snapshotopening.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
 #include "core/session/session.h"
 #include "core/store/keystore.h"
 #include "tests/support/etcdserver.h"
@@ -15,6 +16,7 @@
 #include <QAbstractItemView>
 #include <QAction>
 #include <QApplication>
+#include <QClipboard>
 #include <QContextMenuEvent>
 #include <QFile>
 #include <QKeySequence>
@@ -281,6 +283,39 @@ private slots:
             recorded = record(withDefinitions);
         }
         QTRY_COMPARE_WITH_TIMEOUT(record(withDefinitions), recorded, 10'000);
+    }
+
+    void theOpenKeyKeepsItsCommandsBesideASearch_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::newRow("other keys match") << u"other"_s;
+        QTest::newRow("nothing matches") << u"zebra"_s;
+    }
+
+    void theOpenKeyKeepsItsCommandsBesideASearch()
+    {
+        QFETCH(QString, text);
+        QVERIFY(open(u"v3"_s));
+        QVERIFY(choose(u"key"_s));
+        QVERIFY(m_driven->type("keyFilter", text.toUtf8()));
+        QTRY_VERIFY(!m_driven->part("keyTree"));
+        QGuiApplication::clipboard()->clear();
+        QVERIFY(m_driven->trigger("keys.copyKey"));
+        QTRY_COMPARE(QGuiApplication::clipboard()->text(), u"/app/a"_s);
+    }
+
+    void theTreesKeyOpensAgainAfterASearchWithoutMatches()
+    {
+        QVERIFY(open(u"v3"_s));
+        QVERIFY(choose(u"text results"_s));
+        const OpenKey *const shown = m_driven->view->findChild<OpenKey *>();
+        QVERIFY(shown);
+        QTRY_COMPARE(shown->key(), QByteArray("/app/b"));
+        QVERIFY(m_driven->type("keyFilter", "zebra"));
+        QTRY_VERIFY(!m_driven->part("searchResults"));
+        QTest::keyClick(m_driven->part("keyFilter"), Qt::Key_Escape);
+        QTRY_VERIFY(m_driven->part("keyTree"));
+        QTRY_COMPARE(shown->key(), QByteArray("/app/a"));
     }
 };
 

@@ -133,7 +133,10 @@ void KeyNavigator::followKeys()
 
 bool KeyNavigator::isOffList() const
 {
-    return m_isOffList || m_browser.isElsewhere();
+    // The open key stays beside the matches of a text until one of them is chosen.
+    const bool isBesideMatches = m_browser.search().isActive() && !m_browser.isWide() && !hasSeveral() &&
+                                 m_browser.currentTarget().kind == KeyTarget::Kind::None;
+    return m_isOffList || m_browser.isElsewhere() || isBesideMatches;
 }
 
 bool KeyNavigator::actsOnPanel() const
