@@ -209,9 +209,14 @@ class Installed:
         # Windows merges the user's classes into HKCR. Wine does not.
         self.wine.run("reg", "copy", r"HKCU\Software\Classes\etcd", r"HKCR\etcd", "/s", "/f")
         self.window = self.wine.start("start", "/wait", f"etcd://127.0.0.1:{free_port()}//shop")
-        self.wine.sees_window("Open Link")
+        self.wine.sees_window("Etcdscope")
         self.picture("link")
         self.wine.presses("Escape")
+        self.picture("link-cancelled")
+        # The question has no window of its own, but it dims the main one.
+        pictures = [self.pictures / f"{name}.png" for name in ("link", "link-cancelled")]
+        changed = subprocess.run(["compare", "-metric", "AE", *pictures, "null:"], capture_output=True, text=True).stderr
+        assert float(changed) > 100_000, "the link has asked nothing"
         self.quits()
 
     def every_workspace_is_shown(self):

@@ -82,6 +82,7 @@ private slots:
 
     void answersAgreeWithPython()
     {
+        ETCDSCOPE_SKIP_ON_WINDOWS("needs Python's protobuf");
         const QString python = u"/usr/bin/python3"_s;
         if (QProcess::execute(python, {u"-c"_s, u"import google.protobuf"_s}) != 0)
             QSKIP("Python's protobuf is not installed, see ./dev");
