@@ -89,7 +89,7 @@ private:
         QVERIFY(w->trigger("table.copyValue"));
         ETCDSCOPE_SOON(!QGuiApplication::clipboard()->text().isEmpty());
         QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(),
-                 "hunter2"_qba.toBase64()); // as the field has it
+                 "hunter2"_ba.toBase64()); // as the field has it
         QVERIFY(covers("tableValue"));
     }
 

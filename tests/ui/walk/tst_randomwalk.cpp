@@ -104,10 +104,10 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         files.emplace();
         externalEditorSettings() = {u"true"_s, path("external")};
         for (const char *const folder : {"/w/", "/x/"})
-            isV2 ? walk::curl(*server, "/v2/keys"_qba + folder + "?recursive=true", "-X DELETE")
-                 : ctl("del --prefix "_qba + folder);
+            isV2 ? walk::curl(*server, "/v2/keys"_ba + folder + "?recursive=true", "-X DELETE")
+                 : ctl("del --prefix "_ba + folder);
         for (const char name : {'a', 'b', 'c'})
-            putAsOther("/w/"_qba + name, walk::firstValue(name, name == 'b'), name == 'c');
+            putAsOther("/w/"_ba + name, walk::firstValue(name, name == 'b'), name == 'c');
         settings.environment.kind =
             seed % 4 == 3 ? Environment::Kind::Production : Environment::Kind::Unspecified;
         openWindow();
@@ -528,7 +528,7 @@ private slots:
         printf("%s\n", report.constData());
         for (const char *const what : {"type", "cell", "external save", "save", "apply", "rename", "resolve",
                                        "restore", "undo", "import", "promote"})
-            QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_qba), what);
+            QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_ba), what);
     }
 };
 

@@ -80,7 +80,7 @@ protected:
     bool press(const char *name) const
     {
         const bool canPress = isOn(name);
-        trace += canPress ? " ["_qba + name + ']' : QByteArray();
+        trace += canPress ? " [" + QByteArray(name) + ']' : QByteArray();
         if (canPress)
             visible<QAbstractButton>(name)->click();
         return canPress;
@@ -89,7 +89,7 @@ protected:
     {
         auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
         const bool canRun = action && action->isEnabled();
-        trace += canRun ? " <"_qba + id + '>' : QByteArray();
+        trace += canRun ? " <" + id + '>' : QByteArray();
         if (canRun)
             action->trigger();
         return canRun;

@@ -66,7 +66,7 @@ class TestNoTrace : public QObject
         QVERIFY(place.server.start());
         server.etcdctl({"put", "/app/port", "80"});
         for (const char *key : {"app/port", "_locks/job/1", "_leader/boss/1"})
-            curlAt(server, "/v2/keys/"_qba + key, "-X PUT -d value=80");
+            curlAt(server, "/v2/keys/"_ba + key, "-X PUT -d value=80");
         place.settings.endpoints = *EndpointSet::parse({server.url().toString()});
         place.settings.api = api;
         place.flags = QStringList{u"--endpoint"_s, server.url().toString()};

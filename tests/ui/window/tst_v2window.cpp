@@ -30,7 +30,7 @@ private slots:
             QSKIP("this etcd has no v2 API");
         QVERIFY(m_server.start());
         for (const char *key : {"a", "dir/b", "dir/c"})
-            curlAt(m_server, "/v2/keys/"_qba + key, "-X PUT -d value=1");
+            curlAt(m_server, "/v2/keys/"_ba + key, "-X PUT -d value=1");
     }
 
     void init()
