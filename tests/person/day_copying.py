@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """What leaves the window as text, pasted where people paste it."""
+from desk import wait_until
 from person import each
 
 SHELLS = ("sh", "bash")
@@ -110,8 +111,10 @@ def copy_a_key_from_its_menu(me):
     me.has("one", "1")
     me.opens("one")
     me.has("two", "2")
-    me.clicks("Key actions", "button")
-    me.presses("c")  # Copy Key
+    me.somebody_copies("what was there before")
+    assert "Copy Key" in me.opens_menu("button")
+    me.presses("c")
+    wait_until(lambda: me.desk.clipboard() == me.name("one").encode(), "the key is not copied")
     me.opens("two")
     me.presses("ctrl+l", "ctrl+a", "ctrl+v", "Return")
     me.sees_value("1")

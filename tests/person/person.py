@@ -173,10 +173,13 @@ class Person:
             self.presses(*["Down"] * (items.index(action) + (0 if is_at_first else 1)), "Return")
 
     def opens_menu(self, way):
-        """Opens the "menu" of the keys or their "context menu"; gives back what can be chosen there, from top to
-        bottom."""
+        """Opens the "menu" of the keys, their "context menu" or that of the open key's "button"; gives back what can
+        be chosen there, from top to bottom."""
         def opens():
-            self.clicks("Key", "menu item") if way == "menu" else self.presses("Menu")
+            if way == "button":
+                self.clicks("Key actions", "button")
+            else:
+                self.clicks("Key", "menu item") if way == "menu" else self.presses("Menu")
         return self._menus.opened_by(opens, self.window)
 
     def closes_menu(self, way):
