@@ -113,7 +113,7 @@ void KeyFooter::setEditor(ValueEditor &editor)
 void KeyFooter::updateStatus()
 {
     const CodeEditor *const text = m_editor->textEditor();
-    if (!text) {
+    if (!text || !m_editor->isVisibleTo(parentWidget())) { // masked lines have a cursor of their own
         m_status->clear();
         m_secondStatus->hide();
         return;
@@ -249,7 +249,7 @@ void KeyFooter::countLines(const Draft &draft)
 /// A click on the cursor position asks for a line, as in other editors.
 void KeyFooter::mousePressEvent(QMouseEvent *event)
 {
-    if (event->button() == Qt::LeftButton && m_editor->textEditor() &&
+    if (event->button() == Qt::LeftButton && m_editor->textEditor() && m_editor->isVisible() &&
         m_status->geometry().contains(event->pos()))
         m_editor->run(EditorCommand::GoToLine);
 }

@@ -46,8 +46,8 @@ KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
     });
     connect(&keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
         if (key == m_preview && m_keys.drafts().contains(key))
-            m_preview.clear();
-        if (const int index = indexOf(key); index >= 0)
+            pin(key);
+        else if (const int index = indexOf(key); index >= 0)
             describe(index);
     });
 }
@@ -109,9 +109,9 @@ void KeyTabBar::append(const QByteArray &key)
 void KeyTabBar::remove(const QByteArray &key)
 {
     const QScopedValueRollback changing(m_isChanging, true);
-    removeTab(indexOf(key));
     if (key == m_preview)
-        m_preview.clear();
+        pin(key); // tells the page that there is no preview any more
+    removeTab(indexOf(key));
     updateTitles();
     emit released(key);
     emit countChanged();

@@ -21,6 +21,7 @@ bool ValueEditor::event(QEvent *event)
             if (part)
                 part->setVisible(event->type() == QEvent::Show);
         }
+        emit statusChanged();
     }
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     return (isKey && handleKey(*static_cast<QKeyEvent *>(event))) || QWidget::event(event);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keyeditor/keytabbar.h"
@@ -8,6 +9,7 @@
 
 #include <QApplication>
 #include <QFile>
+#include <QLabel>
 #include <QLineEdit>
 #include <QScrollBar>
 #include <QTemporaryDir>
@@ -98,6 +100,37 @@ private slots:
         QVERIFY(m_f->text()->hasFocus());
         m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
         QVERIFY(m_f->isShown("keyCoveredRows") && !m_f->isShown("valueEditor"));
+    }
+
+    void aFormerPreviewCanBeEdited_data()
+    {
+        QTest::addColumn<bool>("getsDraft");
+        QTest::newRow("its edit from last time arrives") << true;
+        QTest::newRow("it is closed and reopened") << false;
+    }
+
+    void aFormerPreviewCanBeEdited()
+    {
+        QFETCH(bool, getsDraft);
+        m_f->keys->preferences().useSecretRules(false);
+        edit("/a/db", u"{\"password\":\"hunter3\"}"_s);
+        Draft draft = *m_f->keys->drafts().find("/a/db");
+        m_f->store->put("/db.json", "{\"password\":\"hunter2\"}");
+        QTRY_VERIFY(m_f->indexOf("/db.json").isValid());
+        m_f->select("/db.json");
+        QTRY_VERIFY(m_f->isShown("keyCoveredRows"));
+        const auto *const status = m_f->find<QLabel>("keyTextStatus");
+        QTRY_COMPARE(status->text(), QString()); // it would be about the hidden editor
+        if (getsDraft) {
+            draft.key = "/db.json";
+            QVERIFY(m_f->keys->drafts().restore(draft));
+        } else {
+            m_f->action("keys.closeTab")->trigger();
+            m_f->action("keys.reopenTab")->trigger();
+        }
+        QVERIFY(bar().previewKey().isEmpty());
+        QTRY_VERIFY(m_f->isShown("valueEditor") && !m_f->isShown("keyCoveredRows"));
+        QTRY_VERIFY(status->text().startsWith(u"Ln 1, "));
     }
 
     void closingATabKeepsItsEdit()
