@@ -12,7 +12,6 @@
 #include <QEventLoop>
 #include <QFile>
 #include <QProcess>
-#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QSslKey>
 #include <QTest>
@@ -663,9 +662,6 @@ void TestHttp2Session::idleConnectionStaysOpen()
 
 void TestHttp2Session::closeIsNoticedAtOnceAndAllBytesAreDelivered()
 {
-    // A slow first answer would make the link seem remote, and its window too small for the body.
-    qputenv("ETCDSCOPE_REMOTE_RTT", "60000");
-    const QScopeGuard unset([] { qunsetenv("ETCDSCOPE_REMOTE_RTT"); });
     Wire wire;
     Http2Reply *reply = wire.post("x");
     QTRY_COMPARE(wire.server.requestCount(), 1);
