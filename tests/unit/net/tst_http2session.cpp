@@ -799,8 +799,8 @@ void TestHttp2Session::serverThatRefusesAlpnH2()
                   QStringLiteral("-www")}); // else it waits for its input first, on Windows
     QByteArray said;
     QTRY_VERIFY((said += server.readAllStandardOutput()).contains("ACCEPT"));
-    QTRY_VERIFY((said += server.readAllStandardOutput()).contains('\n'));
     const qsizetype accept = said.indexOf("ACCEPT");
+    QTRY_VERIFY((said += server.readAllStandardOutput()).indexOf('\n', accept) > 0); // other lines come first
     const QByteArray line = said.mid(accept, said.indexOf('\n', accept) - accept);
     const int port = line.mid(line.lastIndexOf(':') + 1).trimmed().toInt();
     QVERIFY(port > 0);
