@@ -7,8 +7,10 @@ option(ETCDSCOPE_TESTS "Build the tests. For Windows, those are the unit tests" 
 option(ETCDSCOPE_WERROR "Treat warnings as errors" OFF)
 option(ETCDSCOPE_UNITY "Compile the files of a room some at a time, which takes half the time" ON)
 option(ETCDSCOPE_STATIC_FLATBUFFERS "Link FlatBuffers statically where that is possible: each system has another soname" OFF)
+option(ETCDSCOPE_LIBFUZZER "Drive the tests of tests/fuzz with Clang's libFuzzer instead of seeded mutations" OFF)
 option(ETCDSCOPE_BUNDLE "On macOS, build the program as Etcdscope.app" OFF)
 set(ETCDSCOPE_LESS_OPTIMISED "" CACHE STRING "Regular expression for targets without hot loops, to compile them sooner")
+set(ETCDSCOPE_HOT_TARGETS "" CACHE STRING "Regular expression for the only targets that Clang optimises; empty for all")
 set(ETCDSCOPE_SANITIZE "" CACHE STRING "Sanitizers to build with, as given to -fsanitize=")
 
 if(MSVC)

@@ -32,6 +32,10 @@ math(EXPR megabytes "${megabytes} / (${cores} + 2)")
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND megabytes GREATER 1500)
   target_compile_options(etcdscope_options INTERFACE --param=ggc-min-heapsize=800000)
 endif()
+# At -O1, GCC takes the copy of an empty std::optional for a use of its value.
+target_compile_options(etcdscope_options INTERFACE "$<$<AND:$<CONFIG:RelWithDebInfo>,$<CXX_COMPILER_ID:GNU>>:-Wno-maybe-uninitialized>")
+# With time stamps in it, a precompiled header from the compiler cache would not fit a fresh clone.
+target_compile_options(etcdscope_options INTERFACE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 if(ETCDSCOPE_FORCE_ASSERTS)
   target_compile_definitions(etcdscope_options INTERFACE QT_FORCE_ASSERTS)
 endif()

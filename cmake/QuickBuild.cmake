@@ -52,25 +52,51 @@ target_include_directories(etcdscope_qttest SYSTEM
 target_compile_definitions(etcdscope_qttest INTERFACE QT_TESTLIB_LIB)
 target_link_libraries(etcdscope_qttest INTERFACE $<LINK_ONLY:Qt6::Test>)
 
+# Clang compiles much faster at -O0 than at -O1, and GCC does not. So with Clang, only the targets that
+# ETCDSCOPE_HOT_TARGETS names keep the optimisation of the preset.
+if(ETCDSCOPE_HOT_TARGETS AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  set(ETCDSCOPE_MOSTLY_UNOPTIMISED ON)
+endif()
+
 function(etcdscope_header_set name)
-  cmake_parse_arguments(SET "" "" "HEADERS;LIBRARIES" ${ARGN})
+  cmake_parse_arguments(SET "OPTIMISED" "" "HEADERS;LIBRARIES" ${ARGN})
   add_library(etcdscope_${name} OBJECT "${CMAKE_SOURCE_DIR}/cmake/precompiled.cpp")
   set_target_properties(etcdscope_${name} PROPERTIES AUTOMOC OFF AUTORCC OFF)
   target_link_libraries(etcdscope_${name} PRIVATE etcdscope_options Qt6::Core ${SET_LIBRARIES})
   target_precompile_headers(etcdscope_${name} PRIVATE ${SET_HEADERS})
+  if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND NOT SET_OPTIMISED)
+    target_compile_options(etcdscope_${name} PRIVATE -O0)
+  endif()
 endfunction()
 # Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
 # rebuilds most of the program anyway. tests/layers reads the sources, so it still sees who includes what.
-etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} <deque> <set> <QFile> <QSet> <core/base/chained.h>
-                     <core/store/keystore.h>)
-etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} <QCheckBox> <QComboBox> <QJsonObject>
-                     <core/session/session.h> LIBRARIES Qt6::Widgets)
+set(OUR_BASE_HEADERS <deque> <set> <QFile> <QSet> <core/base/chained.h> <core/store/keystore.h>)
+set(OUR_CORE_HEADERS ${OUR_BASE_HEADERS} <QJsonArray> <QJsonDocument> <QJsonObject> <core/base/onworker.h>
+                     <core/edit/keyspace.h> <core/keys/keyindex.h>)
+set(OUR_WIDGETS_HEADERS
+    ${OUR_CORE_HEADERS}
+    <QCheckBox>
+    <QComboBox>
+    <QHeaderView>
+    <QPlainTextEdit>
+    <QTreeView>
+    <core/preferences/preferences.h>
+    <core/session/session.h>
+    <ui/widgets/messagebar.h>
+    <ui/workspace/pageframe.h>
+    <ui/workspace/workspace.h>)
+set(TEST_HEADERS <QDir> <QProcess> <QRandomGenerator> <QSignalSpy> <QTemporaryDir> <QTest>)
+etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS})
+etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} LIBRARIES Qt6::Widgets)
 target_include_directories(etcdscope_widgets_headers SYSTEM
                            PRIVATE $<TARGET_PROPERTY:Qt6::Network,INTERFACE_INCLUDE_DIRECTORIES>)
-etcdscope_header_set(core_tests_headers HEADERS ${CORE_HEADERS} <QSignalSpy> <QTest> LIBRARIES Qt6::Network
+etcdscope_header_set(core_tests_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS} ${TEST_HEADERS} LIBRARIES Qt6::Network
                      etcdscope_qttest)
-etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} <QSignalSpy> <QTest> LIBRARIES Qt6::Network
-                     Qt6::Widgets etcdscope_qttest)
+etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} ${TEST_HEADERS} LIBRARIES
+                     Qt6::Network Qt6::Widgets etcdscope_qttest)
+if(ETCDSCOPE_MOSTLY_UNOPTIMISED) # Clang refuses a set that was compiled at another level
+  etcdscope_header_set(hot_headers OPTIMISED HEADERS ${CORE_HEADERS} ${OUR_BASE_HEADERS})
+endif()
 
 # Gives a target the set that fits what it links, and our moc; to be called when all that it links is named.
 function(etcdscope_quick_build target)
@@ -85,6 +111,11 @@ function(etcdscope_quick_build target)
   if(ETCDSCOPE_LESS_OPTIMISED AND target MATCHES "${ETCDSCOPE_LESS_OPTIMISED}")
     # At this level GCC takes the copy of an empty std::optional for a use of its value.
     target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Og;-Wno-maybe-uninitialized>")
+  endif()
+  if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND target MATCHES "${ETCDSCOPE_HOT_TARGETS}")
+    set(kind hot)
+  elseif(ETCDSCOPE_MOSTLY_UNOPTIMISED)
+    target_compile_options(${target} PRIVATE -O0)
   endif()
   target_precompile_headers(${target} REUSE_FROM etcdscope_${kind}_headers)
   # A header set fits only what is compiled with the same -fPIC. Qt asks for that flag on most systems. Elsewhere, for

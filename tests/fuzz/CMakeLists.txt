@@ -1,5 +1,5 @@
-# Fuzzing of what a server sends. With clang and its libFuzzer the target is a libFuzzer one; any other
-# compiler gets a driver of our own, which replays the corpus and runs seeded mutations of it. Both with
+# Fuzzing of what a server sends. With ETCDSCOPE_LIBFUZZER the target is a libFuzzer one; any other
+# build gets a driver of our own, which replays the corpus and runs seeded mutations of it. Both with
 # address and undefined-behaviour sanitizers where the compiler has them, whatever the preset: the code under
 # test is compiled for it here once more.
 include(CheckCXXSourceCompiles)
@@ -11,7 +11,7 @@ function(etcdscope_can_link variable flags code)
   set(${variable} ${${variable}} PARENT_SCOPE)
 endfunction()
 etcdscope_can_link(ETCDSCOPE_HAS_SANITIZERS "${FUZZ_CHECKS}" "int main() { return 0; }")
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+if(ETCDSCOPE_LIBFUZZER)
   etcdscope_can_link(
     ETCDSCOPE_HAS_LIBFUZZER "-fsanitize=fuzzer"
     "extern \"C\" int LLVMFuzzerTestOneInput(const unsigned char *, unsigned long) { return 0; }")
