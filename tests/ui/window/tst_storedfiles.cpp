@@ -118,7 +118,8 @@ private slots:
         const auto key = WorkKey::fromText(
             QJsonDocument::fromJson(bytesOf(encrypted + u"/key.json"_s))[u"secret"].toString());
         QVERIFY(key);
-        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s)}) {
+        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s),
+                                      dataPath(u"stored/8fef83c"_s)}) {
             QList<UnreadField> unread;
             const auto saved =
                 ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
@@ -378,6 +379,26 @@ private slots:
         QVERIFY(older.revision == 5 && older.keyCount == 3 && newer.revision == 6 && newer.keyCount == 4);
         QVERIFY(older.time > 0 && newer.time > older.time && newer.applies());
         QCOMPARE(newer.clusterId, 0xa258262114317988ULL);
+    }
+
+    void theVisitAndTheIgnoreRulesOf8fef83cOpen()
+    {
+        const QString id = u"601393d6-70d7-4445-9d94-18fabb4f8d95"_s;
+        const QString data = dataPath(u"stored/8fef83c/data"_s);
+        const Result<SavedVisits> saved =
+            SavedVisits::fromBytes(bytesOf(data + u"/visits/%1.visits"_s.arg(id)));
+        QVERIFY(saved && !saved->visits.empty());
+        QCOMPARE(saved->visits.back().revision, 5);
+        QVERIFY(SavedTimeline::fromBytes(bytesOf(data + u"/timelines/%1.timeline"_s.arg(id))));
+
+        Preferences choices;
+        choices.readOnly(data + u"/preferences/%1.ini"_s.arg(id));
+        const QJsonDocument rules = QJsonDocument::fromJson(
+            choices.tableChoice(QUuid(id).toByteArray(), "ignoreRules").toByteArray());
+        QCOMPARE(rules[u"keys"].toString(), u"*/leader, cache/*"_s);
+        QCOMPARE(rules[u"fields"].toString(), u"replicas, db.host"_s);
+        QCOMPARE(rules[u"words"].toString(), u"stg=prod"_s);
+        QVERIFY(rules[u"secrets"].toBool() && rules[u"on"].toBool());
     }
 
     void choicesOfRelease120()
