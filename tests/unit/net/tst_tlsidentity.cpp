@@ -208,8 +208,8 @@ void TestTlsIdentity::faultNamesFileAndCause_data()
     QTest::addColumn<QString>("named");
     const QString own = m_certificates->clientFile();
     const QString none;
-    const auto row = [this](const char *name, const QString &authority, const QString &certificate,
-                            const QString &key, TlsCause cause, const QString &named) {
+    const auto row = [](const char *name, const QString &authority, const QString &certificate,
+                        const QString &key, TlsCause cause, const QString &named) {
         QTest::newRow(name) << authority << certificate << key << cause << named;
     };
     row("no authority", file("nowhere"), none, none, TlsCause::FileMissing, file("nowhere"));

@@ -17,7 +17,7 @@ using namespace etcdscope;
 
 namespace {
 
-class Listing final : public RangeDecoder
+class GatewayListing final : public RangeDecoder
 {
 public:
     QList<QByteArray> keys;
@@ -196,7 +196,7 @@ private slots:
         json += "]}";
         QVERIFY(json.size() > 64 * 1024);
         m_server->onRequest = [this, json](int i) { m_server->answerJson(i, json); };
-        Listing listing;
+        GatewayListing listing;
         WatchedStream page(m_channel->open(methods::range, etcdserverpb::RangeRequest(), listing, {}));
         QTRY_COMPARE(page.finished, 1);
         QVERIFY(!page.error);
