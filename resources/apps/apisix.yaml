@@ -1,4 +1,4 @@
-# From the source of APISIX 3.18 (schema_def.lua, init.lua, admin/). Not tried with the program.
+# From the source of APISIX 3.18 (schema_def.lua, init.lua, admin/, plugins/). Not tried with the program.
 version: 1
 name: APISIX
 recognize:
@@ -32,11 +32,20 @@ objects:
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
       service_id: {type: [string, integer], refers: services, effect: APISIX answers 404 for the route.}
       plugin_config_id: {type: [string, integer], refers: pluginConfigs, effect: APISIX answers 503 for the route.}
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
       upstream:
         type: object
         closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
                 type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+        fields:
+          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
     compute:
       firstPlugin: names(plugins)
       serviceField: names(other(service_id, @value))
@@ -74,8 +83,10 @@ objects:
       Nodes: first(nodes.host, names(nodes), service_name)
       Used By: users()
     closed: true
-    known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+    known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
             type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+    fields:
+      tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
     rules:
       - when: not has nodes and not (has service_name and has discovery_type)
         message: An upstream needs nodes, or service_name with discovery_type.
@@ -98,11 +109,20 @@ objects:
     known: [id, name, desc, labels, create_time, update_time, plugins, script, enable_websocket, hosts]
     fields:
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
       upstream:
         type: object
         closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
                 type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+        fields:
+          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
     rules:
       - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
         field: upstream
@@ -124,6 +144,13 @@ objects:
     known: [id, username, desc, labels, create_time, update_time, plugins]
     fields:
       group_id: {type: [string, integer], refers: consumerGroups, effect: APISIX answers 503 for the consumer.}
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
     secrets: [plugins.key-auth.key, plugins.basic-auth.password, plugins.jwt-auth.secret, plugins.hmac-auth.secret_key,
               plugins.*.client_secret, plugins.*.redis_password]
   credentials:
@@ -141,32 +168,69 @@ objects:
       Certificate: "@name"
       Host: first(sni, snis)
       Expires: expiry(cert)
+      Used By: users()
     secrets: [key, keys.*]
+  protos:
+    path: protos/*
+    noun: Proto
+    format: json
   pluginConfigs:
     path: plugin_configs/*
     noun: Plugin configuration
     format: json
+    fields:
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   consumerGroups:
     path: consumer_groups/*
     noun: Consumer group
     format: json
+    fields:
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   globalRules:
     path: global_rules/*
     format: json
+    fields:
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
+      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   streamRoutes:
     path: stream_routes/*
+    noun: Stream route
     format: json
     fields:
       upstream_id: {refers: upstreams}
       service_id: {refers: services}
+      protocol.superior_id: {refers: streamRoutes}
+      plugins.traffic-split.rules.*.weighted_upstreams.*:
+        fields:
+          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+          upstream.tls.client_cert_id: {refers: certificates}
       upstream:
         type: object
         closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
                 type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+        fields:
+          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
     rules:
       - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
         field: upstream

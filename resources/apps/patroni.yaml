@@ -69,6 +69,21 @@ objects:
       - when: spareTime >= 0 and (ttl < 20 or loop_wait < 1 or retry_timeout < 3)
         message: The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.
         effect: Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.
+      - when: has bootstrap
+        field: bootstrap
+        message: Patroni ignores bootstrap in this key.
+        effect: Move the settings below bootstrap.dcs to the top of this value.
+      - when: has scope or has namespace or has name or has restapi or has ctl or has etcd or has etcd3 or has watchdog or has tags
+        message: Patroni ignores scope, namespace, name, restapi, ctl, etcd, etcd3, watchdog and tags in this key.
+        effect: Set them in each member's configuration file.
+      - when: >
+          has postgresql.listen or has postgresql.connect_address or has postgresql.proxy_address or has postgresql.data_dir
+          or has postgresql.config_dir or has postgresql.pgpass or has postgresql.authentication
+        field: postgresql
+        message: >-
+          Patroni ignores listen, connect_address, proxy_address, data_dir, config_dir, pgpass and authentication below
+          postgresql in this key.
+        effect: Set them in each member's configuration file.
     secrets: [postgresql.parameters.archive_command, postgresql.recovery_conf.restore_command]
   status:
     path: status

@@ -37,6 +37,12 @@ class TestBuiltInApps : public QObject
         slip("misspelled name", name, {"config~synchronous_mode~synchronus_mode"},
              "config UnknownField synchronus_mode synchronous_mode", "absent");
         slip("a newer setting", name, {"config~'ttl':30~'ttl':30,'log':{'level':'INFO'}"}, "");
+        slip("the bootstrap section", name, {"config~'ttl':30~'ttl':30,'bootstrap':{'dcs':{'ttl':60}}"},
+             "config Rule bootstrap", "bootstrap.dcs");
+        slip("a local setting", name, {"config~'ttl':30~'ttl':30,'restapi':{'listen':':8008'}"},
+             "config Rule", "configuration file");
+        slip("a local setting of PostgreSQL", name, {"config={'postgresql':{'data_dir':'/srv/pg'}}"},
+             "config Rule postgresql", "configuration file");
         slip("broken JSON", name, {"config~'ttl':30,~'ttl':30"}, "config syntax");
         slip("another leader", name, {"leader=pg2"}, "leader Warning", "failover");
         slip("a leader that is no member", name, {"leader=pg3"}, "leader Warning; leader MissingTarget pg3");
@@ -142,6 +148,46 @@ class TestBuiltInApps : public QObject
         slip("unknown field", name, {"test/shop/db~'ttl'~'owner':'ann','ttl'"}, "");
         slip("capital in a field", name, {"test/shop/db~host~Host"}, "");
         slip("a name outside the zone", name, {"test/shop/cdn={'host':'cdn.example.org'}"}, "");
+    }
+
+    static void addApisixPluginSlips()
+    {
+        const char *const name = "invented-apisix";
+        const auto splitTo = [](const QByteArray &upstream) -> QByteArray {
+            return "'plugins':{'traffic-split':{'rules':[{'weighted_upstreams':[{'weight':9},{" + upstream +
+                   "}]}]}}";
+        };
+        for (const QByteArray &key :
+             QByteArrayList{"services/s", "consumers/eve", "plugin_configs/p", "consumer_groups/g",
+                            "global_rules/g", "stream_routes/1"}) {
+            slip(QByteArray("split in " + key).constData(), name,
+                 {key + "={" + splitTo("'upstream_id':'gone'") + '}'},
+                 QByteArray(key + " MissingTarget gone").constData(), "traffic-split");
+        }
+        const auto route = [](const QByteArray &members) -> QByteArray {
+            return "routes/4={'uri':'/a','upstream_id':1," + members + '}';
+        };
+        slip("split to a missing upstream", name, {route(splitTo("'upstream_id':7"))},
+             "routes/4 MissingTarget 7");
+        slip("split to an upstream", name, {route(splitTo("'upstream_id':1"))}, "");
+        slip("split to an inline upstream", name, {route(splitTo("'upstream':{'nodes':{'a:80':1}}"))}, "");
+        const QByteArray transcoding = route("'plugins':{'grpc-transcode':{'proto_id':'p','service':'a.B'}}");
+        slip("missing proto", name, {transcoding}, "routes/4 MissingTarget p", "transcode");
+        slip("a proto", name, {transcoding, "protos/p={'content':''}"}, "");
+        slip("missing anonymous consumer", name,
+             {route("'plugins':{'key-auth':{'anonymous_consumer':'guest'}}")}, "routes/4 MissingTarget guest",
+             "401");
+        slip("missing anonymous consumer of several", name,
+             {route(
+                 "'plugins':{'multi-auth':{'auth_plugins':[{'jwt-auth':{'anonymous_consumer':'guest'}}]}}")},
+             "routes/4 MissingTarget guest");
+        slip("missing client certificate", name, {"upstreams/2={'nodes':[],'tls':{'client_cert_id':'c'}}"},
+             "upstreams/2 MissingTarget c", "502");
+        slip("an inline client certificate", name,
+             {"upstreams/2={'nodes':[],'tls':{'client_cert':'c','verify':true}}"}, "");
+        slip("missing superior route", name,
+             {"stream_routes/1={'protocol':{'name':'redis','superior_id':2}}"},
+             "stream_routes/1 MissingTarget 2");
     }
 
     static void addOtherSlips()
@@ -286,6 +332,7 @@ private slots:
         addPatroniSlips();
         addTraefikSlips();
         addCoreDnsSlips();
+        addApisixPluginSlips();
         addOtherSlips();
     }
 
@@ -367,6 +414,28 @@ private slots:
         QCOMPARE(found.size(), size_t(1));
         QCOMPARE(found.begin()->second.first().app.userCount, 8);
         QCOMPARE(found.begin()->second.first().app.users.size(), AppFinding::maxUsers);
+    }
+
+    void anUpstreamThatOnlyAPluginNamesIsInUse()
+    {
+        QFile file(dataPath(u"inputs/everyday/canary.jsonl"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        std::vector<Entry> entries;
+        while (!file.atEnd()) {
+            const QJsonDocument line = QJsonDocument::fromJson(file.readLine());
+            entries.push_back({line[u"key"].toString().toUtf8(), line[u"value"].toString().toUtf8()});
+        }
+        const SharedAnalysis analysis = analyzed(entries);
+        QCOMPARE(storedText(*analysis), u"routes/blog MissingTarget gone"_s);
+        QByteArrayList users;
+        for (const AppObject &object : analysis->objects) {
+            if (object.path.startsWith("/apisix/upstreams/"))
+                users += object.id + '=' + QByteArray::number(std::ssize(object.users));
+        }
+        QCOMPARE(users.join(' '), "canary=1 spare=0 stable=2");
+        QCOMPARE(judgedText(*analysis, {"-upstreams/canary"}),
+                 u"upstreams/canary InUse canary routes/shop"_s);
+        QCOMPARE(judgedText(*analysis, {"-upstreams/spare"}), QString());
     }
 
     void unreadKeysAreNeverMissing()
