@@ -5,6 +5,7 @@
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/notation.h"
+#include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 
 #include <algorithm>
@@ -34,11 +35,31 @@ public:
     {
     }
 
+    DecodedExports decodedExports() const override { return m_decodedExports; }
+
 protected:
+    /// Never has an error: a value that its format does not fit is text if it is UTF-8, and else binary.
     [[nodiscard]] DecodedValue decoded(const SourcePart &part, qsizetype i) const
     {
-        return decodeValue(part.keys.value(i).toByteArray(), m_rules.ruleOf(part.keys.key(i)).encoding,
-                           {.bytes = 16 * 1024 * 1024});
+        const QByteArray stored = part.keys.value(i).toByteArray();
+        const DecodingLimits limits{.bytes = 16 * 1024 * 1024};
+        DecodedValue value = decodeValue(stored, m_rules.ruleOf(part.keys.key(i)).encoding, limits);
+        const bool isText = !value.error && decoderOf(value.encoding.format).isText;
+        if (!value.error && (!isText || firstInvalidUtf8(value.layers.last()) < 0))
+            return value;
+        const bool isUtf8 = firstInvalidUtf8(stored) < 0;
+        return {.encoding = {isUtf8 ? "text" : "binary"},
+                .layers = {stored},
+                .datum = isUtf8 ? Datum::ofText(stored) : Datum::ofBytes(stored)};
+    }
+
+    /// To be called for each key, with the name of the format in which it is written.
+    void countIfDecoded(QByteArrayView key, const QByteArray &format)
+    {
+        if (!isRestorableFormat(format) && m_decodedExports.count++ == 0) {
+            m_decodedExports.firstKey = key.toByteArray();
+            m_decodedExports.firstFormat = QString::fromUtf8(format);
+        }
     }
 
     [[nodiscard]] static bool isDirectory(const SourcePart &part, qsizetype i)
@@ -57,6 +78,7 @@ protected:
 
 private:
     const FormatRules m_rules;
+    DecodedExports m_decodedExports;
 };
 
 class YamlExport final : public DecodedFormat
@@ -75,6 +97,10 @@ private:
         DecodedValue value = decoded(part, i);
         YamlNote note = isDirectory(part, i) ? YamlNote{directoryFormatName} : YamlNote::of(value);
         note.ttl = ttlOf(part, i);
+        countIfDecoded(part.keys.key(i), note.format);
+        // An import would read the members of TOML, XML or INI as JSON.
+        if (decoderOf(value.encoding.format).isText && value.encoding.format != "json")
+            value.datum = Datum::ofText(value.layers.last());
         text += note.toLine() + yamlMember(printable(part.keys.key(i)).toUtf8(), std::move(value));
     }
 };
@@ -93,14 +119,13 @@ private:
     void append(QByteArray &text, const SourcePart &part, qsizetype i) override
     {
         const DecodedValue value = decoded(part, i);
-        const bool isText = !value.error && decoderOf(value.encoding.format).isText;
-        const QByteArray format = (value.error ? encodingName({"binary"}) : layersName(value)).toUtf8();
+        const bool isText = decoderOf(value.encoding.format).isText;
+        const QByteArray format =
+            isDirectory(part, i) ? QByteArray(directoryFormatName) : layersName(value).toUtf8();
+        countIfDecoded(part.keys.key(i), format);
         for (const QByteArray &cell :
-             {printable(part.keys.key(i)).toUtf8(),
-              isText ? value.layers.last()
-                     : notationLine(value.error ? Datum::ofBytes(value.layers.first()) : value.datum),
-              isDirectory(part, i) ? QByteArray(directoryFormatName) : format,
-              QByteArray::number(part.keys.at(i).modRevision)})
+             {printable(part.keys.key(i)).toUtf8(), isText ? value.layers.last() : notationLine(value.datum),
+              format, QByteArray::number(part.keys.at(i).modRevision)})
             text += csvCell(isGuardedCell(cell) ? '\'' + cell : cell) + ',';
         text += ttlOf(part, i) + "\r\n";
     }

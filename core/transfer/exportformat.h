@@ -8,6 +8,15 @@
 
 namespace etcdscope {
 
+/// The values that an export has only in decoded form. An import cannot restore their bytes, and refuses the
+/// file.
+struct DecodedExports
+{
+    qint64 count = 0;
+    QByteArray firstKey = {};
+    QString firstFormat = {}; ///< such as "gzip > JSON"
+};
+
 /// How an export is written. One worker at a time uses the object.
 class ExportFormat
 {
@@ -17,6 +26,8 @@ public:
     /// The start of the file. It has the same length whatever the counts are.
     [[nodiscard]] virtual QByteArray head(const SourceFacts &facts, const ExportCounts &counts) const = 0;
     virtual void append(QByteArray &text, const SourcePart &part, qsizetype i) = 0;
+    /// Of the keys that were appended so far.
+    [[nodiscard]] virtual DecodedExports decodedExports() const { return {}; }
 };
 
 /// The exact bytes.

@@ -3,7 +3,6 @@
 
 #include "core/transfer/keysource.h"
 #include "core/values/notation.h"
-#include "core/values/textconversion.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -88,6 +87,14 @@ YamlNote noteOfJson(const QByteArray &stored, const QByteArray &compact)
     return {.format = "JSON", .text = stored};
 }
 
+/// Whether an export shows a value of this format as it is stored. Text needs no name.
+bool isTextFormatName(QByteArrayView format)
+{
+    return format.isEmpty() || std::ranges::any_of(valueDecoders(), [format](const ValueDecoder *decoder) {
+               return decoder->isText && format.compare(decoder->name, Qt::CaseInsensitive) == 0;
+           });
+}
+
 } // namespace
 
 bool isGuardedCell(QByteArrayView cell)
@@ -109,7 +116,13 @@ bool restoreExported(ImportedKey &key, QByteArrayView format)
         return true;
     }
     key.isDirectory = isCalled(directoryFormatName) && key.key.endsWith('/') && key.value.isEmpty();
-    return key.isDirectory || format.isEmpty() || isCalled("Text") || isCalled("JSON") || isCalled("YAML");
+    return key.isDirectory || isTextFormatName(format);
+}
+
+bool isRestorableFormat(QByteArrayView format)
+{
+    return format == QByteArrayView("Binary") || format == QByteArrayView(directoryFormatName) ||
+           isTextFormatName(format);
 }
 
 bool isDecodedFormat(QByteArrayView format)
@@ -136,11 +149,9 @@ bool restoreTtl(ImportedKey &key, QByteArrayView seconds, qint64 &unknownTtls)
 YamlNote YamlNote::of(const DecodedValue &value)
 {
     const QByteArray &stored = value.layers.first();
-    if (value.layers.size() > 1 || (!value.error && !decoderOf(value.encoding.format).isText))
+    if (value.layers.size() > 1 || !decoderOf(value.encoding.format).isText)
         return {.format = layersName(value).toUtf8()};
-    if (firstInvalidUtf8(stored) >= 0)
-        return {.format = "Binary"};
-    const bool isJson = !value.error && value.encoding.format == "json";
+    const bool isJson = value.encoding.format == "json";
     return isJson ? noteOfJson(stored, compactJsonOf(value.datum)) : YamlNote();
 }
 

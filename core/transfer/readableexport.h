@@ -27,6 +27,8 @@ inline constexpr char yamlNotesLine[] =
 /// Turns what an export shows in the named format into the stored value. False if it was decoded, so that the
 /// bytes are unknown.
 [[nodiscard]] bool restoreExported(ImportedKey &key, QByteArrayView format);
+/// Whether restoreExported() gets the stored bytes back from what an export writes under this name.
+[[nodiscard]] bool isRestorableFormat(QByteArrayView format);
 /// Whether an export names a decoded value like this.
 [[nodiscard]] bool isDecodedFormat(QByteArrayView format);
 /// In place of the seconds of a lease that a damaged database has lost.
@@ -45,7 +47,7 @@ struct YamlNote
     QByteArray end = {};  ///< the white space after it
     QByteArray text = {}; ///< all of it, where the above do not give it
 
-    /// For the value that yamlMember() writes.
+    /// For the value that yamlMember() writes. It must have been decoded without an error.
     [[nodiscard]] static YamlNote of(const DecodedValue &value);
     /// Nothing if `line` is no note.
     [[nodiscard]] static std::optional<YamlNote> fromLine(QByteArrayView line);

@@ -24,7 +24,10 @@ namespace etcdscope {
 CopyJob CopyPage::plannedJob() const
 {
     const Survey &found = *survey();
-    return {.source = found.choice(),
+    // A resumed job must read the file as the preview did, whatever the default of a later release is.
+    SourceChoice source = found.choice();
+    source.import.removesGuards = found.sourceFacts().import.used.removesGuards;
+    return {.source = source,
             .sourceName = m_source->place() ? m_source->place()->target->name() : QString(),
             .sourceApi = found.sourceFacts().api,
             .sourceCluster = m_source->keys() ? identityOf(*m_source->keys()) : 0,

@@ -85,6 +85,15 @@ QStringList exportedFiles(QByteArrayList keys, const QByteArray &prefix)
     return files;
 }
 
+QString decodedExportsText(const DecodedExports &decoded)
+{
+    return ExportPage::tr(
+               "This file cannot be imported, because %Ln value(s) are written decoded, such as %1 (%2). "
+               "To keep the exact bytes, export as JSON Lines.",
+               nullptr, int(decoded.count))
+        .arg(shortName(decoded.firstKey), decoded.firstFormat);
+}
+
 QList<OfferedFormat> offeredFormats()
 {
     const bool isPosix = chosenShell() == Shell::Posix;
@@ -105,13 +114,13 @@ QList<OfferedFormat> offeredFormats()
         {ExportPage::tr("etcdctl script"), isPosix ? "sh" : "ps1",
          isPosix
              ? ExportPage::tr("A shell script that puts the exact bytes, with new leases. It overwrites keys "
-                              "without comparing them.")
+                              "without comparing them, and cannot be imported.")
              : ExportPage::tr("A PowerShell script that puts the exact bytes, with new leases. It overwrites "
-                              "keys without comparing them."),
+                              "keys without comparing them, and cannot be imported."),
          [](const FormatRules &) { return scriptFormat(chosenShell()); }},
         {ExportPage::tr("Kubernetes manifests"), "yaml",
          ExportPage::tr("For kubectl apply, without server-assigned fields. Secrets are written decrypted, "
-                        "with their values. Other keys are skipped."),
+                        "with their values. Other keys are skipped. An import does not restore the keys."),
          [](const FormatRules &rules) -> std::unique_ptr<ExportFormat> {
              return std::make_unique<ManifestExport>(rules.encryptionKeys());
          }}};
@@ -379,6 +388,8 @@ void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
             missing = QString(missing + u' ' + exportLossSentences(manifests->tally())).trimmed();
             use = exportUseSentences(manifests->tally());
         }
+        if (const DecodedExports decoded = format.decodedExports(); decoded.count > 0)
+            missing = QString(missing + u' ' + decodedExportsText(decoded)).trimmed();
     }
     if (run.state() == Job::State::Finished)
         missing = QString(QString(missing + u' ' + exitText(run.exit())).trimmed() + u' ' +

@@ -99,7 +99,7 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
 
 void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
 {
-    const auto addBox = [&](const char *part, const QString &text, bool ImportChoice::*option) {
+    const auto addBox = [&](const char *part, const QString &text, auto option) {
         auto *const box = addField<QCheckBox>(line, name + QLatin1String(part), text);
         connect(box, &QCheckBox::toggled, this, [this, option](bool isChecked) {
             if (m_isArranging)
@@ -247,8 +247,8 @@ void ImportOptions::arrange()
     offer(m_joiner, isNested && m_choice.splitsNested);
     m_joiner->setCurrentIndex(m_joiner->findData(int(m_choice.joiner)));
 
-    offer(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards);
-    m_guards->setChecked(m_choice.removesGuards);
+    offer(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards.has_value());
+    m_guards->setChecked(m_choice.removesGuards.value_or(m_facts.used.removesGuards == true));
     offer(m_escapes, format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
     m_escapes->setChecked(m_choice.unescapes);
     offer(m_literal, format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));

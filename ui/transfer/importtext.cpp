@@ -102,7 +102,7 @@ QStringList ImportText::warnings(const ImportFacts &facts)
         sentences += facts.used.format == ImportFormat::Apisix
                          ? tr("The list has fewer items than its total. Some pages may be missing.")
                          : tr("etcd had more keys than the file has, as after --limit.");
-    if (facts.guardedCells > 0 && !facts.used.removesGuards)
+    if (facts.guardedCells > 0 && facts.used.removesGuards != true)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));
     if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Csv && !facts.used.unescapes)

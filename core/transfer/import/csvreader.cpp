@@ -123,6 +123,7 @@ private:
             return found == m_header.end() ? -1 : found - m_header.begin();
         };
         m_isExport = key == named("key") && named("format") >= 0 && named("revision") >= 0;
+        m_facts.used.removesGuards = m_facts.used.removesGuards.value_or(m_isExport);
         m_formatColumn = value == named("value") ? named("format") : -1;
         const qsizetype ttl = named("ttl");
         m_facts.hasTtlColumn = !m_isExport && ttl >= 0 && ttl != key && ttl != value;
@@ -180,7 +181,7 @@ private:
             text = text.trimmed();
         if (isGuardedCell(text)) {
             ++m_facts.guardedCells;
-            text = text.sliced(m_facts.used.removesGuards ? 1 : 0);
+            text = text.sliced(m_facts.used.removesGuards == true ? 1 : 0);
         }
         if (m_facts.used.separator != '\t' || m_isExport || m_row.cells[size_t(column)].isQuoted ||
             !text.contains('\\'))

@@ -44,11 +44,13 @@ struct ImportChoice
     char joiner = '/';        ///< between the names on the way to a leaf
 
     // Csv.
-    char separator = 0;         ///< 0 = recognise it
-    qint64 headerRow = -1;      ///< the line with the columns' names, from 1; 0 = none; -1 = recognise it
-    int keyColumn = -1;         ///< from 0; -1 = recognise it
-    int valueColumn = -1;       ///< likewise
-    bool removesGuards = false; ///< the apostrophe before a cell that a spreadsheet would take for a formula
+    char separator = 0;    ///< 0 = recognise it
+    qint64 headerRow = -1; ///< the line with the columns' names, from 1; 0 = none; -1 = recognise it
+    int keyColumn = -1;    ///< from 0; -1 = recognise it
+    int valueColumn = -1;  ///< likewise
+    /// Removes the apostrophe before a cell that a spreadsheet would take for a formula. Unless it is chosen,
+    /// that is done for our own export, which has added the apostrophe, and for no other file.
+    std::optional<bool> removesGuards = {};
     bool unescapes = false; ///< with tabs: `\n`, `\t`, `\r` and `\\` are escapes, as jq and MySQL write them
 
     /// Env: ` #` does not end a value, and `\n` is no line end, as for `docker run` and not for Compose.

@@ -96,6 +96,20 @@ private slots:
                        "encoding='utf-8'))}\n"
                        "assert len(c) == count and json.loads(c['/c']) == {'n': [1, 2]}\n"
                        "assert c['/t'] == y['/t']"));
+        QVERIFY(tells("exportMessage", "This file cannot be imported") &&
+                tells("exportMessage", "JSON Lines"));
+    }
+
+    void aCsvExportIsImportedWithoutItsApostrophes()
+    {
+        QVERIFY(python("etcd.put('/jvm', '-Xmx2g')\netcd.put('/cron', '@daily')"));
+        openTransfer();
+        QVERIFY(exportAll("keys.csv", "CSV") && !w->says("exportMessage", "cannot be imported"));
+        const Contents exported = contentsOf(*server);
+        ctl("del / --prefix");
+        QVERIFY(previewImport("keys.csv") && tells("copyStatus", "2 new"));
+        QVERIFY(w->part<QAbstractButton>("fromGuards")->isChecked() && copyAll());
+        QCOMPARE(contentsOf(*server), exported);
     }
 
     void aKeyAFolderASearchOrThePastIsExported()

@@ -2,6 +2,7 @@
 #include "core/transfer/exportformat.h"
 #include "core/values/notation.h"
 #include "core/values/valuedecoder.h"
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/transfer/textimport.h"
 
@@ -61,6 +62,45 @@ class TestTextRoundTrips : public QObject
                                    "{\"a\": [1.0, 1E5, -0], \"a\": 12345678901234567890123}",
                                    "[\n  \"\\u00fc\\/\",\n  []\n]"};
         return forms[random.bounded(forms.size())];
+    }
+
+    static QByteArray randomStoredValue(QRandomGenerator &random)
+    {
+        static const QByteArrayList samples{"[db]\nport = 5432\n",
+                                            "<a b='1'>x</a>",
+                                            "a.b=1\r\nc: 2",
+                                            "A=\"1\"\n",
+                                            "a: 1\nb: [x]\n",
+                                            "{\"a\": 1, // why\n}",
+                                            "{\"a\":\"\\ud83d\"}",
+                                            "city=Z\xfcrich",
+                                            "\xef\xbb\xbf{}",
+                                            "\xef\xbb\xbftext",
+                                            "\x1b[0m\x1a\x7f",
+                                            "\xef\xbf\xbe",
+                                            QByteArray("a\0b\0c\0", 6),
+                                            QByteArray(300, '\0'),
+                                            "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
+                                            wrapValue({{"text", {"gzip"}}}, "hello")};
+        switch (random.bounded(6)) {
+        case 0:
+            return randomBytes(random);
+        case 1:
+            return randomJson(random);
+        case 2:
+            return randomText(random).repeated(random.bounded(20) == 0 ? 20'000 : 1);
+        case 3:
+            return randomText(random);
+        default:
+            return samples[random.bounded(samples.size())];
+        }
+    }
+
+    static QByteArray randomFormat(QRandomGenerator &random)
+    {
+        static const QByteArrayList formats{"text", "json",       "yaml", "toml",   "xml",
+                                            "ini",  "properties", "env",  "binary", "cbor"};
+        return formats[random.bounded(formats.size())];
     }
 
     /// The files are larger than a piece of TextInput, so that its cuts fall everywhere.
@@ -145,7 +185,63 @@ private slots:
         });
         QVERIFY(keys.size() > 4'900);
         const QByteArray text = exported(*(isYaml ? yamlFormat : csvFormat)({}), keys);
-        compare(TextImport(text, "export", {.removesGuards = true}), keys);
+        compare(TextImport(text, "export"), keys);
+    }
+
+    void everyExportComesBackOrWarns_data()
+    {
+        QTest::addColumn<QByteArray>("ending");
+        for (const char *ending : {"jsonl", "csv", "yaml"})
+            QTest::newRow(ending) << QByteArray(ending);
+    }
+
+    /// Many small files, because the format and the character set are recognised from a file's start.
+    void everyExportComesBackOrWarns()
+    {
+        QFETCH(const QByteArray, ending);
+        int warnings = 0;
+        const int files = 400 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
+        for (int seed = 0; seed < files; ++seed) {
+            QRandomGenerator random(seed);
+            FormatRules rules;
+            Keys keys(1 + random.bounded(3));
+            for (size_t i = 0; i < keys.size(); ++i) {
+                keys[i].key =
+                    (random.bounded(3) == 0 ? randomBytes(random) : randomText(random)) + char('a' + i);
+                keys[i].value = randomStoredValue(random);
+                if (random.bounded(3) == 0)
+                    rules.set({keyPattern(keys[i].key), {randomFormat(random)}});
+            }
+            const auto format = ending == "csv"    ? csvFormat(rules)
+                                : ending == "yaml" ? yamlFormat(rules)
+                                                   : jsonLinesFormat();
+            const QByteArray text = exported(*format, keys);
+            const TextImport read(text, QByteArray("export." + ending).constData());
+            if (format->decodedExports().count == 0) {
+                compare(read, keys);
+            } else {
+                ++warnings;
+                QVERIFY2(read.fault && read.fault->cause == Cause::DecodedValue, text.left(500).constData());
+                QCOMPARE(read.fault->detail, format->decodedExports().firstFormat);
+                QCOMPARE(keys.at(read.keys.size()).key, format->decodedExports().firstKey);
+            }
+            QVERIFY2(!QTest::currentTestFailed(),
+                     ("seed " + QByteArray::number(seed) + ": " + text.left(500)).constData());
+        }
+        QCOMPARE(warnings > 0, ending != "jsonl");
+        QVERIFY(warnings < files / 3);
+    }
+
+    void theApostrophesOfOurCsvExportAreRemoved()
+    {
+        QFile file(dataPath(u"inputs/everyday/own-export.csv"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray text = file.readAll();
+        QCOMPARE(TextImport(text, "own-export.csv").text(),
+                 "/cs/ca=-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n|/cs/cron=@daily|"
+                 "/cs/doc=---\na: 1\n|/cs/jvm=-Xmx2g|/cs/list=- a\n- b\n|/cs/n=-5|/cs/phone=+49 30 "
+                 "1234|/cs/x=plain");
+        QCOMPARE(TextImport(text, "own-export.csv", {.removesGuards = false}).keys.at(1).value, "'@daily");
     }
 
     void decodedValuesAreRefused_data() { addExports(); }
@@ -178,7 +274,7 @@ private slots:
     {
         const TextImport table("key,value,format,revision,ttl\r\n/a\\x00,'=1,Text,2,60\r\n"
                                "/b,\"{\"\"max\"\": 7}\",JSON,3,\r\n/c,h'ff',Binary,4,\r\n",
-                               "old", {.removesGuards = true});
+                               "old");
         compare(table, {{.key = QByteArray("/a\0", 3), .value = "=1", .seconds = 60},
                         {"/b", "{\"max\": 7}"},
                         {"/c", "\xff"}});
