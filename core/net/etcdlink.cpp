@@ -27,6 +27,16 @@ std::optional<QByteArray> decoded(QStringView text)
     return QByteArray::fromPercentEncoding(encoded);
 }
 
+Result<EndpointSet> parseHosts(const QString &list, bool isSecure)
+{
+    QStringList endpoints;
+    for (const QString &host : list.split(u',')) {
+        if (!host.trimmed().isEmpty())
+            endpoints += (isSecure ? QLatin1String("https://") : QLatin1String("http://")) + host;
+    }
+    return EndpointSet::parse(endpoints);
+}
+
 } // namespace
 
 QString EtcdLink::toString() const
@@ -35,7 +45,7 @@ QString EtcdLink::toString() const
     const QList<QUrl> urls = endpoints.urls();
     for (const QUrl &url : urls)
         hosts += EndpointSet::hostAndPort(url);
-    QByteArray text = (isSecure() ? "etcds://" : "etcd://") + hosts.join(',');
+    QByteArray text = (isSecure() ? "etcds://" : "etcd://") + hosts.value(0).replace('%', "%25");
     if (key) // browsers would resolve "/../"
         text += '/' + key->toPercentEncoding(key->startsWith('.') || key->contains("/.") ? "" : "/");
     QByteArrayList query;
@@ -43,6 +53,8 @@ QString EtcdLink::toString() const
         if (!value.isEmpty())
             query += name + value.toPercentEncoding("/");
     };
+    if (hosts.size() > 1) // a URL has one host
+        query += "endpoints=" + hosts.sliced(1).join(',').toPercentEncoding(":,");
     add("api=", isV2 ? "v2" : "");
     add("base-path=", basePath.toUtf8());
     add("version-prefix=", versionPrefix.toUtf8());
@@ -80,13 +92,7 @@ std::optional<EtcdLink> EtcdLink::parse(const QString &text, Fault *fault)
     if (path.contains(u'#'))
         return refused(Fault::Fragment);
 
-    QStringList endpoints;
-    const auto hosts = authority.split(u',');
-    for (const QStringView host : hosts) {
-        if (!host.trimmed().isEmpty())
-            endpoints += (secure ? QLatin1String("https://") : QLatin1String("http://")) + host.toString();
-    }
-    auto set = EndpointSet::parse(endpoints);
+    auto set = parseHosts(authority.toString(), secure);
     if (!set)
         return refused(Fault::Hosts);
     EtcdLink link{.endpoints = std::move(*set), .key = std::nullopt, .prefix = {}};
@@ -114,6 +120,14 @@ std::optional<EtcdLink> EtcdLink::parse(const QString &text, Fault *fault)
     }
     if (link.key && parameters.contains("prefix"))
         return refused(Fault::KeyAndPrefix);
+    if (parameters.contains("endpoints")) {
+        const QString others = QString::fromUtf8(parameters.take("endpoints"));
+        const Result<EndpointSet> more = parseHosts(others, secure);
+        if (!more)
+            return refused(others.contains(u'@') ? Fault::Secret : Fault::Hosts);
+        for (const QUrl &url : more->urls())
+            link.endpoints.add(url);
+    }
     link.prefix = parameters.take("prefix");
     link.via = QString::fromUtf8(parameters.take("via"));
     const QByteArray api = parameters.take("api");

@@ -27,6 +27,7 @@ private slots:
         row("etcd://10.0.0.4:2379", "http://10.0.0.4:2379", {}, {});
         row("etcd://host", "http://host:2379", {}, {});
         row("ETCDS://a:1,b:2/", "https://a:1 https://b:2", {}, {});
+        row("etcds://a:1/k?endpoints=b:2,c", "https://a:1 https://b:2 https://c:2379", "k", {});
         row("etcd://[::1]:2379/app/x", "http://[::1]:2379", "app/x", {});
         row("etcd://h//app/x", "http://h:2379", "/app/x", {});
         row("etcd://h/%2Fapp%2fx%00%FF", "http://h:2379", QByteArray("/app/x\0\xff", 8), {});
@@ -59,6 +60,9 @@ private slots:
         row("etcd://root:hunter2@h/x", Fault::Secret);
         row("etcd://hunter2@h", Fault::Secret);
         row("etcd://h1,root:hunter2@h2/", Fault::Secret);
+        row("etcd://h?endpoints=root:hunter2%40h2", Fault::Secret);
+        row("etcds://h?endpoints=http://h2", Fault::Hosts);
+        row("etcd://h?endpoints=", Fault::Hosts);
         row("etcd:h", Fault::Scheme);
         row("http://h", Fault::Scheme);
         row("etcd://", Fault::Hosts);
@@ -88,7 +92,8 @@ private slots:
     void isWrittenAsPeopleWriteIt()
     {
         for (const char *text :
-             {"etcd://h:2379//app/key", "etcds://a:1,[::1]:2?prefix=/app/", "etcd://h:1/a%2F..%2Fb",
+             {"etcd://h:2379//app/key", "etcds://a:1?endpoints=%5B::1%5D:2,c:3&prefix=/app/",
+              "etcd://h:1/a%2F..%2Fb",
               "etcd://h:4001//a%20b?api=v2&base-path=/etcd&version-prefix=/old&via=bastion"})
             QCOMPARE(EtcdLink::parse(QLatin1String(text))->toString(), QLatin1String(text));
     }
@@ -113,6 +118,7 @@ private slots:
             link.versionPrefix = pick(paths);
             link.via = pick(paths);
             const QString text = link.toString();
+            QVERIFY2(QUrl(text, QUrl::StrictMode).isValid(), qPrintable(text));
             const auto read = EtcdLink::parse(text);
             QVERIFY2(read && read->endpoints.urls() == link.endpoints.urls() && read->key == link.key &&
                          read->prefix == link.prefix && read->isV2 == link.isV2 &&
