@@ -23,6 +23,8 @@ etcdscope_room(
   http2session.h
   http2stream.cpp
   http2stream.h
+  httppool.cpp
+  httppool.h
   idletimer.h
   linkmeter.cpp
   linkmeter.h
@@ -57,6 +59,8 @@ etcdscope_room(
   tlschain.cpp
   tlschain.h
   tlsder.h
+  tlsenvironment.cpp
+  tlsenvironment.h
   tlsfile.cpp
   tlsfile.h
   tlsfiles.cpp

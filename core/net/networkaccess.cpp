@@ -4,6 +4,7 @@
 #include "core/base/steadytime.h"
 #include "core/net/endpointset.h"
 #include "core/net/http2session.h"
+#include "core/net/httppool.h"
 #include "core/net/idletimer.h"
 #include "core/net/linkmeter.h"
 #include "core/net/onceonlybody.h"
@@ -196,6 +197,7 @@ void NetworkAccess::dropConnections()
     for (Http2Session *session : sessions)
         session->close();
     clearConnectionCache();
+    HttpPool::closeConnections(*this);
     for (const auto &lane : m_lanes)
         lane->dropConnections();
 }
@@ -356,7 +358,9 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
         request.setHeader(QNetworkRequest::ContentLengthHeader, body->bytesAvailable());
         outgoingData = body;
     }
-    QNetworkReply *reply = QNetworkAccessManager::createRequest(operation, request, outgoingData);
+    QNetworkReply *reply = tls ? HttpPool::send(*this, operation, request, outgoingData) : nullptr;
+    if (!reply)
+        reply = QNetworkAccessManager::createRequest(operation, request, outgoingData);
     if (body)
         body->setParent(reply);
     if (tls)

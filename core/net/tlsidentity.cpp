@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/tlsidentity.h"
 
+#include "core/net/tlsenvironment.h"
 #include "core/net/tlsfiles.h"
 #include "core/net/tlstrust.h"
 
@@ -71,6 +72,8 @@ void prepareTls()
 {
 #ifdef Q_OS_WIN
     QThreadPool::globalInstance()->start([] { (void)systemTlsConfiguration(); });
+#else
+    QThreadPool::globalInstance()->start([] { (void)authoritiesOfEnvironment(); });
 #endif
 }
 
@@ -88,9 +91,14 @@ Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &
         identity.authorities = files.authority.certificates;
         identity.forms.isAuthorityPem = files.authority.isPlainPem && files.authority.hasOnlyCertificates;
     }
+    bool usesSystemCas = identity.authorities.isEmpty() && identity.acceptedFingerprints.isEmpty();
+    if (const auto replacement = usesSystemCas ? authoritiesOfEnvironment() : std::nullopt) {
+        identity.authorities = *replacement;
+        usesSystemCas = false;
+    }
     // Qt gets no authority, so that each connection asks about its certificate. Qt opens connections ahead of
     // requests, and nobody is asked about a faultless one of those.
-    if (!identity.authorities.isEmpty() || !identity.acceptedFingerprints.isEmpty())
+    if (!usesSystemCas)
         identity.configuration.setCaCertificates({});
     if (const std::optional<Error> error = loadClient(files, identity))
         return *error;

@@ -30,6 +30,7 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr int minSecurityBits = 112; // OpenSSL's level 2: RSA with 2048 bits, and no SHA-1
 constexpr auto commonNameOnly = "has no subject alternative name, and a common name does not count"_L1;
+constexpr auto fingerprintIntro = "; its SHA-256 is "_L1;
 
 Error refusal(TlsCause cause, const QSslCertificate &certificate, const QString &what)
 {
@@ -70,6 +71,26 @@ auto nameConstraintsOf(const X509 *certificate, int *isCritical = nullptr)
 {
     return owned<NAME_CONSTRAINTS_free>(static_cast<NAME_CONSTRAINTS *>(
         X509_get_ext_d2i(certificate, NID_name_constraints, isCritical, nullptr)));
+}
+
+/// OpenSSL compares `*.corp.test` with an excluded `a.corp.test` as text, and so overlooks that it covers it.
+std::optional<Error> faultOfWildcards(const QSslCertificate &certificate, const X509 *authority)
+{
+    const auto constraints = nameConstraintsOf(authority);
+    for (int i = 0; constraints && i < sk_GENERAL_SUBTREE_num(constraints->excludedSubtrees); ++i) {
+        const GENERAL_NAME *const base = sk_GENERAL_SUBTREE_value(constraints->excludedSubtrees, i)->base;
+        if (base->type != GEN_DNS)
+            continue;
+        const QByteArray excluded(reinterpret_cast<const char *>(ASN1_STRING_get0_data(base->d.dNSName)),
+                                  ASN1_STRING_length(base->d.dNSName));
+        const qsizetype dot = excluded.indexOf('.');
+        const QStringList names = certificate.subjectAlternativeNames().values(QSsl::DnsEntry);
+        if (dot > 0 && names.contains(u'*' + QString::fromLatin1(excluded.mid(dot)), Qt::CaseInsensitive))
+            return refusal(
+                TlsCause::WrongUsage, certificate,
+                u"has a wildcard that covers %1, which its CA excludes"_s.arg(printable(excluded)));
+    }
+    return std::nullopt;
 }
 
 /// Names a part of the certificate that OpenSSL may accept, but Go does not. Empty if there is none.
@@ -237,6 +258,8 @@ private:
             if (NAME_CONSTRAINTS_check(m_chain[below].x509, constraints.get()) != X509_V_OK)
                 return refusal(TlsCause::WrongUsage, m_chain[below].certificate,
                                u"has a name that the name constraints of its CA forbid"_s);
+            if (std::optional<Error> fault = faultOfWildcards(m_chain[below].certificate, x509))
+                return fault;
         }
         return std::nullopt;
     }
@@ -273,6 +296,39 @@ std::optional<Error> faultOfName(const QSslCertificate &leaf, const QString &nam
                                    : u"is not valid for %1, only for %2"_s.arg(name, validNames(leaf)));
 }
 
+/// Adds the checks that Qt lacks to its `errors`, which come from the system's CAs.
+std::optional<Error> faultAfterQt(const QList<QSslCertificate> &sent, const QString &name,
+                                  const QList<QSslError> &errors)
+{
+    if (std::optional<Error> fault = faultOfName(sent.first(), name);
+        fault && (errors.isEmpty() || etcdscope::causeOf(errors) == TlsCause::WrongName))
+        return fault;
+    if (!errors.isEmpty())
+        return Error{
+            .kind = ErrorKind::Tls, .detail = textOf(errors), .tlsCause = etcdscope::causeOf(errors)};
+    for (const QSslCertificate &issuer : sent.sliced(1)) {
+        const auto x509 = decoded(issuer);
+        if (std::optional<Error> fault = x509 ? faultOfWildcards(sent.first(), x509.get()) : std::nullopt)
+            return fault;
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> faultOfServer(const TlsIdentity &identity, const QList<QSslCertificate> &sent,
+                                   const QString &name, const QList<QSslError> &errors)
+{
+    const QSslCertificate &leaf = sent.first();
+    if (!identity.acceptedFingerprints.isEmpty()) {
+        if (identity.acceptedFingerprints.contains(fingerprintOf(leaf)))
+            return std::nullopt;
+        return refusal(TlsCause::NotAccepted, leaf, u"is not one that was accepted"_s);
+    }
+    if (identity.authorities.isEmpty() || etcdscope::causeOf(errors) == TlsCause::Revoked)
+        return faultAfterQt(sent, name, errors);
+    const std::optional<Error> fault = ChainSearch(identity.authorities, sent).run();
+    return fault ? fault : faultOfName(leaf, name);
+}
+
 } // namespace
 
 std::optional<Error> refusalOfServer(const TlsIdentity &identity, const QList<QSslCertificate> &sent,
@@ -283,28 +339,31 @@ std::optional<Error> refusalOfServer(const TlsIdentity &identity, const QList<QS
         return Error{.kind = ErrorKind::Tls,
                      .detail = u"the server has sent no certificate"_s,
                      .tlsCause = TlsCause::Other};
-    const QSslCertificate &leaf = sent.first();
-    if (!identity.acceptedFingerprints.isEmpty()) {
-        if (identity.acceptedFingerprints.contains(fingerprintOf(leaf)))
-            return std::nullopt;
-        return refusal(TlsCause::NotAccepted, leaf,
-                       u"is not one that was accepted; its SHA-256 is %1"_s.arg(
-                           QLatin1String(fingerprintOf(leaf).toHex(':'))));
-    }
-    if (identity.authorities.isEmpty() || causeOf(errors) == TlsCause::Revoked) {
-        if (std::optional<Error> fault = faultOfName(leaf, name);
-            errors.isEmpty() || (fault && causeOf(errors) == TlsCause::WrongName))
-            return fault;
-        return Error{.kind = ErrorKind::Tls, .detail = textOf(errors), .tlsCause = causeOf(errors)};
-    }
-    const std::optional<Error> fault = ChainSearch(identity.authorities, sent).run();
-    return fault ? fault : faultOfName(leaf, name);
+    std::optional<Error> fault = faultOfServer(identity, sent, name, errors);
+    if (fault)
+        fault->detail += fingerprintIntro + QLatin1String(fingerprintOf(sent.first()).toHex(':'));
+    return fault;
+}
+
+QString cutFingerprint(Error &error)
+{
+    constexpr qsizetype length = 32 * 3 - 1;
+    const qsizetype at = error.detail.lastIndexOf(fingerprintIntro); // the server chooses earlier words
+    if (error.kind != ErrorKind::Tls || at < 0)
+        return {};
+    QString fingerprint = error.detail.mid(at + fingerprintIntro.size(), length);
+    error.detail.remove(at, fingerprintIntro.size() + length);
+    return fingerprint;
 }
 
 void verifyServer(QSslSocket *socket, const TlsIdentity &identity, const QString &host, QObject *context,
                   const std::function<void(const std::optional<Error> &refusal)> &decided)
 {
     socket->setPeerVerifyName(identity.serverName.isEmpty() ? host : identity.serverName);
+    // On Windows, Qt asks the system to fetch an unknown issuer, for up to 15 s, unless errors are ignored in
+    // advance. It still reports them. connectToHostEncrypted() resets this, so it waits for the handshake.
+    if (!identity.authorities.isEmpty() || !identity.acceptedFingerprints.isEmpty())
+        QObject::connect(socket, &QSslSocket::modeChanged, context, [socket] { socket->ignoreSslErrors(); });
     // Qt tells its errors before encrypted(), and then goes on only if they are ignored.
     const auto errors = std::make_shared<QList<QSslError>>();
     QObject::connect(socket, &QSslSocket::sslErrors, context,
@@ -360,7 +419,7 @@ void verifyServer(QNetworkReply *reply, const TlsIdentity &identity)
 
 bool isOfCommonNameOnly(const Error &error)
 {
-    return error.tlsCause == TlsCause::WrongName && error.detail.endsWith(commonNameOnly);
+    return error.tlsCause == TlsCause::WrongName && error.detail.contains(commonNameOnly);
 }
 
 QString weaknessOf(const QSslCertificate &certificate)

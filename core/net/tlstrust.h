@@ -22,13 +22,17 @@ struct TlsIdentity;
 /// chain, its own certificate first. `name` is the host name or address that it must have. `errors` are Qt's.
 ///
 /// - With accepted fingerprints, only the fingerprint counts.
-/// - With a CA file, the rules are those of Go's crypto/x509, and so of etcdctl: any certificate of the file
+/// - With TlsIdentity::authorities, the rules are those of Go's crypto/x509, and so of etcdctl: any of them
 ///   may end the chain. Keys below 112 bits of security are refused too. Qt has no authorities then, so it
 ///   reports an error for every connection, and this function alone decides.
-/// - Otherwise Qt has verified the chain with the system's authorities, and this function checks the name.
+/// - Otherwise Qt has verified the chain with the system's authorities, and this function checks the names.
 [[nodiscard]] std::optional<Error> refusalOfServer(const TlsIdentity &identity,
                                                    const QList<QSslCertificate> &sent, const QString &name,
                                                    const QList<QSslError> &errors);
+
+/// The detail of an error of refusalOfServer() names the certificate's SHA-256, in hex with colons. This
+/// removes it from the detail and returns it. Empty for any other error.
+[[nodiscard]] QString cutFingerprint(Error &error);
 
 /// Sets the name that the server must have, and applies refusalOfServer() to the socket's handshake. `host`
 /// counts unless the identity has a server name. `decided` is called at most once: with a refusal, or with

@@ -3,6 +3,7 @@
 #include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
 #include "core/net/tlstrust.h"
+#include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 
@@ -92,8 +93,12 @@ private slots:
     void onlyThePinnedCertificate();
     void connectionOpenedAheadIsNoWayRound_data();
     void connectionOpenedAheadIsNoWayRound();
+    void eachHandshakeBelongsToARequest_data();
+    void eachHandshakeBelongsToARequest();
     void aWrongNameListsThoseOfTheCertificate();
     void wildcardIsOneWholeLabel();
+    void wildcardMustNotCoverAnExcludedName_data();
+    void wildcardMustNotCoverAnExcludedName();
 
 private:
     [[nodiscard]] QString file(const char *name) const { return m_directory.filePath(QLatin1String(name)); }
@@ -355,10 +360,15 @@ void TestTlsIdentity::connectionOpenedAheadIsNoWayRound()
                          .acceptedFingerprints = QByteArrayList(isPinned ? 1 : 0, fingerprintOf(accepted))},
                         {});
     QVERIFY(identity);
-    NetworkAccess network;
-    network.setTlsIdentity(*identity);
-    const QUrl url(QStringLiteral("https://127.0.0.1:%1/").arg(server.serverPort()));
-    const auto get = [&] { return std::unique_ptr<QNetworkReply>(network.get(QNetworkRequest(url))); };
+    QNetworkAccessManager network; // as a NetworkAccess whose pools are all busy
+    QNetworkRequest request(QUrl(QStringLiteral("https://127.0.0.1:%1/").arg(server.serverPort())));
+    request.setSslConfiguration(identity->configuration);
+    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
+    const auto get = [&] {
+        std::unique_ptr<QNetworkReply> reply(network.get(request));
+        verifyServer(reply.get(), *identity);
+        return reply;
+    };
 
     // The second connection is made for the second request, which then goes over the first.
     const auto one = get();
@@ -377,6 +387,50 @@ void TestTlsIdentity::connectionOpenedAheadIsNoWayRound()
     QTRY_VERIFY(three->isFinished() && four->isFinished());
     for (qsizetype i = 1; i < server.connections.size(); ++i)
         QCOMPARE(server.connections[i].requests, 0);
+}
+
+void TestTlsIdentity::eachHandshakeBelongsToARequest_data()
+{
+    QTest::addColumn<bool>("isTrusted");
+    QTest::newRow("the second connection is kept") << true;
+    QTest::newRow("the second connection reaches another server") << false;
+}
+
+void TestTlsIdentity::eachHandshakeBelongsToARequest()
+{
+    QFETCH(const bool, isTrusted);
+    const QStringList names{QStringLiteral("127.0.0.1")};
+    TwoFaces server;
+    server.first = m_certificates->issueServer(QStringLiteral("accepted"), names);
+    server.others = isTrusted ? server.first : m_certificates->makeSelfSigned(QStringLiteral("self"), names);
+    server.answersAtOnce = true;
+    QVERIFY(server.listen(QHostAddress::LocalHost));
+    TlsSettings settings;
+    settings.authorityFile = m_certificates->caFile();
+    NetworkAccess network;
+    network.setTlsIdentity(*loadTlsIdentity(settings, {}));
+    const QNetworkRequest request(QUrl(QStringLiteral("https://127.0.0.1:%1/").arg(server.serverPort())));
+
+    // The first connection is free long before the second has finished its handshake.
+    const QNetworkReply *one = network.get(request);
+    const QNetworkReply *two = network.get(request);
+    QTRY_VERIFY(server.connections.size() == 2 && (one->isFinished() || two->isFinished()));
+    server.shakeHands(1);
+    QTRY_VERIFY(one->isFinished() && two->isFinished());
+    QCOMPARE(server.connections[0].requests, 1);
+    QCOMPARE(server.connections[1].requests, isTrusted ? 1 : 0);
+    if (!isTrusted)
+        return;
+    one = network.get(request);
+    two = network.get(request);
+    QTRY_VERIFY(one->isFinished() && two->isFinished());
+    QCOMPARE(server.connections.size(), 2);
+
+    QList<const QNetworkReply *> many; // more than there are pools
+    while (many.size() < 40)
+        many += network.get(request);
+    for (const QNetworkReply *reply : std::as_const(many))
+        QTRY_COMPARE(reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(), 200);
 }
 
 void TestTlsIdentity::aWrongNameListsThoseOfTheCertificate()
@@ -413,6 +467,38 @@ void TestTlsIdentity::wildcardIsOneWholeLabel()
         for (const char *name : {"shop", "a.db1.shop", "db1.example.org", "wild"})
             QCOMPARE(refusalOfServer(identity, sent, QLatin1String(name), {}).value_or(Error()).tlsCause,
                      TlsCause::WrongName);
+    }
+}
+
+void TestTlsIdentity::wildcardMustNotCoverAnExcludedName_data()
+{
+    QTest::addColumn<QByteArray>("excluded");
+    QTest::addColumn<bool>("isRefused");
+    for (const char *name : {"a.corp.test", "A.Corp.Test", "b.corp.test"})
+        QTest::newRow(name) << QByteArray(name) << true;
+    for (const char *name : {"x.a.corp.test", ".a.corp.test", "a.other.test", "acorp.test"})
+        QTest::newRow(name) << QByteArray(name) << false;
+}
+
+/// The server is b.corp.test, and its certificate is for *.corp.test.
+void TestTlsIdentity::wildcardMustNotCoverAnExcludedName()
+{
+    QFETCH(const QByteArray, excluded);
+    const OpensslFolder files;
+    const QByteArray key = " -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
+    files.write("names", "subjectAltName=DNS:*.corp.test");
+    QVERIFY(
+        files.run({"req -x509 -subj /CN=ca -keyout ca.key -out ca.pem -addext nameConstraints=excluded;DNS:" +
+                       excluded + key,
+                   "req -new -subj /CN=server -keyout server.key -out server.csr" + key,
+                   "x509 -req -in server.csr -CA ca.pem -CAkey ca.key -extfile names -out server.pem"}));
+    TlsIdentity withFile;
+    withFile.authorities = QSslCertificate::fromData(files.read("ca.pem"));
+    const auto sent = QSslCertificate::fromData(files.read("server.pem")) + withFile.authorities;
+    for (const TlsIdentity &identity : {withFile, TlsIdentity()}) {
+        const auto refusal = refusalOfServer(identity, sent, QStringLiteral("b.corp.test"), {});
+        QTEST(refusal.has_value(), "isRefused");
+        QVERIFY(!refusal || refusal->detail.contains(QLatin1String(excluded)));
     }
 }
 

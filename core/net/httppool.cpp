@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/net/httppool.h"
+
+#include "core/net/endpointset.h"
+
+#include <QNetworkCookieJar>
+#include <QNetworkProxyFactory>
+#include <QNetworkReply>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxPools = 12; // Qt starts a thread for each
+
+/// Chooses the proxy that another manager would choose now.
+class ProxyOfOwner final : public QNetworkProxyFactory
+{
+public:
+    explicit ProxyOfOwner(const QNetworkAccessManager &owner)
+        : m_owner(owner)
+    {
+    }
+
+    QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
+    {
+        if (QNetworkProxyFactory *const factory = m_owner.proxyFactory())
+            return factory->queryProxy(query);
+        const QNetworkProxy proxy = m_owner.proxy();
+        return proxy.type() == QNetworkProxy::DefaultProxy ? proxyForQuery(query) : QList{proxy};
+    }
+
+private:
+    const QNetworkAccessManager &m_owner;
+};
+
+QList<HttpPool *> poolsOf(const QNetworkAccessManager &owner)
+{
+    return owner.findChildren<HttpPool *>(QString(), Qt::FindDirectChildrenOnly);
+}
+
+} // namespace
+
+HttpPool::HttpPool(QNetworkAccessManager &owner)
+    : QNetworkAccessManager(&owner)
+{
+    setProxyFactory(new ProxyOfOwner(owner));
+    // A load balancer may choose its backend by a cookie.
+    setCookieJar(owner.cookieJar());
+    owner.cookieJar()->setParent(&owner);
+}
+
+QNetworkReply *HttpPool::send(QNetworkAccessManager &owner, Operation operation,
+                              const QNetworkRequest &request, QIODevice *body)
+{
+    const QByteArray origin = EndpointSet::hostAndPort(request.url());
+    const QList<HttpPool *> pools = poolsOf(owner);
+    const auto found =
+        std::ranges::find_if(pools, [&origin](const HttpPool *pool) { return pool->isFreeFor(origin); });
+    if (found == pools.end() && pools.size() >= maxPools)
+        return nullptr;
+    HttpPool *const pool = found == pools.end() ? new HttpPool(owner) : *found;
+    QNetworkReply *const reply = pool->createRequest(operation, request, body);
+    reply->setParent(&owner); // a manager deletes its replies before its other children
+    pool->m_lastReplies.insert(origin, reply);
+    return reply;
+}
+
+void HttpPool::closeConnections(const QNetworkAccessManager &owner)
+{
+    for (HttpPool *const pool : poolsOf(owner))
+        pool->clearConnectionCache();
+}
+
+bool HttpPool::isFreeFor(const QByteArray &origin) const
+{
+    const QPointer<QNetworkReply> reply = m_lastReplies.value(origin);
+    return !reply || reply->isFinished();
+}
+
+} // namespace etcdscope

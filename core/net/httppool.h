@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QHash>
+#include <QNetworkAccessManager>
+#include <QPointer>
+
+namespace etcdscope {
+
+/// Sends at most one request at a time to each origin, so that each TLS handshake belongs to a request.
+///
+/// Qt opens a connection for each waiting request, but gives the request to the first connection that is
+/// free. If that is an older one, nobody is asked about the new connection's certificate. Qt then drops it in
+/// the middle of the handshake, and etcd logs a warning.
+class HttpPool final : public QNetworkAccessManager
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(HttpPool)
+
+public:
+    /// Sends the request with a pool that has no other request to its origin. The pools are children of
+    /// `owner`, and use its proxy and cookies. The reply is a child of `owner` too. Returns null, and sends
+    /// nothing, if all pools are busy.
+    [[nodiscard]] static QNetworkReply *send(QNetworkAccessManager &owner, Operation operation,
+                                             const QNetworkRequest &request, QIODevice *body);
+    /// Closes the connections of all pools of `owner`.
+    static void closeConnections(const QNetworkAccessManager &owner);
+
+private:
+    explicit HttpPool(QNetworkAccessManager &owner);
+    [[nodiscard]] bool isFreeFor(const QByteArray &origin) const;
+
+    QHash<QByteArray, QPointer<QNetworkReply>> m_lastReplies; // by origin
+};
+
+} // namespace etcdscope
