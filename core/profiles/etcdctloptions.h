@@ -16,6 +16,7 @@ enum class EtcdctlOption {
     KeyFile,
     InsecureSkipVerify,
     InsecureTransport,
+    InsecureDiscovery,
     User,
     Password,
     Token,

@@ -32,6 +32,11 @@ bool isWindowsPath(const QString &path)
     return path.contains(start);
 }
 
+bool isPlainAddress(const QString &address)
+{
+    return address.startsWith(u"http://", Qt::CaseInsensitive);
+}
+
 bool isEncryptedAddress(const QString &address)
 {
     return address.startsWith(u"https://", Qt::CaseInsensitive) ||
@@ -352,8 +357,32 @@ void GivenOptions::takeEndpoint(const QString &typed, bool isSecure)
     }
     if (scheme < 0 && isSecure && !isSocket)
         endpoint.prepend(u"https://"_s);
+    if (isSocket && !m_tlsOption.isEmpty())
+        endpoint = u"unixs:"_s + endpoint.section(u':', 1);
+    if (isPlainAddress(endpoint) && !m_tlsOption.isEmpty())
+        return note({NoteKind::PlainEndpoint, m_tlsOption});
     if (!m_result.profile.endpoints.contains(endpoint))
         m_result.profile.endpoints << endpoint;
+}
+
+void GivenOptions::applyTlsRequirement()
+{
+    Profile &profile = m_result.profile;
+    if (const Given *given = find(EtcdctlOption::InsecureTransport);
+        given && !isSet(EtcdctlOption::InsecureTransport))
+        m_tlsOption = given->name;
+    // Without the flag, etcdctl accepts insecure records for API 3, but not for API 2.
+    const Given *const discovery = find(EtcdctlOption::InsecureDiscovery);
+    const bool acceptsInsecureRecords =
+        discovery ? isSet(EtcdctlOption::InsecureDiscovery) : profile.api != Profile::ApiChoice::V2;
+    if (profile.srv.domain.isEmpty())
+        return;
+    if (!acceptsInsecureRecords) {
+        m_tlsOption = (discovery ? discovery : find(EtcdctlOption::DiscoverySrv))->name;
+        profile.tls.serverName = profile.srv.domain; // whoever forges the records also chooses their hosts
+    }
+    if (!m_tlsOption.isEmpty())
+        profile.srv.scheme = SrvScheme::Https;
 }
 
 void GivenOptions::takeEndpoints()
@@ -362,10 +391,9 @@ void GivenOptions::takeEndpoints()
     // What etcdctl does with an address that has no scheme: API 3 asks whether anything of TLS was given.
     const bool hasFiles =
         !tls.authorityFile.isEmpty() || !tls.certificateFile.isEmpty() || !tls.keyFile.isEmpty();
-    const bool refused = find(EtcdctlOption::InsecureTransport) && !isSet(EtcdctlOption::InsecureTransport);
     // The list "https://a,b" means one cluster, and a cluster has one scheme.
-    const bool isSecure = (m_result.profile.api != Profile::ApiChoice::V2 && (hasFiles || refused)) ||
-                          isEncryptedAddress(m_addresses.value(0));
+    const bool isSecure = (m_result.profile.api != Profile::ApiChoice::V2 && hasFiles) ||
+                          !m_tlsOption.isEmpty() || isEncryptedAddress(m_addresses.value(0));
     const Given *given = find(EtcdctlOption::Endpoints);
     const QStringList typed = given ? splitAddresses(given->value.text) : m_addresses;
     if (given && typed.isEmpty())
@@ -377,12 +405,16 @@ void GivenOptions::takeEndpoints()
         return note({NoteKind::BadEndpoint});
     if (given && given->value.text.contains(u'{')) // node{1,2,3}
         return note({NoteKind::UnresolvedValue, given->name});
-    for (const QString &address : typed)
+    const AddressesWithBasePath split = splitBasePath(typed);
+    m_result.profile.basePath = split.basePath;
+    for (const QString &address : split.addresses)
         takeEndpoint(address, isSecure);
     const QStringList &endpoints = m_result.profile.endpoints;
     const qsizetype encrypted = std::ranges::count_if(endpoints, isEncryptedAddress);
     if (encrypted > 0 && encrypted < endpoints.size())
         note({NoteKind::MixedSchemes});
+    else if (hasFiles && std::ranges::any_of(endpoints, isPlainAddress))
+        note({NoteKind::FilesWithoutTls});
     if (endpoints.isEmpty() && !m_listenAddress.isEmpty())
         note({NoteKind::ListenAddress, m_listenAddress});
 }
@@ -401,7 +433,8 @@ void GivenOptions::takeRoute()
     const bool hasPlace =
         m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv);
     if (!hasPlace && !m_isElsewhere && !m_isPartial) // etcdctl's default, as that host sees it
-        takeEndpoint(u"127.0.0.1:2379"_s, profile.tls.isSet() && profile.api != Profile::ApiChoice::V2);
+        takeEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() ||
+                                              (profile.tls.isSet() && profile.api != Profile::ApiChoice::V2));
 }
 
 void GivenOptions::noteThePlace()
@@ -453,10 +486,14 @@ ProfileImport GivenOptions::finish()
         profile.srv.domain = domain->value.text;
     if (const Given *service = find(EtcdctlOption::DiscoverySrvName))
         profile.srv.serviceName = service->value.text;
+    applyTlsRequirement();
     takeEndpoints();
     if (isSet(EtcdctlOption::InsecureSkipVerify))
         note({NoteKind::VerificationWanted});
     takeRoute();
+    const bool hasPlace = !profile.endpoints.isEmpty() || !profile.srv.domain.isEmpty();
+    if (!m_tlsOption.isEmpty() && !hasPlace && !m_result.has(NoteKind::PlainEndpoint))
+        note({NoteKind::TlsRequired, m_tlsOption});
     noteThePlace();
     if (profile == Profile() && !m_result.password)
         note({NoteKind::NothingFound});

@@ -90,6 +90,7 @@ private:
     void takeFile(EtcdctlOption option, QString &file);
     void takeTime(EtcdctlOption option, int &time);
     void takeUser();
+    void applyTlsRequirement();
     void takeEndpoints();
     void takeEndpoint(const QString &typed, bool isSecure);
     void takeRoute();
@@ -104,6 +105,7 @@ private:
     QSet<QString> m_secrets;
     QString m_place; // the endpoints of the earlier commands
     QString m_listenAddress;
+    QString m_tlsOption; // the flag or variable that forbids plain HTTP; empty = none
     Folder m_folder;
     SshRoute m_route;
     SshRoute m_lastRoute;

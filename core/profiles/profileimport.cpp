@@ -22,14 +22,11 @@ ProfileImport ProfileImport::fromText(const QString &text, PathRules rules)
     if (auto read = importFromEtcdkeeper(plain))
         return std::move(*read);
     GivenOptions given(rules);
-    const AddressesWithBasePath listed = splitBasePath(listedAddresses(plain));
-    if (!listed.addresses.isEmpty())
-        given.setAddresses(listed.addresses);
+    if (const QStringList listed = listedAddresses(plain); !listed.isEmpty())
+        given.setAddresses(listed);
     else
         readCommands(plain, given);
-    ProfileImport read = given.finish();
-    read.profile.basePath = listed.basePath;
-    return read;
+    return given.finish();
 }
 
 ProfileImport ProfileImport::fromEnvironment(const QProcessEnvironment &environment)

@@ -29,6 +29,7 @@ struct ProfileImport
             BadEndpoint,        ///< `about` is the address, or empty if that may contain a password
             ListenAddress,      ///< `about` is an address such as 0.0.0.0, and no other was given
             MixedSchemes,       ///< the endpoints mix http and https, but a cluster can have only one
+            PlainEndpoint,      ///< `about` is the option that requires TLS; an http address was left out
             RelativeFile,       ///< `about` is the file; its path is relative to an unknown folder
             OpenQuote,          ///< a quote is not closed; it was taken to end with the text
             UnknownRoute,       ///< a loopback address is that of a host to which no tunnel can be made
@@ -40,6 +41,8 @@ struct ProfileImport
             CertificateWanted,  ///< that server asks for a client certificate, and the text has none
             Elsewhere,          ///< paths or loopback addresses are those of a container or another host
             SudoWanted,         ///< the text uses sudo on the SSH host, whose files the profile names
+            TlsRequired,        ///< `about` is the option that requires TLS; the text has no endpoint
+            FilesWithoutTls,    ///< the text names certificate files, but its addresses are http
         };
 
         Kind kind;

@@ -255,7 +255,9 @@ void ConnectCard::readCommand(ProfileImport read)
             return refuse(lines.join(u'\n'));
         }
         // As etcdctl does.
-        const bool isSecure = read.profile.tls != TlsSettings() && read.profile.api != Profile::ApiChoice::V2;
+        const bool isSecure =
+            read.has(Note::Kind::TlsRequired) ||
+            (read.profile.tls != TlsSettings() && read.profile.api != Profile::ApiChoice::V2);
         read.profile.endpoints << QLatin1String(isSecure ? "https://" : "") + m_field->placeholderText();
     }
     QStringList remarks = importLines(read, maxUnusedOnCard);

@@ -34,8 +34,8 @@ namespace {
 QString pastedResult(const ProfileImport &read)
 {
     static const QStringList kinds =
-        u"missing bad unresolved cut word endpoint listen mixed relative quote route large "
-        "nothing verification several server certificate elsewhere sudo"_s.split(u' ');
+        u"missing bad unresolved cut word endpoint listen mixed plain relative quote route large "
+        "nothing verification several server certificate elsewhere sudo tls unencrypted"_s.split(u' ');
     const Profile &profile = read.profile;
     QStringList parts = profile.endpoints;
     const auto add = [&parts](const QString &name, const QString &value) {

@@ -118,6 +118,10 @@ void TestProfileImport::textIsUnderstood_data()
     });
     row("secure transport wanted", "etcdctl --insecure-transport=false --endpoints a:1",
         endpoints("https://a:1"));
+    row("path", "etcdctl --endpoints http://a:1/etcd/v2/keys", [](Profile &profile) {
+        profile.endpoints = list("http://a:1");
+        profile.basePath = QStringLiteral("/etcd");
+    });
     row("insecure transport", "etcdctl --insecure-transport --endpoints a:1", endpoints("a:1"));
     row("verification stays on", "etcdctl --insecure-skip-tls-verify=false --endpoints https://a:1",
         endpoints("https://a:1"));
@@ -152,11 +156,11 @@ void TestProfileImport::textIsUnderstood_data()
 
     row(
         "etcdctl 2",
-        "etcdctl --peers http://a:4001,http://b:4001 --ca-file /ca --cert-file /c --key-file /k "
+        "etcdctl --peers https://a:4001,https://b:4001 --ca-file /ca --cert-file /c --key-file /k "
         "-u root:x --timeout 4s --total-timeout=6s --no-sync -o json ls /",
         [](Profile &profile) {
             profile.api = Profile::ApiChoice::V2;
-            profile.endpoints = list("http://a:4001 http://b:4001");
+            profile.endpoints = list("https://a:4001 https://b:4001");
             profile.tls.authorityFile = QStringLiteral("/ca");
             profile.tls.certificateFile = QStringLiteral("/c");
             profile.tls.keyFile = QStringLiteral("/k");
@@ -171,11 +175,12 @@ void TestProfileImport::textIsUnderstood_data()
             profile.endpoints = list("a");
             profile.user = QStringLiteral("me");
         });
-    row("etcdctl 2, short", "etcdctl -C http://a:1 -D example.org ls", [](Profile &profile) {
-        profile.api = Profile::ApiChoice::V2;
-        profile.endpoints = list("http://a:1");
-        profile.srv.domain = QStringLiteral("example.org");
-    });
+    row("etcdctl 2, short", "etcdctl -C http://a:1 -D example.org --insecure-discovery ls",
+        [](Profile &profile) {
+            profile.api = Profile::ApiChoice::V2;
+            profile.endpoints = list("http://a:1");
+            profile.srv.domain = QStringLiteral("example.org");
+        });
     row("etcdctl 2 speaks http without a scheme", "ETCDCTL_API=2 etcdctl --ca-file /ca --endpoints a:1 ls",
         [](Profile &profile) {
             profile.api = Profile::ApiChoice::V2;
@@ -203,10 +208,10 @@ void TestProfileImport::textIsUnderstood_data()
             profile.user = QStringLiteral("root");
         },
         "x");
-    row("variables of version 2", "ETCDCTL_PEERS=http://a:1\nETCDCTL_CERT_FILE=/c\nETCDCTL_USERNAME=u",
+    row("variables of version 2", "ETCDCTL_PEERS=https://a:1\nETCDCTL_CERT_FILE=/c\nETCDCTL_USERNAME=u",
         [](Profile &profile) {
             profile.api = Profile::ApiChoice::V2;
-            profile.endpoints = list("http://a:1");
+            profile.endpoints = list("https://a:1");
             profile.tls.certificateFile = QStringLiteral("/c");
             profile.user = QStringLiteral("u");
         });
@@ -254,7 +259,7 @@ void TestProfileImport::notes_data()
     note("unknown shell variable", "etcdctl --endpoints=$ENDPOINTS get x", Kind::UnresolvedValue,
          "--endpoints", "");
     note("command's output", "ETCDCTL_USER=$(cat user)", Kind::UnresolvedValue, "ETCDCTL_USER", "");
-    note("path", "etcdctl --endpoints http://a:1/v2/keys", Kind::BadEndpoint, "http://a:1/v2/keys", "");
+    note("path", "etcdctl --endpoints http://a:1/x/../y", Kind::BadEndpoint, "http://a:1/x/../y", "");
     note("two base paths", "http://a:1/x http://b:1/y", Kind::BadEndpoint, "http://b:1/y", "http://a:1");
     note("scheme", "etcdctl --endpoints=ftp://x,a:1", Kind::BadEndpoint, "ftp://x", "a:1");
     note("port", "a:99999 b:1", Kind::BadEndpoint, "a:99999", "b:1");

@@ -90,6 +90,13 @@ QString importNoteText(const ProfileImport::Note &note)
                                     : ProfileImportText::tr("%1 is not a valid address.").arg(note.about);
     case Kind::MixedSchemes:
         return ProfileImportText::tr("Use either http or https for all addresses of a cluster.");
+    case Kind::PlainEndpoint:
+    case Kind::TlsRequired:
+        return ProfileImportText::tr("%1 requires TLS here, so the address must begin with https://.")
+            .arg(note.about);
+    case Kind::FilesWithoutTls:
+        return ProfileImportText::tr("The certificate files are not used, because the address begins with "
+                                     "http://. Nothing is encrypted.");
     case Kind::VerificationWanted:
         return ProfileImportText::tr("Verification cannot be turned off. Test the connection and accept the "
                                      "server's certificate instead.");
