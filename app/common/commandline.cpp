@@ -7,6 +7,7 @@
 #include "core/net/endpointcandidates.h"
 #include "core/net/etcdlink.h"
 #include "core/net/pathprefix.h"
+#include "core/profiles/addresslist.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -209,6 +210,12 @@ QString pathOf(const QCommandLineParser &parser, const QCommandLineOption &optio
     return path;
 }
 
+AddressesWithBasePath addressesOf(const QCommandLineParser &parser, const Options &options)
+{
+    const QStringList values = parser.values(options.endpoint);
+    return splitBasePath(values.isEmpty() ? values : values.join(u',').split(u','));
+}
+
 void readApi(const QCommandLineParser &parser, const Options &options, CommandLine &line, Refusal &refusal)
 {
     const QString name = parser.value(options.api);
@@ -216,18 +223,23 @@ void readApi(const QCommandLineParser &parser, const Options &options, CommandLi
         line.api = *api;
     else
         refusal.addValue(options.api, name, CommandLineText::tr("must be auto, v3 or v2"));
+    const AddressesWithBasePath given = addressesOf(parser, options);
     line.basePath = pathOf(parser, options.basePath, refusal);
+    if (line.basePath.isEmpty())
+        line.basePath = given.basePath;
+    else if (!given.basePath.isEmpty() && given.basePath != line.basePath)
+        refusal.add(CommandLineText::tr("--base-path differs from the path in the address."));
     line.versionPrefix = pathOf(parser, options.versionPrefix, refusal);
     if (line.api == Profile::ApiChoice::V3 && parser.isSet(options.versionPrefix))
         refusal.add(CommandLineText::tr("--version-prefix only works with the v2 API."));
     line.quorumReads = parser.isSet(options.quorum);
     if (line.api != Profile::ApiChoice::V3)
-        line.olderEndpoints = olderEndpoints(parser.values(options.endpoint));
+        line.olderEndpoints = olderEndpoints(given.addresses);
 }
 
 void readPlace(const QCommandLineParser &parser, const Options &options, CommandLine &line, Refusal &refusal)
 {
-    const QStringList endpoints = parser.values(options.endpoint);
+    const QStringList endpoints = addressesOf(parser, options).addresses;
     if (!endpoints.isEmpty()) {
         if (auto parsed = EndpointSet::parse(endpoints))
             line.endpoints = std::move(*parsed);

@@ -21,6 +21,7 @@
 #include <QFile>
 #include <QLocale>
 #include <QProcessEnvironment>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -46,6 +47,9 @@ QList<QCommandLineOption> connectionOptions()
         {u"cacert"_s, OptionText::tr("CA certificate that verifies the server."), u"FILE"_s},
         {u"cert"_s, OptionText::tr("Client certificate."), u"FILE"_s},
         {u"key"_s, OptionText::tr("Private key of the client certificate."), u"FILE"_s},
+        {u"fingerprint"_s,
+         OptionText::tr("Trusts only the server certificate with this SHA-256. Can be repeated."),
+         u"SHA256"_s},
         {u"user"_s, OptionText::tr("NAME or NAME:PASSWORD. A missing password is asked for."), u"USER"_s},
         {u"password"_s, OptionText::tr("The user's password. ETCDCTL_PASSWORD hides it from other users."),
          u"PASSWORD"_s},
@@ -125,6 +129,43 @@ ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProces
     return given.finish();
 }
 
+Result<void> readFingerprints(const QCommandLineParser &parser, Profile &profile)
+{
+    // The prefix is what `openssl x509 -fingerprint -sha256` prints.
+    static const QRegularExpression form(uR"(^(?:sha256(?::| fingerprint=))?((?:[\da-f]{2}:?){32})$)"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
+    if (!parser.isSet(u"fingerprint"_s))
+        return {};
+    for (const QString &text : parser.values(u"fingerprint"_s).join(u',').split(u',')) {
+        const QRegularExpressionMatch match = form.match(text.trimmed());
+        if (!match.hasMatch())
+            return Error::local(OptionText::tr("--fingerprint needs the SHA-256 of a certificate: 64 "
+                                               "hexadecimal digits, with or without colons."));
+        profile.tls.acceptedFingerprints += QByteArray::fromHex(match.captured(1).toLatin1());
+    }
+    if (!profile.endpoints.filter(u"http://", Qt::CaseInsensitive).isEmpty())
+        return Error::local(importNoteText({ProfileImport::Note::Kind::PlainEndpoint, u"--fingerprint"_s}));
+    return {};
+}
+
+/// Sentences about the options that concern security, but have no effect.
+QStringList securityWarnings(const ProfileImport &read)
+{
+    using Kind = ProfileImport::Note::Kind;
+    QStringList warnings;
+    if (read.has(Kind::VerificationWanted))
+        warnings += OptionText::tr("The server's certificate is always verified. Give its CA with --cacert, "
+                                   "or its SHA-256 with --fingerprint.");
+    if (read.has(Kind::FilesWithoutTls))
+        warnings += importNoteText({Kind::FilesWithoutTls});
+    if (read.password && read.profile.user.isEmpty() && !read.profile.usesToken)
+        warnings += OptionText::tr("The password is not used, because no user is given.");
+    static const QRegularExpression userOption(u"^(--u|ETCDCTL_USER)"_s);
+    if (read.profile.usesToken && !read.unused.filter(userOption).isEmpty())
+        warnings += OptionText::tr("The user is ignored, because a token is given.");
+    return warnings;
+}
+
 Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironment &environment,
                        SourceRequest &request)
 {
@@ -134,15 +175,18 @@ Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironme
         if (note.isGap() && note.kind != Kind::RelativeFile)
             return Error::local(importNoteText(note));
     }
-    if (read.has(Kind::VerificationWanted))
-        request.warnings += OptionText::tr("The server's certificate is always verified. Give --cacert, or "
-                                           "accept the certificate in a saved connection.");
+    request.warnings += securityWarnings(read);
     request.password = read.password;
     Profile &profile = request.profile = read.profile;
     profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
     if (profile.endpoints.isEmpty() && profile.srv.domain.isEmpty())
-        profile.endpoints += u"127.0.0.1:2379"_s;
-    profile.basePath = parser.value(u"base-path"_s);
+        profile.endpoints += read.has(Kind::TlsRequired) ? u"https://127.0.0.1:2379"_s : u"127.0.0.1:2379"_s;
+    if (const Result<void> pinned = readFingerprints(parser, profile); !pinned)
+        return pinned.error();
+    if (const QString basePath = parser.value(u"base-path"_s); profile.basePath.isEmpty())
+        profile.basePath = basePath;
+    else if (parser.isSet(u"base-path"_s) && basePath != profile.basePath)
+        return Error::local(OptionText::tr("--base-path differs from the path in the address."));
     profile.versionPrefix = parser.value(u"version-prefix"_s);
     const QString transport = parser.value(u"transport"_s);
     if (transport == u"grpc" || transport == u"gateway")
@@ -335,8 +379,8 @@ bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &
 {
     const auto isOfSource = [](const std::optional<EtcdctlOptionInfo> &info) {
         using enum EtcdctlOption;
-        return info && info->option != Api && info->option != Output && info->option != ConnectTimeout &&
-               info->option != CallTimeout;
+        return info &&
+               !QList{Api, Output, ConnectTimeout, CallTimeout, InsecureDiscovery}.contains(info->option);
     };
     const auto isFlagGiven = [&](const QCommandLineOption &option) {
         return parser.isSet(option) && isOfSource(etcdctlFlag(option.names().constFirst()));
@@ -344,7 +388,7 @@ bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &
     const auto isVariableGiven = [&](const QString &name) {
         return isOfSource(etcdctlVariable(name)) && !environment.value(name).isEmpty();
     };
-    return parser.isSet(u"profile"_s) || parser.isSet(u"snapshot"_s) ||
+    return parser.isSet(u"profile"_s) || parser.isSet(u"snapshot"_s) || parser.isSet(u"fingerprint"_s) ||
            std::ranges::any_of(connectionOptions(), isFlagGiven) ||
            std::ranges::any_of(variableNames(environment), isVariableGiven);
 }

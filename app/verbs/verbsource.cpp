@@ -16,6 +16,7 @@
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotopening.h"
 #include "core/net/tlsfiles.h"
+#include "core/net/tlstrust.h"
 #include "core/net/token.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
@@ -472,8 +473,10 @@ QString VerbSource::failureText(const Error &error) const
                    : tunnelText(*failure);
     if (const QString refusal = refusalText(error); !refusal.isEmpty())
         return endpointVia(*m_session) + QStringLiteral(": ") + refusal;
+    Error shown = error;
+    const QString fingerprint = m_request.profile.id.isNull() ? cutFingerprint(shown) : QString();
     // The remedies of errorText() are about the window.
-    QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(error);
+    QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(shown);
     if (const QString hint = lostQuorumHint(error); !hint.isEmpty() && !m_session->firstLink())
         text += u' ' + hint;
     if (!m_request.profile.id.isNull())
@@ -485,6 +488,11 @@ QString VerbSource::failureText(const Error &error) const
         text += u' ' + tr("Give one with --cert and --key.");
     else if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.isSet())
         text += u' ' + tr("Sign in with --user.");
+    if (!fingerprint.isEmpty())
+        text +=
+            u' ' +
+            tr("If you have checked that this certificate is the server's, trust it with --fingerprint %1")
+                .arg(fingerprint);
     return text;
 }
 

@@ -17,6 +17,8 @@ add_test(NAME verb_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys" "$<TARGET_FIL
 set_tests_properties(verb_keys PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_accounts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/accounts" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_accounts PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
+add_test(NAME verb_tls COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tls" "$<TARGET_FILE:etcdscope>")
+set_tests_properties(verb_tls PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_logs COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/logs" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_logs PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_everyday COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/everyday" "$<TARGET_FILE:etcdscope-cli>")

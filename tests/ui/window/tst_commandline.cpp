@@ -103,6 +103,12 @@ void TestCommandLine::apiAndItsPathsAreChosen()
     QCOMPARE(parsed.commandLine.basePath, QStringLiteral("/old/etcd"));
     QCOMPARE(parsed.commandLine.versionPrefix, QStringLiteral("/api"));
     QVERIFY(parsed.commandLine.olderEndpoints.isEmpty());
+
+    const CommandLine withPath =
+        parse(QStringLiteral("--endpoint https://a/etcd/,https://b:1/etcd/v2/keys")).commandLine;
+    QCOMPARE(withPath.endpoints.urls(),
+             (QList{QUrl(QStringLiteral("https://a:443")), QUrl(QStringLiteral("https://b:1"))}));
+    QCOMPARE(withPath.basePath, QStringLiteral("/etcd"));
 }
 
 void TestCommandLine::aKeptConnectionIsOpenedByItsName()
@@ -169,6 +175,8 @@ void TestCommandLine::badUsageNamesTheArgument_data()
     row("--endpoint a --api v1", "v1");
     row("--api v2", "--api");
     row("--endpoint a --base-path etcd", "etcd");
+    row("--endpoint a/x --base-path /y", "--base-path");
+    row("--endpoint a/x --endpoint b/y", "b/y");
     row("--endpoint a --base-path /etcd/", "/etcd/");
     row("--endpoint a --api v3 --version-prefix /x", "--version-prefix");
     row("--endpoint a --playground", "--playground");

@@ -92,6 +92,8 @@ private slots:
         QCOMPARE(request.password.value_or(QString()), u"new"_s);
         QCOMPARE(requestOf(u"--endpoint a:1 --insecure-transport=false"_s).profile.endpoints,
                  QStringList{u"https://a:1"_s});
+        QCOMPARE(requestOf(u"--insecure-transport=false"_s).profile.endpoints,
+                 QStringList{u"https://127.0.0.1:2379"_s});
         QCOMPARE(requestOf(u"--insecure-skip-tls-verify"_s).warnings.size(), 1);
     }
 
