@@ -11,10 +11,11 @@
 
 namespace etcdscope {
 
-/// A link to a cluster, a key or a prefix: `etcd://host:port[,host:port]/key` or
+/// A link to a cluster, a key or a prefix: `etcd://host:port/key` or
 /// `etcd://host:port?prefix=keys%20below`; with `etcds://` for TLS. Everything after the first slash is the
 /// key, byte for byte, percent-encoded where needed. So the key `/app` is written `etcd://host:port//app` or
 /// `etcd://host:port/%2Fapp`. The query may also have `api=v2`, `base-path`, `version-prefix` and `via`.
+/// Further members are listed in `endpoints=host:port,host:port`. A list before the first slash is read too.
 struct EtcdLink
 {
     EndpointSet endpoints;

@@ -16,7 +16,8 @@ namespace etcdscope {
 [[nodiscard]] QSslConfiguration systemTlsConfiguration();
 
 /// On Windows, the first configuration or certificate makes Qt read all of the system's authorities, which
-/// can take half a second. This does it on another thread, so that the window need not wait.
+/// can take half a second. This does it on another thread, so that the window need not wait. Elsewhere it
+/// reads the files of authoritiesOfEnvironment().
 void prepareTls();
 
 /// TlsSettings with the contents of their files, ready to make connections.
@@ -29,7 +30,8 @@ struct TlsIdentity
     };
 
     QSslConfiguration configuration = systemTlsConfiguration();
-    /// Those of the CA file; empty = the system's. See core/net/tlstrust.h for how they are used.
+    /// Those of the CA file, or else of authoritiesOfEnvironment(). If it is empty, the CAs of
+    /// `configuration` count. See core/net/tlstrust.h for how they are used.
     QList<QSslCertificate> authorities;
     QString serverName; ///< the name expected in the server's certificate; empty = the host
     /// SHA-256, 32 bytes each. If the list is not empty, exactly these certificates are accepted, whatever

@@ -307,6 +307,13 @@ Call<QList<QUrl>> Session::learnEndpoints()
 
 void Session::close()
 {
+    if (m_tunnel)
+        m_tunnel->stop();
+    closeKeepingTunnel();
+}
+
+void Session::closeKeepingTunnel()
+{
     m_proxyLookup.cancel();
     m_retry.stop();
     m_renewal.stop();
@@ -316,8 +323,6 @@ void Session::close()
     for (Link *link : links()) {
         link->stop();
     }
-    if (m_tunnel)
-        m_tunnel->stop();
     if (m_state != State::Closed)
         setState(State::Closed);
 }

@@ -75,6 +75,8 @@ public:
     /// While the session is open, reads all keys again, also those that were refused. Otherwise connects now.
     void refresh();
     void close();
+    /// Like close(), but the tunnel stays up, so that connecting again needs no second login.
+    void closeKeepingTunnel();
     /// Chooses how keys are read from now on, and reads the keys anew.
     void setLoadMode(LoadMode mode);
     /// Changes user and password, or the token. Needed after loginRefused().

@@ -28,6 +28,25 @@ bool isReached(const ConnectionTest::EndpointResult &result)
     return cause == ConnectionTest::Cause::NoLeader || cause == ConnectionTest::Cause::Overloaded;
 }
 
+/// Whether the handshake fails until the user changes a setting. The server logs a warning for each attempt.
+bool needsOtherTlsSettings(const ConnectionTest::EndpointResult *result)
+{
+    using enum ConnectionTest::Cause;
+    const auto failed = result->failedStage();
+    const QList causes{TlsServer,
+                       PlainServer,
+                       UnknownAuthority,
+                       SelfSigned,
+                       BadSignature,
+                       WrongName,
+                       TooWeak,
+                       CertificateNotAccepted,
+                       ClientCertificateRequired,
+                       ClientCertificateRefused,
+                       ClientCertificateForServers};
+    return failed && causes.contains(result->stage(*failed).cause);
+}
+
 ConnectionTest::EndpointResult blankResult(const QUrl &endpoint)
 {
     ConnectionTest::EndpointResult result;
@@ -274,6 +293,11 @@ void ConnectAttempt::followTest()
             fail(*furthest);
     } else if (!failed && (m_hasOwnSettings || m_patience.isActive())) {
         m_result = *furthest;
+    }
+    const bool hasVerdict = m_test && !m_test->isRunning() && !m_hasOwnSettings;
+    if (hasVerdict && std::ranges::all_of(m_test->deciding(), needsOtherTlsSettings)) {
+        m_explained.clear();
+        m_session.closeKeepingTunnel();
     }
     emit changed();
 }

@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPointer>
+#include <QSignalSpy>
 
 #include <memory>
 
@@ -40,6 +41,7 @@ private slots:
     void cleanup() { m_run.reset(); }
     void aMistakeIsMendedOnThePage_data();
     void aMistakeIsMendedOnThePage();
+    void nothingIsTriedWhileThePageWaitsForTlsSettings();
     void certificatesAndAPasswordTakeSevenSteps();
     void aLoginIsAskedForOnce();
     void nothingIsSavedUnlessItIsWantedAndWorks();
@@ -275,6 +277,15 @@ void TestConnectingPage::aMistakeIsMendedOnThePage()
     play(script + u"; keys"_s);
     QTRY_COMPARE(saved().size(), 1);
     QCOMPARE(view()->session().settings().profile, saved().first().id);
+}
+
+void TestConnectingPage::nothingIsTriedWhileThePageWaitsForTlsSettings()
+{
+    play(u"open $tls; sees uses TLS; sees Not connected to"_s);
+    QCOMPARE(view()->session().state(), Session::State::Closed);
+    QSignalSpy sent(&view()->session().network(), &NetworkAccess::operationStarted);
+    QVERIFY(!sent.wait(2'000)); // several of the session's first pauses
+    play(u"enter; sees was issued by; drop @ca.pem; enter; keys"_s);
 }
 
 void TestConnectingPage::certificatesAndAPasswordTakeSevenSteps()
