@@ -371,7 +371,7 @@ SelectedKeys KeyBrowser::selection() const
     const char separator = m_keys.index().separator();
     if (hasSelectedResults())
         return selectedResults();
-    return m_stack->currentIndex() == TreePage ? selectionOf(m_tree->selectionModel()->selection(), separator)
+    return m_stack->currentIndex() == TreePage ? selectionOf(*m_tree, separator)
                                                : selectionOf(currentTarget(), separator);
 }
 
@@ -384,8 +384,7 @@ QList<KeyTarget> KeyBrowser::selectedRows(int most) const
             rows.append({.kind = KeyTarget::Kind::Key, .bytes = key});
         return rows;
     }
-    return m_stack->currentIndex() == TreePage ? rowsOf(m_tree->selectionModel()->selection(), most)
-                                               : QList{currentTarget()};
+    return m_stack->currentIndex() == TreePage ? rowsOf(*m_tree, most) : QList{currentTarget()};
 }
 
 void KeyBrowser::reveal(const QByteArray &key)

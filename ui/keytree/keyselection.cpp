@@ -2,12 +2,23 @@
 #include "ui/keytree/keyselection.h"
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 constexpr int manyRanges = 64;
 constexpr int fewRows = 8;
+
+/// Returns the row and the folders that it is in.
+QSet<QModelIndex> rowAndAncestors(QModelIndex row)
+{
+    QSet<QModelIndex> rows;
+    for (; row.isValid(); row = row.parent())
+        rows += row;
+    return rows;
+}
 } // namespace
 
 KeySelection::KeySelection(KeyTreeModel &model, QObject *parent)
@@ -93,6 +104,110 @@ std::vector<RowRef> KeySelection::rows(int most) const
     return rows;
 }
 
+std::vector<ExpandedRows::Span> KeySelection::spans() const
+{
+    std::vector<ExpandedRows::Span> spans;
+    const Ranges &all = ranges();
+    for (auto inOne = all.cbegin(); inOne != all.cend(); ++inOne) {
+        for (const Range range : *inOne)
+            spans.push_back({inOne.key(), range.first, range.last});
+    }
+    std::ranges::sort(spans, {},
+                      [](const ExpandedRows::Span &span) { return std::pair(span.directory, span.first); });
+    return spans;
+}
+
+// --- partial folders ---
+
+std::vector<ExpandedRows::Span> KeySelection::wholeSpans() const
+{
+    return withoutRows(spans(), partialFolders());
+}
+
+QModelIndex KeySelection::folderOf(const ExpandedRows::Span &span) const
+{
+    return m_model.indexOfRow({span.directory, span.first}).parent();
+}
+
+/// Returns the folders that have both selected and unselected rows below them. Rows that only the stage has
+/// need not be selected, because they stand for no stored key.
+QSet<QModelIndex> KeySelection::partialFolders() const
+{
+    QHash<QModelIndex, int> selectedRows;
+    for (const ExpandedRows::Span &span : spans()) {
+        const QModelIndex folder = folderOf(span);
+        const int last = std::min(span.last, m_model.storedRowCount(folder) - 1);
+        selectedRows[folder] += std::max(last - span.first + 1, 0);
+    }
+    QSet<QModelIndex> partial;
+    for (auto inner = selectedRows.keyBegin(); inner != selectedRows.keyEnd(); ++inner) {
+        bool isPartial = false;
+        for (QModelIndex folder = *inner; folder.isValid(); folder = folder.parent()) {
+            isPartial = isPartial || selectedRows.value(folder) < m_model.storedRowCount(folder);
+            if (isPartial)
+                partial += folder;
+        }
+    }
+    return partial;
+}
+
+std::vector<ExpandedRows::Span> KeySelection::withoutRows(const std::vector<ExpandedRows::Span> &spans,
+                                                          const QSet<QModelIndex> &rows) const
+{
+    std::set<std::pair<DirectoryId, int>> gaps;
+    for (const QModelIndex &row : rows)
+        gaps.emplace(m_model.rowAt(row).directory, row.row());
+    std::vector<ExpandedRows::Span> rest;
+    for (ExpandedRows::Span span : spans) {
+        const auto end = gaps.upper_bound({span.directory, span.last});
+        for (auto gap = gaps.lower_bound({span.directory, span.first}); gap != end; ++gap) {
+            if (span.first < gap->second)
+                rest.push_back({span.directory, span.first, gap->second - 1});
+            span.first = gap->second + 1;
+        }
+        if (span.first <= span.last)
+            rest.push_back(span);
+    }
+    return rest;
+}
+
+/// Returns `spans` without those of `folders` that have no row of the result below them.
+std::vector<ExpandedRows::Span> KeySelection::withoutEmptied(std::vector<ExpandedRows::Span> spans,
+                                                             QSet<QModelIndex> folders) const
+{
+    while (true) {
+        QSet<QModelIndex> emptied = folders;
+        for (const ExpandedRows::Span &span : spans) {
+            for (QModelIndex folder = folderOf(span); folder.isValid(); folder = folder.parent())
+                emptied -= folder;
+        }
+        if (emptied.isEmpty())
+            return spans;
+        spans = withoutRows(spans, emptied);
+        folders -= emptied;
+    }
+}
+
+// This and deselectHidden() replace the selection. With Deselect, Qt would compare each range that goes with
+// each range that stays.
+void KeySelection::deselect(const QModelIndex &row)
+{
+    std::vector<ExpandedRows::Span> kept = spans();
+    std::erase_if(
+        kept, [&](const ExpandedRows::Span &span) { return rowAndAncestors(folderOf(span)).contains(row); });
+    select(withoutEmptied(std::move(kept), rowAndAncestors(row)), ClearAndSelect);
+}
+
+void KeySelection::deselectHidden(const ExpandedRows &lines)
+{
+    std::vector<ExpandedRows::Span> kept = spans();
+    const auto isHidden = [&lines](const ExpandedRows::Span &span) {
+        return lines.lineOf({span.directory, span.first}) < 0;
+    };
+    if (std::erase_if(kept, isHidden) > 0)
+        select(withoutEmptied(std::move(kept), partialFolders()), ClearAndSelect);
+}
+
 // --- rows come and go ---
 
 void KeySelection::rowsInserted(const QModelIndex &parent, int first, int last)
@@ -171,8 +286,12 @@ bool KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, in
             next = m_model.index(last + 1, 0, parent);
         setCurrentIndex(next, NoUpdate);
     }
-    if (!lost.empty())
-        select(lost, Deselect);
+    if (lost.empty())
+        return losesCurrent;
+    select(lost, Deselect);
+    // Only a directory that has lost its last selected row can leave a folder without selected rows.
+    if (!ranges().contains(directory) && parent.isValid())
+        select(withoutEmptied(spans(), rowAndAncestors(parent)), ClearAndSelect);
     return losesCurrent;
 }
 

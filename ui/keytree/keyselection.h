@@ -6,6 +6,8 @@
 
 #include <QHash>
 #include <QItemSelectionModel>
+#include <QModelIndex>
+#include <QSet>
 
 #include <vector>
 
@@ -17,6 +19,10 @@ namespace etcdscope {
 /// were taken as a whole, and it joins them. What it would cost to keep each such row apart is why this is
 /// not a plain QItemSelectionModel: that splits a range for every row that comes or goes inside it, and every
 /// range makes every later change of the model dearer.
+///
+/// A selected folder stands for all of its keys, unless only some of the rows in it are selected too. Such a
+/// folder is *partial*, and stands for these rows alone. It is deselected with the last of them, because it
+/// would otherwise stand for the keys that the user has taken out.
 ///
 /// Its view tells it of rows that come and go, so that the two never disagree.
 class KeySelection final : public QItemSelectionModel
@@ -34,7 +40,15 @@ public:
     void select(const QItemSelection &selection, SelectionFlags command) override;
     /// Rows as spans instead of indexes.
     void select(const std::vector<ExpandedRows::Span> &spans, SelectionFlags command);
+    /// Deselects the row and all rows below it.
+    void deselect(const QModelIndex &row);
+    /// Deselects the rows that have no line in `lines`, because a folder above them is closed.
+    void deselectHidden(const ExpandedRows &lines);
 
+    /// All selected rows, by directory and row.
+    [[nodiscard]] std::vector<ExpandedRows::Span> spans() const;
+    /// The selected rows without the partial folders. Each of them stands for all of its keys.
+    [[nodiscard]] std::vector<ExpandedRows::Span> wholeSpans() const;
     [[nodiscard]] bool holds(RowRef row) const;
     [[nodiscard]] qint64 rowCount() const;
     /// The first `most` selected rows.
@@ -57,6 +71,12 @@ private:
     [[nodiscard]] const Ranges &ranges() const;
     [[nodiscard]] QItemSelection selectionOf(const std::vector<ExpandedRows::Span> &spans) const;
     [[nodiscard]] bool holdDirectories(const QModelIndex &parent, int first, int last) const;
+    [[nodiscard]] QModelIndex folderOf(const ExpandedRows::Span &span) const;
+    [[nodiscard]] QSet<QModelIndex> partialFolders() const;
+    [[nodiscard]] std::vector<ExpandedRows::Span> withoutRows(const std::vector<ExpandedRows::Span> &spans,
+                                                              const QSet<QModelIndex> &rows) const;
+    [[nodiscard]] std::vector<ExpandedRows::Span> withoutEmptied(std::vector<ExpandedRows::Span> spans,
+                                                                 QSet<QModelIndex> folders) const;
 
     KeyTreeModel &m_model;
     // What is selected as plain numbers: a QItemSelection is asked for by walking through all of it.

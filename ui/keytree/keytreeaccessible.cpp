@@ -119,7 +119,9 @@ private:
     bool select(int row, QItemSelectionModel::SelectionFlags command)
     {
         const QModelIndex index = view().indexOnLine(row);
-        if (index.isValid())
+        if (index.isValid() && command == QItemSelectionModel::Deselect)
+            view().selectedKeys().deselect(index);
+        else if (index.isValid())
             view().selectionModel()->select(index, command | QItemSelectionModel::Rows);
         return index.isValid();
     }

@@ -25,8 +25,10 @@ void KeyTreeView::goTo(const QModelIndex &row, Reach reach)
     const QModelIndex index = innermostOnLine(row);
     if (!index.isValid())
         return;
-    // What is shown elsewhere was not this row, though it is current already.
-    const bool returns = index == currentIndex() && (!m_selection->hasSelection() || m_leftBehind);
+    const bool wasCurrent = index == currentIndex();
+    const QModelIndex formerTarget = targetIndex();
+    if (reach == Reach::Toggle || reach == Reach::ExtendMore)
+        m_selection->deselectHidden(m_rows);
     const QScopedValueRollback guard(m_extending, reach == Reach::Extend || reach == Reach::ExtendMore);
     switch (reach) {
     case Reach::Only:
@@ -36,7 +38,11 @@ void KeyTreeView::goTo(const QModelIndex &row, Reach reach)
         m_selection->setCurrentIndex(index, Model::NoUpdate);
         break;
     case Reach::Toggle:
-        m_selection->setCurrentIndex(index, Model::Toggle | Model::Rows);
+        if (m_selection->holds(m_model.rowAt(index)))
+            m_selection->deselect(index);
+        else
+            m_selection->select(index, Model::Select | Model::Rows);
+        m_selection->setCurrentIndex(index, Model::NoUpdate);
         break;
     case Reach::Extend:
     case Reach::ExtendMore:
@@ -50,8 +56,8 @@ void KeyTreeView::goTo(const QModelIndex &row, Reach reach)
     if (!m_extending)
         m_anchor = index;
     m_leftBehind = false;
-    if (returns)
-        emit targetChanged(targetAt(index));
+    if (wasCurrent && targetIndex() != formerTarget) // otherwise currentChanged() has emitted it
+        emit targetChanged(currentTarget());
 }
 
 void KeyTreeView::selectLines(int from, int to, QItemSelectionModel::SelectionFlags command)
@@ -200,7 +206,7 @@ bool KeyTreeView::handleTreeKey(const QKeyEvent &event)
     case Qt::Key_Enter:
         if (modifiers != Qt::NoModifier)
             return false;
-        if (!m_selection->hasSelection() || m_leftBehind)
+        if (current != targetIndex())
             goTo(current, Reach::Only);
         activate(current);
         return true;
@@ -228,7 +234,7 @@ bool KeyTreeView::handleTreeKey(const QKeyEvent &event)
         expandAllBelow();
         return true;
     case Qt::Key_Space:
-        goTo(current, reachOf(modifiers));
+        goTo(indexOnLine(nearestLine(current)), reachOf(modifiers));
         return true;
     default:
         return false;
@@ -255,8 +261,8 @@ void KeyTreeView::mousePressEvent(QMouseEvent *event)
             m_pressed = row;
         else
             goTo(row, m_pressedReach);
-    } else if (m_selection->hasSelection() && !m_leftBehind) {
-        goTo(currentIndex(), Reach::Only);
+    } else {
+        goTo(targetIndex(), Reach::Only);
     }
 }
 

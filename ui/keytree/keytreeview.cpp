@@ -83,19 +83,31 @@ bool KeyTreeView::makeKnown(const QModelIndex &directory)
 
 void KeyTreeView::setExpanded(const QModelIndex &index, bool expanded)
 {
-    if (!index.isValid() || expanded == isExpanded(index))
+    if (!setOpen(index, expanded))
         return;
+    if (expanded)
+        selectRevealedRows({index});
+    else
+        deselectHiddenRows();
+}
+
+/// Leaves the selection to the caller, which may open or close thousands of directories. Returns false if
+/// nothing has changed.
+bool KeyTreeView::setOpen(const QModelIndex &index, bool expanded)
+{
+    if (!index.isValid() || expanded == isExpanded(index))
+        return false;
     const QModelIndex row = index.siblingAtColumn(0);
     if (expanded && m_model.canFetchMore(row))
         m_model.fetchMore(row);
     if (!makeKnown(row))
-        return;
+        return false;
     const DirectoryId directory = m_model.directoryAt(row);
     m_rows.setOpen(directory, expanded);
     if (expanded && mayJoin(row)) {
         m_rows.setJoined(directory, true);
         viewport()->update();
-        return;
+        return true;
     }
     scheduleDelayedItemsLayout();
     if (expanded)
@@ -103,17 +115,51 @@ void KeyTreeView::setExpanded(const QModelIndex &index, bool expanded)
     else
         emit collapsed(row);
     tellAccessibility(row, false);
+    return true;
+}
+
+/// Lets the user open a selected folder and take a key out of it. A folder that is selected alone is only
+/// being browsed.
+void KeyTreeView::selectRevealedRows(const QModelIndexList &opened)
+{
+    if (m_selection->rowCount() < 2)
+        return;
+    std::vector<ExpandedRows::Span> spans;
+    for (const QModelIndex &folder : opened) {
+        if (!m_selection->holds(m_model.rowAt(folder)))
+            continue;
+        for (const DirectoryId directory : m_rows.openBelow(m_model.directoryAt(folder))) {
+            if (m_rows.lineOf({directory, 0}) >= 0)
+                spans.push_back(
+                    {directory, 0, m_model.rowCount(m_model.indexOfRow(m_rows.placeOf(directory))) - 1});
+        }
+    }
+    if (!spans.empty())
+        m_selection->select(spans, QItemSelectionModel::Select);
+}
+
+/// A single row stays selected, because the panel beside the tree shows it.
+void KeyTreeView::deselectHiddenRows()
+{
+    if (m_selection->rowCount() < 2)
+        return;
+    const QModelIndex before = targetIndex();
+    m_selection->deselectHidden(m_rows);
+    if (targetIndex() != before)
+        emit targetChanged(currentTarget());
 }
 
 bool KeyTreeView::expandAllBelow()
 {
     const QModelIndex top = currentIndex().siblingAtColumn(0);
     std::deque<QModelIndex> waiting{top};
+    QModelIndexList opened;
     int rows = 0;
     while (!waiting.empty() && rows < mostRowsExpanded) {
         const QModelIndex index = waiting.front();
         waiting.pop_front();
-        setExpanded(index, true);
+        if (setOpen(index, true))
+            opened += index;
         const int count = m_model.rowCount(index);
         rows += count;
         for (int row = 0; row < std::min(count, mostRowsExpanded); ++row) {
@@ -122,6 +168,7 @@ bool KeyTreeView::expandAllBelow()
                 waiting.push_back(child);
         }
     }
+    selectRevealedRows(opened);
     return waiting.empty();
 }
 
@@ -131,8 +178,9 @@ void KeyTreeView::collapseAll(const QModelIndex &top)
         m_rows.openBelow(top.isValid() ? m_model.directoryAt(top) : rootDirectory);
     for (auto directory = open.crbegin(); directory != open.crend(); ++directory) {
         if (*directory != rootDirectory)
-            setExpanded(m_model.indexOfRow(m_rows.placeOf(*directory)), false);
+            setOpen(m_model.indexOfRow(m_rows.placeOf(*directory)), false);
     }
+    deselectHiddenRows();
 }
 
 // --- rows and keys ---
@@ -199,9 +247,23 @@ KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
     return target;
 }
 
+QModelIndex KeyTreeView::targetIndex() const
+{
+    if (m_leftBehind || !m_selection->hasSelection())
+        return {};
+    if (m_selection->holds(m_model.rowAt(currentIndex())))
+        return currentIndex();
+    const std::vector<ExpandedRows::Span> spans = m_selection->spans();
+    const auto top = std::ranges::min_element(spans, {}, [this](const ExpandedRows::Span &span) {
+        return m_rows.lineOf({span.directory, span.first});
+    });
+    return top == spans.end() ? QModelIndex()
+                              : innermostOnLine(m_model.indexOfRow({top->directory, top->first}));
+}
+
 KeyTarget KeyTreeView::currentTarget() const
 {
-    return targetAt(m_selection->hasSelection() && !m_leftBehind ? currentIndex() : QModelIndex());
+    return targetAt(targetIndex());
 }
 
 bool KeyTreeView::reveal(const QByteArray &key, bool names)
@@ -343,7 +405,7 @@ void KeyTreeView::currentChanged(const QModelIndex &current, const QModelIndex &
         m_anchor = current;
     QAbstractItemView::currentChanged(current, previous);
     tellAccessibility(current, true);
-    emit targetChanged(targetAt(current));
+    emit targetChanged(currentTarget());
 }
 
 void KeyTreeView::selectionChanged(const QItemSelection &, const QItemSelection &)

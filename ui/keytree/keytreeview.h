@@ -29,7 +29,8 @@ class KeyTreeModel;
 /// it elsewhere stays.
 ///
 /// Rows are chosen as in any list: a click or an arrow takes one row, Ctrl toggles, Shift extends. The
-/// current index, always in the first column, is what is shown elsewhere.
+/// current index is always in the first column. If it is selected, it is what is shown elsewhere. Only rows
+/// that have a line are selected, except for a single row, which stays selected when its folder is closed.
 class KeyTreeView final : public QAbstractItemView
 {
     Q_OBJECT
@@ -45,7 +46,8 @@ public:
     [[nodiscard]] KeySelection &selectedKeys() const { return *m_selection; }
 
     [[nodiscard]] bool isExpanded(const QModelIndex &index) const;
-    /// Asks the model for the rows of the directory. Nothing happens for a key.
+    /// Asks the model for the rows of the directory. Nothing happens for a key. If the directory is one of
+    /// several selected rows, the rows that appear are selected too.
     void setExpanded(const QModelIndex &index, bool expanded);
     void expand(const QModelIndex &index) { setExpanded(index, true); }
     void collapse(const QModelIndex &index) { setExpanded(index, false); }
@@ -64,6 +66,8 @@ public:
     [[nodiscard]] QString namesBefore(const QModelIndex &index) const;
     /// The first of the directories that share the line of `index`.
     [[nodiscard]] QModelIndex outermostOnLine(QModelIndex index) const;
+    /// The last of them, which is painted and stands for the line.
+    [[nodiscard]] QModelIndex innermostOnLine(QModelIndex index) const;
 
     [[nodiscard]] int lineCount() const { return m_rows.lineCount(); }
     /// -1 for what is in a collapsed directory.
@@ -73,6 +77,7 @@ public:
     [[nodiscard]] int levelOf(const QModelIndex &index) const; ///< 0 for rows of the root
 
     [[nodiscard]] KeyTarget targetAt(const QModelIndex &index) const;
+    /// The current row if it is selected, or else the topmost selected row.
     [[nodiscard]] KeyTarget currentTarget() const;
     /// Opens what is above this key, or directory that exists by itself, selects it and brings it on screen.
     /// With `names`, also a directory that is only part of the names of keys. False when it is not loaded.
@@ -149,6 +154,10 @@ private:
     [[nodiscard]] bool maySettle();
     void settle();
     bool makeKnown(const QModelIndex &directory);
+    bool setOpen(const QModelIndex &index, bool expanded);
+    void selectRevealedRows(const QModelIndexList &opened);
+    void deselectHiddenRows();
+    [[nodiscard]] QModelIndex targetIndex() const;
     [[nodiscard]] int nearestLine(QModelIndex index) const;
 
     [[nodiscard]] int lineAt(int y) const;
@@ -168,7 +177,6 @@ private:
     [[nodiscard]] bool isChosen(const QModelIndex &index) const;
     void joinOnScreen();
     void separate(const QModelIndex &directory, int formerRow);
-    [[nodiscard]] QModelIndex innermostOnLine(QModelIndex index) const;
 
     struct Row;
     void paintRow(QPainter &painter, const Row &row) const;

@@ -2,10 +2,11 @@
 #include "ui/keytree/selectedkeys.h"
 
 #include "core/models/keytreemodel.h"
-
-#include <QItemSelection>
+#include "ui/keytree/keyselection.h"
+#include "ui/keytree/keytreeview.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace etcdscope {
@@ -15,21 +16,61 @@ namespace {
 /// Rows of the root can have different parents: `/a/` has one, `a/` has none.
 constexpr int mostRowsOfRoot = 10'000;
 
-KeyTarget targetOf(const QModelIndex &index)
-{
-    return {.kind = index.data(KeyTreeModel::IsDirectoryRole).toBool() ? KeyTarget::Kind::Directory
-                                                                       : KeyTarget::Kind::Key,
-            .bytes = index.data(KeyTreeModel::KeyBytesRole).toByteArray(),
-            .count = index.data(KeyTreeModel::CountRole).toLongLong(),
-            .isGoing = index.data(KeyTreeModel::GoingRole).toBool(),
-            .isExplicit = index.data(KeyTreeModel::IsExplicitRole).toBool(),
-            .isStaged = index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation};
-}
-
 BulkPart partOf(const KeyTarget &target, char separator)
 {
     return target.isDirectory() ? BulkPart::directory(target.bytes, separator)
                                 : BulkPart::key(target.bytes, separator);
+}
+
+/// Returns the last row of the span that is stored. It is before the first row if only the stage has them.
+int lastStoredRow(const KeyTreeModel &model, const ExpandedRows::Span &span)
+{
+    const QModelIndex folder = model.indexOfRow({span.directory, span.first}).parent();
+    return std::min(span.last, model.storedRowCount(folder) - 1);
+}
+
+/// Folders that share a line count once.
+qint64 countHighlightedRows(const KeyTreeView &tree)
+{
+    const KeyTreeModel &model = tree.keys();
+    qint64 rows = 0;
+    for (const ExpandedRows::Span &span : tree.selectedKeys().spans()) {
+        const QModelIndex first = model.indexOfRow({span.directory, span.first});
+        const bool isCounted =
+            tree.outermostOnLine(first) != first && tree.selectedKeys().holds(model.rowAt(first.parent()));
+        if (!isCounted)
+            rows += std::max(lastStoredRow(model, span) - span.first + 1, 0);
+    }
+    return rows;
+}
+
+std::vector<BulkPart> partsOfSpan(const KeyTreeView &tree, const ExpandedRows::Span &span, char separator)
+{
+    const KeyTreeModel &model = tree.keys();
+    const QModelIndex first = model.indexOfRow({span.directory, span.first});
+    const int last = lastStoredRow(model, span);
+    const int rows = last - span.first + 1;
+    const bool isInRoot = span.directory == rootDirectory;
+    std::vector<BulkPart> parts;
+    if (rows <= (isInRoot ? mostRowsOfRoot : 1)) {
+        for (int row = span.first; row <= last; ++row)
+            parts.push_back(partOf(tree.targetAt(first.siblingAtRow(row)), separator));
+    } else {
+        const KeyTarget from = tree.targetAt(first);
+        const KeyTarget to = tree.targetAt(first.siblingAtRow(last));
+        QByteArray parent = tree.targetAt(first.parent()).bytes;
+        if (isInRoot && from.bytes.startsWith(separator) && to.bytes.startsWith(separator))
+            parent = QByteArray(1, separator);
+        parts.push_back(BulkPart::rows(parent, from.bytes, to.bytes, to.isDirectory()));
+    }
+    // The rows move with the outermost selected folder that they are in.
+    for (QModelIndex folder = first.parent(); folder.isValid(); folder = folder.parent()) {
+        if (!tree.selectedKeys().holds(model.rowAt(folder)))
+            continue;
+        for (BulkPart &part : parts)
+            part.parent = parentOf(folder.data(KeyTreeModel::KeyBytesRole).toByteArray(), separator);
+    }
+    return parts;
 }
 
 } // namespace
@@ -83,52 +124,35 @@ SelectedKeys within(SelectedKeys selection, const KeyRanges &ranges)
     return selection;
 }
 
-QList<KeyTarget> rowsOf(const QItemSelection &selection, int most)
+QList<KeyTarget> rowsOf(const KeyTreeView &tree, int most)
 {
     QList<KeyTarget> rows;
-    for (const QItemSelectionRange &range : selection) {
-        if (!range.isValid() || range.left() > KeyTreeModel::NameColumn)
-            continue; // rows are selected whole
-        for (int row = range.top(); row <= range.bottom() && rows.size() < most; ++row)
-            rows += targetOf(range.model()->index(row, KeyTreeModel::NameColumn, range.parent()));
+    for (const ExpandedRows::Span &span : tree.selectedKeys().spans()) {
+        for (int row = span.first; row <= span.last && rows.size() < most; ++row) {
+            const QModelIndex index = tree.keys().indexOfRow({span.directory, row});
+            if (tree.innermostOnLine(index) == index)
+                rows += tree.targetAt(index);
+        }
     }
     std::ranges::sort(rows, {}, &KeyTarget::bytes);
     return rows;
 }
 
-SelectedKeys selectionOf(const QItemSelection &selection, char separator)
+SelectedKeys selectionOf(const KeyTreeView &tree, char separator)
 {
     SelectedKeys result;
-    for (const QItemSelectionRange &range : selection) {
-        if (!range.isValid() || range.left() > KeyTreeModel::NameColumn)
-            continue; // rows are selected whole
-        const QModelIndex first = range.model()->index(range.top(), KeyTreeModel::NameColumn, range.parent());
-        const auto &model = static_cast<const KeyTreeModel &>(*range.model());
-        const int bottom = std::min(range.bottom(), model.storedRowCount(range.parent()) - 1);
-        const QModelIndex last = first.siblingAtRow(bottom);
-        const int rows = bottom - range.top() + 1;
-        if (rows < 1)
-            continue;
-        result.rows += rows;
-        if (rows == 1) {
-            result.only = targetOf(first);
-            result.parts.push_back(partOf(result.only, separator));
-        } else if (!range.parent().isValid() && rows <= mostRowsOfRoot) {
-            for (int row = range.top(); row <= bottom; ++row)
-                result.parts.push_back(partOf(targetOf(first.siblingAtRow(row)), separator));
-        } else {
-            const KeyTarget from = targetOf(first);
-            const KeyTarget to = targetOf(last);
-            QByteArray parent = range.parent().data(KeyTreeModel::KeyBytesRole).toByteArray();
-            if (!range.parent().isValid() && from.bytes.startsWith(separator) &&
-                to.bytes.startsWith(separator))
-                parent = QByteArray(1, separator);
-            result.parts.push_back(BulkPart::rows(parent, from.bytes, to.bytes, to.isDirectory()));
-        }
+    for (const ExpandedRows::Span &span : tree.selectedKeys().wholeSpans()) {
+        for (BulkPart &part : partsOfSpan(tree, span, separator))
+            result.parts.push_back(std::move(part));
     }
-    if (result.rows != 1)
-        result.only = {};
-    return result;
+    if (result.parts.empty())
+        return result;
+    result.rows = countHighlightedRows(tree);
+    if (!result.isOne())
+        return result;
+    QList<KeyTarget> rows = rowsOf(tree, std::numeric_limits<int>::max());
+    rows.removeIf([](const KeyTarget &row) { return row.isStaged; });
+    return selectionOf(rows.value(0), separator);
 }
 
 } // namespace etcdscope

@@ -10,11 +10,10 @@
 #include <memory>
 #include <vector>
 
-class QItemSelection;
-
 namespace etcdscope {
 
 class CopiedKeys;
+class KeyTreeView;
 
 /// The rows that are selected, as ranges of keys. Rows that only the stage has are left out.
 struct SelectedKeys
@@ -35,12 +34,14 @@ struct SelectedKeys
     [[nodiscard]] QByteArray commonParent(char separator) const;
 };
 
-/// Of a KeyTreeModel's rows. What it costs depends on the ranges, not on the rows in them.
-[[nodiscard]] SelectedKeys selectionOf(const QItemSelection &selection, char separator);
+/// The keys of the highlighted rows, for every command. A folder of which only some rows are highlighted adds
+/// no keys, but these rows keep its name in their path when they are moved. The cost depends on the ranges,
+/// not on the rows in them.
+[[nodiscard]] SelectedKeys selectionOf(const KeyTreeView &tree, char separator);
 /// The same rows of a list that shows no more than `ranges`. A key that was chosen by itself always stays.
 [[nodiscard]] SelectedKeys within(SelectedKeys selection, const KeyRanges &ranges);
 /// The selected rows one by one, in the order of their keys; no more than `most`.
-[[nodiscard]] QList<KeyTarget> rowsOf(const QItemSelection &selection, int most);
+[[nodiscard]] QList<KeyTarget> rowsOf(const KeyTreeView &tree, int most);
 /// Of the one row a list stands on.
 [[nodiscard]] SelectedKeys selectionOf(const KeyTarget &target, char separator);
 /// The suggested name for a copy beside the original: "/a/b-copy/" for "/a/b/".

@@ -43,6 +43,7 @@ etcdscope_test_classes(
   largevalues
   searchresults
   treerows
+  treeselection
   valueediting
   valuematches
   valuereader

@@ -323,8 +323,14 @@ void TestKeyTree::controlMovesAndToggles()
     press(Qt::Key_Space, Qt::ControlModifier);
     QCOMPARE(selected(), (QByteArrayList{"/app/", "/app/a/1"}));
     press(Qt::Key_Space, Qt::ControlModifier);
-    QCOMPARE(selected(), QByteArrayList{"/app/"});
+    QCOMPARE(selected(), QByteArrayList()); // the folder would stand for the key that was taken out
     press(Qt::Key_Space);
+    QCOMPARE(selected(), QByteArrayList{"/app/a/1"});
+    press(Qt::Key_Down, Qt::ControlModifier);
+    QCOMPARE(m_view->currentTarget().bytes, QByteArray("/app/a/1"));
+    press(Qt::Key_Space, Qt::ControlModifier);
+    QCOMPARE(selected(), (QByteArrayList{"/app/a/1", "/app/a/2"}));
+    press(Qt::Key_Space, Qt::ControlModifier);
     QCOMPARE(selected(), QByteArrayList{"/app/a/1"});
 }
 

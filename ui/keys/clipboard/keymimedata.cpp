@@ -8,6 +8,9 @@
 #include "ui/keytree/keyselection.h"
 #include "ui/workspace/transferrequest.h"
 
+#include <utility>
+#include <vector>
+
 namespace etcdscope {
 
 std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
@@ -26,17 +29,17 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
         rows = {navigator.currentTarget()};
     if (rows.first().kind == KeyTarget::Kind::None)
         return nullptr;
-    SelectedKeys exact;
+    std::vector<KeyRange> ranges;
     for (const KeyTarget &row : std::as_const(rows)) {
         data->names += row.bytes;
         if (row.isDirectory())
             data->folders += row.bytes;
         for (const BulkPart &part : selectionOf(row, navigator.keys().index().separator()).parts)
-            exact.parts.push_back(part);
+            ranges.push_back(part.range);
     }
     // A range of rows would also take the keys that are created between them before the paste.
     if (selected.rows <= KeySelection::mostExact)
-        selected.parts = within(exact, navigator.keys().feed().ranges()).parts;
+        selected.parts = within(selected, KeyRanges(std::move(ranges))).parts;
     KeyCopier::setNames(*data, data->names);
     data->setData(keysMimeType, "1");
     return data;

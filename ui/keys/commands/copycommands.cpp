@@ -24,8 +24,10 @@ namespace {
 /// Says why if there are none.
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
-    if (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1)
-        return {context.target.bytes};
+    if (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1) {
+        const SelectedKeys selected = context.selection();
+        return {selected.isOne() ? selected.only.bytes : context.target.bytes};
+    }
     if (context.browser.selection().rows > KeyCopier::maxRows) {
         context.say(KeyCopier::limitText());
         return {};

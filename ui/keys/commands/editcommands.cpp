@@ -157,7 +157,11 @@ QList<KeyCommand> KeyCommands::editing()
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
          .places = {MenuBar, ValueMenu},
-         .whyNot = [](const KeyContext &c) { return c.page.refusals().timeToLive; },
+         .whyNot =
+             [](const KeyContext &c) {
+                 return c.hasSeveral && !c.navigator.isOffList() ? tr("Select one key to set its TTL.")
+                                                                 : c.page.refusals().timeToLive;
+             },
          .run = [](const KeyContext &c) { turnToKey(c).editTimeToLive(); }},
         alsoForResults(ResultAction::Delete, {.id = "keys.delete",
                                               .text = tr("&Delete…"),

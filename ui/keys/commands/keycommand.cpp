@@ -20,9 +20,11 @@ QString KeyCommands::needsRow(const KeyContext &context)
 
 QString KeyCommands::needsStoredRow(const KeyContext &context)
 {
+    if (context.hasSeveral)
+        return {};
     if (context.target.isGoing)
         return tr("This key was deleted.");
-    if (context.target.isStaged && !context.hasSeveral)
+    if (context.target.isStaged)
         return tr("Staged only. Apply or unstage it in Changes.");
     return needsRow(context);
 }

@@ -78,7 +78,7 @@ bool ReplaceLauncher::takeScope()
     const SelectedKeys selected =
         results.query.isEmpty() ? m_navigator.selection() : searchedKeys(results, m_link.keys());
     if (results.query.isEmpty() && selected.rows <= 1) {
-        const KeyTarget target = m_navigator.currentTarget();
+        const KeyTarget target = selected.isOne() ? selected.only : m_navigator.currentTarget();
         m_page->setScope(target.isKey() ? QByteArray() : target.bytes, {});
         return true;
     }
