@@ -157,6 +157,8 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     connect(&key, &OpenKey::followed, this, &KeyPage::followed);
     connect(&key, &OpenKey::written, this, &KeyPage::written);
     new FileBases(m_key, *m_files);
+    connect(m_files, &ValueFiles::fileLoaded, this,
+            &KeyPage::showFacts); // the file may equal the stored value
     showKey();
 }
 
@@ -403,6 +405,8 @@ void KeyPage::showFacts()
         else // the key is again what the edit began with
             m_save->present(m_key.saving(), m_format->encoding(), m_editor->problems().siblings());
     }
+    if (!m_key.draft())
+        m_files->dismissUnsavedMessage();
     m_messages->update(m_body->currentIndex() == SavePage && m_save->overwrites());
     updateFooter();
 }
@@ -424,7 +428,8 @@ void KeyPage::written(const WriteOutcome &outcome, bool isDeletion)
         return;
     switch (outcome.kind) {
     case WriteOutcome::Kind::Done:
-        backToEditor(); // the status line says it, and offers Undo
+        m_files->dismissUnsavedMessage(); // also if typing has gone on during the save
+        backToEditor();                   // the status line says it, and offers Undo
         break;
     case WriteOutcome::Kind::Conflict:
         m_key.forgetTrouble(); // what is left of it is that the edit was overtaken

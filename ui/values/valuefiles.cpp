@@ -157,16 +157,22 @@ void ValueFiles::loaded(const QString &path, const FileWork &work)
         return;
     }
     m_editor->replaceValue(work.bytes);
-    emit fileLoaded(path);
-    m_bar.showMessage(
-        Severity::Note,
-        tr("Loaded %1 (%2). Not saved to the cluster yet.").arg(shown(path), formatSize(work.bytes.size())));
+    m_unsavedMessage =
+        tr("Loaded %1 (%2). Not saved to the cluster yet.").arg(shown(path), formatSize(work.bytes.size()));
+    m_bar.showMessage(Severity::Note, m_unsavedMessage);
     connect(m_bar.addButton(tr("Undo"), QStringLiteral("undoLoadButton")), &QPushButton::clicked, this,
             [this] {
                 m_bar.dismiss();
                 m_editor->undoReplacement();
                 m_editor->focusViewer();
             });
+    emit fileLoaded(path);
+}
+
+void ValueFiles::dismissUnsavedMessage()
+{
+    if (!m_bar.isHidden() && m_bar.text() == m_unsavedMessage)
+        m_bar.dismiss();
 }
 
 void ValueFiles::askSave(const QString &suggestedName)

@@ -51,6 +51,9 @@ public:
     /// Call this when the editor shows another value. A file that is still being read is dropped, and
     /// messages about the last file go. A file that is being written is still finished.
     void leave();
+    /// Call this when the editor has no unsaved edit. Removes the message that a loaded file is not saved
+    /// yet, and no other message.
+    void dismissUnsavedMessage();
 
 signals:
     /// The editor's value is about to be written to this file.
@@ -69,6 +72,7 @@ private:
     FileQuestion m_question;
     std::shared_ptr<FileWork> m_reading;
     QString m_readingPath;
+    QString m_unsavedMessage;
     QTimer m_progress;
 };
 

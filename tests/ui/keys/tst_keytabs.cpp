@@ -290,6 +290,35 @@ private slots:
         QCOMPARE(m_f->keys->drafts().newKey().name, u"/other//path"_s);
     }
 
+    void aLoadedFileIsCalledUnsavedOnlyWhileItIs()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"db"_s));
+        const auto load = [&](const QByteArray &value) {
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(value) > 0);
+            file.close();
+            m_f->find<ValueFiles>("valueFiles")->load(file.fileName());
+            QTRY_COMPARE(m_f->text()->bytes(), value);
+        };
+        m_f->select("/a/db");
+        load("saved");
+        QVERIFY(m_f->isShown("fileMessage"));
+        m_f->saveByKeyboard();
+        QTRY_COMPARE(m_f->keys->drafts().size(), 0);
+        QTRY_VERIFY(!m_f->isShown("fileMessage"));
+
+        load("other");
+        load("saved"); // which the cluster has
+        QVERIFY(!m_f->isShown("fileMessage"));
+
+        for (const char *const command : {"keys.revert", "keys.stage"}) {
+            load("other");
+            QVERIFY(m_f->isShown("fileMessage"));
+            m_f->action(command)->trigger();
+            QTRY_VERIFY2(!m_f->isShown("fileMessage"), command);
+        }
+    }
+
     void aFileStaysTiedToItsRevision()
     {
         const QTemporaryDir folder;
