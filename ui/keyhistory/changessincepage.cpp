@@ -241,9 +241,11 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
     m_unknown->setText(unknownText());
     noteLaterChanges();
     if (changes->keys.isEmpty()) {
-        const bool isCertain = changes->unnamedDeletions == 0;
-        return showEmpty(isCertain ? tr("No changes") : tr("No changes are known"),
-                         tr("Compared at %1.").arg(revisionText(m_result.now.value)));
+        const std::optional<qint64> deleted = changes->unnamedDeletions;
+        const QString title = !deleted        ? tr("No changes are known")
+                              : *deleted == 0 ? tr("No changes")
+                                              : tr("%Ln key(s) deleted", nullptr, int(*deleted));
+        return showEmpty(title, tr("Compared at %1.").arg(revisionText(m_result.now.value)));
     }
     const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
     m_leased->setText(tr("Show %Ln key(s) on leases", nullptr, leased));

@@ -42,6 +42,8 @@ public:
     void setChanges(const QList<PastChange> &changes);
     /// Shows only the keys that contain `text`. Hidden rows are not staged.
     void setFilter(const QString &text, bool showsLeased);
+    /// Whether the filter has a text.
+    [[nodiscard]] bool isFiltered() const { return !m_filter.isEmpty(); }
     /// Those that have a row.
     [[nodiscard]] const QList<PastChange> &changes() const { return m_changes; }
     /// How many rows tickIf() can tick.

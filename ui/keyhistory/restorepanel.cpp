@@ -165,7 +165,7 @@ void RestorePanel::showChanges(const Result<PastChanges> &changes)
                 : tr("The keys could not be compared with the current revision. %1")
                       .arg(errorText(changes.error())));
     }
-    m_hasAllDeletions = changes->unnamedDeletions == 0;
+    m_unnamedDeletions = changes->unnamedDeletions;
     m_model->setChanges(changes->keys);
     const QList<PastChange> &rows = m_model->changes();
     if (rows.isEmpty() && m_tree)
@@ -262,13 +262,17 @@ QString RestorePanel::countsText() const
 {
     using enum PastChange::Kind;
     const auto count = [this](PastChange::Kind kind) {
-        return formatNumber(std::ranges::count(m_model->changes(), kind, &PastChange::kind));
+        return qint64(std::ranges::count(m_model->changes(), kind, &PastChange::kind));
     };
-    const QString known = (m_hasAllDeletions ? tr("%1 created · %2 changed · %3 deleted")
-                                             : tr("%1 created · %2 changed · %3 or more deleted"))
-                              .arg(count(Created), count(Changed), count(Deleted));
-    const QString uncertain = count(MaybeCreated);
-    return uncertain == formatNumber(0) ? known : tr("%1 · %2 uncertain").arg(known, uncertain);
+    // Nobody knows whether a key without a name would match the filter.
+    const bool isExact = m_model->isFiltered() ? m_unnamedDeletions == 0 : m_unnamedDeletions.has_value();
+    const qint64 deleted = count(Deleted) + (isExact ? *m_unnamedDeletions : 0);
+    const QString known =
+        (isExact ? tr("%1 created · %2 changed · %3 deleted")
+                 : tr("%1 created · %2 changed · %3 or more deleted"))
+            .arg(formatNumber(count(Created)), formatNumber(count(Changed)), formatNumber(deleted));
+    const qint64 uncertain = count(MaybeCreated);
+    return uncertain == 0 ? known : tr("%1 · %2 uncertain").arg(known, formatNumber(uncertain));
 }
 
 void RestorePanel::countTicks()

@@ -6,6 +6,8 @@
 
 #include <QWidget>
 
+#include <optional>
+
 class QCheckBox;
 class QPushButton;
 class QResizeEvent;
@@ -73,7 +75,7 @@ private:
     AppPanel *m_app = nullptr; // takes the place of m_view for a folder of an app; it ends with the tree
     QPushButton *m_stage;
     QByteArray m_key;
-    bool m_hasAllDeletions = true;
+    std::optional<qint64> m_unnamedDeletions = 0; // as in PastChanges
     Call<ReadResult> m_reading;
 };
 

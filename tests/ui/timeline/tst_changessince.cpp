@@ -148,6 +148,25 @@ private slots:
         QVERIFY(w->click("sinceOutdatedLink") && w->select("restoreTable", "/later"));
     }
 
+    void aDeletionWithoutANameIsCounted()
+    {
+        ctl("put /a 1");
+        ctl("put /b 1");
+        visit();
+        leave();
+        open();
+        ctl("del /b");
+        ctl("compact " + QByteArray::number(revision()));
+        visit();
+        QVERIFY(w->trigger("keys.changesSince"));
+        ETCDSCOPE_SOON(emptyTitle() == u"1 key(s) deleted");
+        ctl("put /a 2");
+        ETCDSCOPE_SOON(w->part("sinceOutdatedLink"));
+        QVERIFY(w->click("sinceOutdatedLink"));
+        ETCDSCOPE_SOON(w->says("restoreTitle", "0 created · 1 changed · 1 deleted"));
+        QVERIFY(w->type("sinceFilter", "/a") && w->says("restoreTitle", "0 or more deleted"));
+    }
+
     void withoutDeletionsOnlyChangedValuesAreRead()
     {
         fill(300);
@@ -361,6 +380,8 @@ private:
         const QByteArray count = QByteArray::number(unnamed) + " key(s) were";
         QCOMPARE(w->says("sinceUnknown", ". " + count + " deleted"), unnamed > 0);
         QVERIFY(unnamed > 0 || !w->says("sinceUnknown", "deleted before"));
+        const qint64 deleted = unnamed + std::ranges::count(listed, Deleted, &PastChange::kind);
+        QVERIFY(w->says("restoreTitle", "· " + QByteArray::number(deleted) + " deleted"));
     }
 
     [[nodiscard]] QList<PastChange> rows() const
