@@ -112,7 +112,7 @@ void KeyBrowser::updateResults()
 
 bool KeyBrowser::hasSelectedResults() const
 {
-    return isWide() && m_conditions->isCurrent() && m_queryPage->table().selectedCount() > 1;
+    return isWide() && m_conditions->isCurrent() && m_queryPage->table().hasDeliberateSelection();
 }
 
 SelectedKeys KeyBrowser::selectedResults() const
@@ -122,6 +122,8 @@ SelectedKeys KeyBrowser::selectedResults() const
     const QByteArrayList keys = selected.rows > ResultTable::maxSelected
                                     ? QByteArrayList()
                                     : m_queryPage->table().selectedKeys(selected.rows);
+    if (keys.size() == 1)
+        selected.only = {.kind = KeyTarget::Kind::Key, .bytes = keys.first()};
     for (const QByteArray &key : keys)
         selected.parts.push_back(BulkPart::key(key, m_keys.index().separator()));
     return selected;
@@ -147,6 +149,8 @@ ResultScope KeyBrowser::resultScope() const
         if (scope.isSelection && scope.count > ResultTable::maxSelected)
             scope.refusal =
                 tr("Select at most %1 rows, or all of them.").arg(formatNumber(ResultTable::maxSelected));
+        else if (scope.isSelection && scope.count == 0)
+            scope.refusal = tr("Only groups are selected. Expand them and select their keys.");
         else if (scope.isSelection)
             scope.selected = table.selectedKeys(ResultTable::maxSelected);
         return scope;

@@ -346,7 +346,7 @@ void AppPanel::focusFilter()
 QByteArray AppPanel::focusedRow() const
 {
     return m_view->isVisible() && window()->focusWidget() == m_view
-               ? m_model->keyAt(m_view->currentIndex().row())
+               ? m_model->keyAt(m_view->selectedCell().row())
                : QByteArray();
 }
 

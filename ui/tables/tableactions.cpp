@@ -136,24 +136,24 @@ void TableActions::connectEdits()
 
 void TableActions::refresh()
 {
-    const QModelIndex current = m_parts.view.currentIndex();
+    const QModelIndex current = m_parts.view.selectedCell();
     const TableRow *const row = m_parts.model.rowAt(current);
     const QString hidden = m_parts.view.isVisible() ? QString() : tr("No table is open.");
-    const QString none = !hidden.isEmpty() || (row && m_parts.view.selectionModel()->isSelected(current))
-                             ? hidden
-                             : tr("Select a row first.");
+    const bool isCurrentSelected = row && current == m_parts.view.currentIndex();
     const bool isField = m_parts.model.columns().value(current.column()).kind == TableColumn::Kind::Field;
     const bool isKeyOfFolder = row && row->keyOfColumn(m_parts.model.columns().value(current.column()).path);
     const Stage &staged = m_parts.keys.stage();
     for (QAction *const action : std::as_const(m_all)) {
         const bool edits = action == m_edit || action == m_remove;
+        const bool needsCurrent = action == m_edit || action == open || action == m_copyCell;
+        const bool lacksRow = needsCurrent ? !isCurrentSelected : action == m_remove && !row;
         const bool changes = edits || action == newRow;
         ActionRegistry::setUnavailableIf(
             action,
             {{!hidden.isEmpty(), hidden},
              {changes && !m_parts.keys.store().features().changes, unchangeableText()},
              {edits && m_parts.table.filtering() > FolderTable::Filtering::Begun, whyRowsAreUnknown()},
-             {(edits || action == open || action == m_copyCell) && !none.isEmpty(), none},
+             {lacksRow, tr("Select a row first.")},
              {action == m_copyCell && (!isField || (row && row->isFolder() && !isKeyOfFolder)),
               tr("Select a value cell first.")},
              {edits && row && row->isFolder() && (action == m_remove || !isKeyOfFolder),
@@ -173,9 +173,7 @@ const TableRow *TableActions::focusedRow() const
 {
     const TableView &view = m_parts.view;
     const bool isFocused = view.isVisible() && view.window()->focusWidget() == &view;
-    return isFocused && view.selectionModel()->isSelected(view.currentIndex())
-               ? m_parts.model.rowAt(view.currentIndex())
-               : nullptr;
+    return isFocused ? m_parts.model.rowAt(view.selectedCell()) : nullptr;
 }
 
 void TableActions::stageDeletion()

@@ -245,6 +245,15 @@ std::vector<int> TableView::selectedPlaces() const
     return places;
 }
 
+QModelIndex TableView::selectedCell() const
+{
+    const QModelIndex current = currentIndex();
+    if (selectionModel()->isSelected(current))
+        return current;
+    const std::vector<int> places = selectedPlaces();
+    return places.empty() ? QModelIndex() : current.siblingAtRow(places.front());
+}
+
 /// Times run down, and the counts of subfolders change.
 void TableView::tick()
 {

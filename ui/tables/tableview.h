@@ -32,6 +32,9 @@ public:
 
     /// In their order.
     [[nodiscard]] std::vector<int> selectedPlaces() const;
+    /// The current cell if its row is selected, or else that column of the first selected row. Invalid if no
+    /// row is selected.
+    [[nodiscard]] QModelIndex selectedCell() const;
     /// Makes a key trigger an action here, whatever it is the shortcut of elsewhere. `action` is borrowed.
     void bindKey(const QKeySequence &key, QAction *action) { m_bound[key] = action; }
 

@@ -174,6 +174,32 @@ private slots:
         QCOMPARE(top(), before);
     }
 
+    void aResultThatIsTakenOutIsLeftOut()
+    {
+        show();
+        const auto takeOutSecondRow = [this] {
+            QTest::keyClick(table(), Qt::Key_A, Qt::ControlModifier);
+            QTest::mouseClick(table()->viewport(), Qt::LeftButton, Qt::ControlModifier,
+                              table()->visualRect(table()->model()->index(1, 0)).center());
+        };
+        QVERIFY(run("team = red") && w->click("resultGroup") && w->type("resultOtherField", "zone"));
+        QTest::keyClick(w->part("resultOtherField"), Qt::Key_Return);
+        for (const char *const group : {"east", "west"}) {
+            QVERIFY(w->select("queryResults", group));
+            QTest::keyClick(table(), Qt::Key_Left);
+        }
+        takeOutSecondRow();
+        QVERIFY(tells("resultScope", "0 selected:") && !w->part("resultDelete")->isEnabled());
+
+        QVERIFY(w->click("resultGroup") && w->pick("No Groups") && run("team = red and zone = east"));
+        ETCDSCOPE_SOON(column() == "/svc/100 /svc/106");
+        takeOutSecondRow();
+        QVERIFY(tells("resultScope", "1 selected:") && w->click("resultDelete"));
+        QVERIFY(tells("bulkDeleteConfirm", "Delete 1 key") && w->click("bulkDeleteConfirm"));
+        ETCDSCOPE_SOON(keys().index().keyCount() == 11);
+        QVERIFY(ctl("get /svc/100").isEmpty() && !ctl("get /svc/106").isEmpty());
+    }
+
     void columnsOrderAndGroupsAreChosen()
     {
         show();

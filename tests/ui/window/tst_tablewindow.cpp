@@ -249,6 +249,20 @@ private slots:
         QVERIFY(!w->part("renameName"));
     }
 
+    void aRowThatIsTakenOutIsNotDeleted()
+    {
+        ctl("put /f/a {\"n\":1}");
+        ctl("put /f/b {\"n\":2}");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|1|"));
+        rows()->setFocus();
+        rows()->selectAll();
+        QTest::mouseClick(rows()->viewport(), Qt::LeftButton, Qt::ControlModifier,
+                          rows()->visualRect(rows()->model()->index(1, 0)).center());
+        QVERIFY(w->trigger("keys.delete") && !w->part("bulkDeleteConfirm"));
+        ETCDSCOPE_SOON(keys().stage().find("/f/a") && keys().stage().counts().changes == 1);
+    }
+
     void aWrongNumberIsCalledSo()
     {
         ctl("put /f/a {\"n\":1}");

@@ -82,6 +82,14 @@ qint64 ResultTable::currentRevision() const
     return m_model.revisionAt(currentIndex().row());
 }
 
+bool ResultTable::hasDeliberateSelection() const
+{
+    const QItemSelection selection = selectionModel()->selection();
+    return std::ranges::any_of(selection, [current = currentIndex().row()](const QItemSelectionRange &range) {
+        return range.top() != current || range.bottom() != current;
+    });
+}
+
 bool ResultTable::isAllSelected() const
 {
     qint64 rows = 0;

@@ -31,6 +31,9 @@ public:
 
     [[nodiscard]] QByteArray currentKey() const; ///< empty on a head
     [[nodiscard]] qint64 currentRevision() const;
+    /// Whether the selection is more than the highlight that follows the current row. A single row counts if
+    /// it is what is left after the user has taken the current row out.
+    [[nodiscard]] bool hasDeliberateSelection() const;
     [[nodiscard]] bool isAllSelected() const;
     [[nodiscard]] qint64 selectedCount() const; ///< without heads
     /// In the order of their rows; no more than `limit`.
