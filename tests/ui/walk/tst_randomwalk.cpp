@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/ui/walk/walksheets.h"
+#include "tests/ui/walk/walkselection.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/parts/keynavigator.h"
@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 /// out. A failure prints the shortest sequence that still fails.
 ///
 /// ETCDSCOPE_WALK="first seed,steps" runs a longer or another walk.
-class TestRandomWalk : public QObject, walk::WalkSheets
+class TestRandomWalk : public QObject, walk::WalkSelection
 {
     Q_OBJECT
 
@@ -48,6 +48,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
             {"replace in keys", 2, &TestRandomWalk::replaceInKeys},
             {"export and import the folder", 2, &TestRandomWalk::transferFolder},
             {"promote with ignore rules", 2, &TestRandomWalk::promote},
+            {"select rows", 7, &TestRandomWalk::selectRows},
             {"apply", 7, &TestRandomWalk::applyStage},
             {"unstage", 3, &TestRandomWalk::unstage},
             {"settle a staged conflict", 3, &TestRandomWalk::settleConflict},
@@ -103,7 +104,7 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         QThreadPool::globalInstance()->waitForDone();
         files.emplace();
         externalEditorSettings() = {u"true"_s, path("external")};
-        for (const char *const folder : {"/w/", "/x/"})
+        for (const char *const folder : {"/w/", "/x/", "/j/", "/t/"})
             isV2 ? walk::curl(*server, "/v2/keys"_ba + folder + "?recursive=true", "-X DELETE")
                  : ctl("del --prefix "_ba + folder);
         for (const char name : {'a', 'b', 'c'})
@@ -394,6 +395,32 @@ class TestRandomWalk : public QObject, walk::WalkSheets
         noteForeignChange(Author::Other);
     }
 
+    void selectRows(const QByteArray &key)
+    {
+        const QByteArrayList names = keysToSelect();
+        const QByteArray late = names[dice.bounded(names.size())];
+        for (const QByteArray &name : names) {
+            if (name != late && !stored.contains(name))
+                putAsOther(name, "1", false);
+        }
+        noteForeignChange(Author::Other);
+        goToKey(key, false);
+        KeyTreeView &tree = view().tree();
+        if (!tree.isVisible())
+            return;
+        tree.setFocus();
+        if (chance(50))
+            QTest::keyClick(&tree, Qt::Key_A, Qt::ControlModifier);
+        for (int left = 1 + dice.bounded(8); left > 0; --left)
+            makeGesture();
+        if (chance(30)) { // it may arrive among the selected rows
+            putAsOther(late, "1", false);
+            noteForeignChange(Author::Other);
+        }
+        copyHighlightedNames();
+        deleteHighlightedRows();
+    }
+
     void applyStage(const QByteArray &) { WalkSheets::apply(); }
 
     void unstage(const QByteArray &key)
@@ -527,7 +554,7 @@ private slots:
             report += what + ' ' + QByteArray::number(times) + "; ";
         printf("%s\n", report.constData());
         for (const char *const what : {"type", "cell", "external save", "save", "apply", "rename", "resolve",
-                                       "restore", "undo", "import", "promote"})
+                                       "restore", "undo", "import", "promote", "delete a selection"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_ba), what);
     }
 };
