@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Ctrl+A in the Keys workspace, a Ctrl+click that takes one row out, and Delete until its sheet has counted
+// the keys. Takes the endpoint of a cluster whose keys are all directly in /flat/. Deletes nothing.
+#include "core/models/keytreemodel.h"
+#include "tests/bench/workspacebench.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/text/format.h"
+
+#include <QAction>
+#include <QPushButton>
+#include <QTest>
+#include <QTimer>
+
+#include <algorithm>
+#include <ctime>
+#include <utility>
+
+using namespace etcdscope;
+
+namespace {
+
+/// Of this thread, whatever else the machine does.
+double processorMilliseconds()
+{
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return double(time.tv_sec) * 1e3 + double(time.tv_nsec) / 1e6;
+}
+
+} // namespace
+
+int main(int argc, char *argv[])
+{
+    const QApplication application(argc, argv);
+    WorkspaceBench bench({QApplication::arguments().last()});
+    KeySpaceView view(bench.tab, bench.link());
+    view.resize(1'280, 800);
+    view.show();
+    KeyTreeView &tree = view.tree();
+    const qint64 keys = bench.link().keys().index().keyCount();
+    tree.expand(tree.keys().indexOfDirectory(QByteArrayView("/flat/")));
+    const QModelIndex middle = tree.indexOnLine(tree.lineCount() / 2);
+    tree.setCurrentIndex(middle.siblingAtRow(middle.row() - 1));
+    tree.scrollTo(middle, QAbstractItemView::PositionAtCenter);
+    bench.begin();
+    bench.live(1'000);
+
+    // The processor time between two turns of the event loop is the stall that a quiet machine would have.
+    double lastTurn = 0;
+    double longestTurn = 0;
+    QTimer turns;
+    QObject::connect(&turns, &QTimer::timeout, &turns, [&] {
+        const double now = processorMilliseconds();
+        longestTurn = std::max(longestTurn, now - std::exchange(lastTurn, now));
+    });
+    turns.start(1);
+
+    QJsonObject figures{{QStringLiteral("bench"), QStringLiteral("selection")},
+                        {QStringLiteral("keys"), keys}};
+    double longestGap = 0;
+    const auto measure = [&](const QString &name, const std::function<void()> &act) {
+        bench.begin();
+        longestTurn = 0;
+        lastTurn = processorMilliseconds();
+        act();
+        bench.live(300);
+        longestGap = std::max(longestGap, bench.longestGap());
+        figures.insert(name + QStringLiteral("_gap_ms"), bench.longestGap());
+        figures.insert(name + QStringLiteral("_cpu_gap_ms"), longestTurn);
+    };
+    measure(QStringLiteral("select_all"), [&] { QTest::keyClick(&tree, Qt::Key_A, Qt::ControlModifier); });
+    measure(QStringLiteral("row_out"), [&] {
+        QTest::mouseClick(tree.viewport(), Qt::LeftButton, Qt::ControlModifier,
+                          tree.visualRect(middle).center());
+    });
+    measure(QStringLiteral("count"), [&] {
+        view.findChild<QAction *>(QStringLiteral("keys.delete"))->trigger();
+        const auto *const reading = view.findChild<QWidget *>(QStringLiteral("bulkDeleteReading"));
+        figures.insert(QStringLiteral("count_ms"), bench.waitFor([reading] { return reading->isHidden(); }));
+    });
+    if (!view.findChild<QPushButton *>(QStringLiteral("bulkDeleteConfirm"))
+             ->text()
+             .contains(formatNumber(keys - 1)))
+        qFatal("Delete has not counted all keys but one");
+    figures.insert(QStringLiteral("longest_gap_ms"), longestGap);
+    WorkspaceBench::report(figures);
+    return 0;
+}
