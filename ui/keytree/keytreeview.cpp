@@ -14,6 +14,7 @@
 #include <QScrollBar>
 
 #include <algorithm>
+#include <cstdlib>
 #include <deque>
 
 namespace etcdscope {
@@ -253,12 +254,16 @@ QModelIndex KeyTreeView::targetIndex() const
         return {};
     if (m_selection->holds(m_model.rowAt(currentIndex())))
         return currentIndex();
-    const std::vector<ExpandedRows::Span> spans = m_selection->spans();
-    const auto top = std::ranges::min_element(spans, {}, [this](const ExpandedRows::Span &span) {
-        return m_rows.lineOf({span.directory, span.first});
-    });
-    return top == spans.end() ? QModelIndex()
-                              : innermostOnLine(m_model.indexOfRow({top->directory, top->first}));
+    const int line = nearestLine(currentIndex());
+    const auto distanceTo = [this, line](RowRef row) { return std::abs(m_rows.lineOf(row) - line); };
+    std::optional<RowRef> nearest;
+    for (const ExpandedRows::Span &span : m_selection->spans()) {
+        for (const RowRef end : {RowRef{span.directory, span.first}, RowRef{span.directory, span.last}}) {
+            if (!nearest || distanceTo(end) < distanceTo(*nearest))
+                nearest = end;
+        }
+    }
+    return nearest ? innermostOnLine(m_model.indexOfRow(*nearest)) : QModelIndex();
 }
 
 KeyTarget KeyTreeView::currentTarget() const

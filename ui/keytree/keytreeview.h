@@ -77,7 +77,7 @@ public:
     [[nodiscard]] int levelOf(const QModelIndex &index) const; ///< 0 for rows of the root
 
     [[nodiscard]] KeyTarget targetAt(const QModelIndex &index) const;
-    /// The current row if it is selected, or else the topmost selected row.
+    /// The current row if it is selected, or else the nearest selected row.
     [[nodiscard]] KeyTarget currentTarget() const;
     /// Opens what is above this key, or directory that exists by itself, selects it and brings it on screen.
     /// With `names`, also a directory that is only part of the names of keys. False when it is not loaded.
