@@ -12,6 +12,7 @@
 #include <QIODevice>
 #include <QMutex>
 #include <QMutexLocker>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <optional>
@@ -97,12 +98,17 @@ public:
         if (!bytes)
             return nullptr;
         m_texts.append(schemaText(*bytes));
+        static const QRegularExpression edition(QStringLiteral(R"((?m)^\s*edition\s*=\s*["'])"));
+        if (edition.match(QString::fromLatin1(m_texts.last())).hasMatch())
+            fileWithEdition = std::string(name);
         return new pb::io::ArrayInputStream(m_texts.last().constData(), int(m_texts.last().size()));
     }
     std::string GetLastErrorMessage() override
     {
         return m_disk.GetLastErrorMessage();
     }
+
+    std::string fileWithEdition; ///< empty if no opened file declares an edition
 
 private:
     std::optional<QByteArray> read(const std::string &name)
@@ -202,6 +208,13 @@ void readProtobufSchema(Schema &schema, const QFileInfo &file, const QByteArray 
             addMessage(schema, *read->message_type(i));
     }
     schema.error = QString::fromStdString(errors.first);
+    // An older library only says that it has expected another statement.
+    constexpr bool readsEditions = GOOGLE_PROTOBUF_VERSION >= 5027000;
+    if (!readsEditions && !schema.error.isEmpty() && !folders.fileWithEdition.empty())
+        schema.error =
+            QStringLiteral("%1: protobuf editions are not supported by this build. Use a copy of the "
+                           "schema with syntax = \"proto2\" or \"proto3\"")
+                .arg(QString::fromStdString(folders.fileWithEdition));
 }
 
 void readFlatBuffersSchema(Schema &schema, const QFileInfo &file, QByteArray bytes)
