@@ -50,6 +50,7 @@ void FieldFinder::follow(const FieldTree &tree, quint32 at, size_t step)
 {
     using enum FieldTree::Node::Kind;
     const FieldTree::Node::Kind kind = tree[at].kind;
+    m_pathEnds += size_t(step == m_names.size() || kind == Alias);
     if (step == m_names.size() && (kind != List || !m_opensLists))
         m_found.push_back(at);
     else if (kind == List)
@@ -83,13 +84,15 @@ void FieldFinder::followMap(const FieldTree &tree, quint32 map, size_t step)
         if (tree[name].text == wanted && !tree[name].hasItems())
             found = tree[name].next;
     }
+    const size_t endsBefore = m_pathEnds;
     if (found != 0)
         follow(tree, found, step + 1);
-    else
-        followOtherSpellings(tree, map, step);
+    // `a.b` may be a name of its own beside `a`, as is usual in properties.
+    for (size_t next = found != 0 ? step + 1 : step; next < m_names.size() && m_pathEnds == endsBefore;)
+        next = followOtherSpellings(tree, map, step, next) + 1;
 }
 
-void FieldFinder::followOtherSpellings(const FieldTree &tree, quint32 map, size_t step)
+size_t FieldFinder::followOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast)
 {
     const auto forEachName = [&](const auto &visit) {
         for (quint32 name = map + 1; name < tree[map].next; name = tree[tree[name].next].next) {
@@ -100,24 +103,24 @@ void FieldFinder::followOtherSpellings(const FieldTree &tree, quint32 map, size_
     size_t last = m_names.size();
     bool mergesAlias = false;
     forEachName([&](std::string_view name, quint32 value) {
-        last = std::min(last, lastNameOf(name, step));
+        if (const size_t lastOfName = lastNameOf(name, step); lastOfName >= minLast)
+            last = std::min(last, lastOfName);
         for (quint32 at = value; name == "<<" && at < tree[value].next; ++at)
             mergesAlias = mergesAlias || tree[at].kind == FieldTree::Node::Kind::Alias;
     });
     if (last == m_names.size()) {
         m_metAlias = m_metAlias || mergesAlias;
-        return;
+        return last;
     }
     const std::string_view joined(m_joined.data() + m_names[step].begin,
                                   m_names[last].end - m_names[step].begin);
     quint32 exact = 0;
     forEachName([&](std::string_view name, quint32 value) { exact = name == joined ? value : exact; });
-    if (exact != 0)
-        return follow(tree, exact, last + 1);
     forEachName([&](std::string_view name, quint32 value) {
-        if (lastNameOf(name, step) == last)
+        if (exact != 0 ? value == exact : lastNameOf(name, step) == last)
             follow(tree, value, last + 1);
     });
+    return last;
 }
 
 size_t FieldFinder::lastNameOf(std::string_view member, size_t step)

@@ -35,7 +35,9 @@ private:
     void follow(const FieldTree &tree, quint32 at, size_t step);
     void followList(const FieldTree &tree, quint32 list, size_t step);
     void followMap(const FieldTree &tree, quint32 map, size_t step);
-    void followOtherSpellings(const FieldTree &tree, quint32 map, size_t step);
+    /// Enters the members that spell the fewest names from `step` up to at least `minLast`. Returns the last
+    /// of those names, or the size of the path if there is no such member.
+    size_t followOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
     /// The last name of those from `step` on that together spell `member`; the size of the path if none do.
     [[nodiscard]] size_t lastNameOf(std::string_view member, size_t step);
 
@@ -44,6 +46,7 @@ private:
     std::string m_foldedJoined;
     std::string m_buffer;
     std::vector<quint32> m_found;
+    size_t m_pathEnds = 0; // rises whenever the path reaches its end or an alias, also at an empty list
     bool m_opensLists = false;
     bool m_metAlias = false;
 };

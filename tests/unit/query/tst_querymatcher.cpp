@@ -87,6 +87,8 @@ private slots:
         row("names", json("{'a': 1, 'a': 2, 'Bb': 3, 'bB': 4, 'x.y': {'z': 5}, 'x.y.z': 6, '\\u0071': 7}"),
             "a = 2; A = 1; bb = 3; bb = 4; x.y.z = 5; X.Y.z = 5; 'x.y.z' = 6; q = 7",
             "a = 1; Bb = 4; x.y.z = 6; has x");
+        row("longer names", json("{'a': 1, 'a.b': {'c': 2}, 'A.B.d': 3, 'e': {'f': []}, 'e.f': 4}"),
+            "a = 1; a.b.c = 2; a.b.d = 3; has e.f", "has a.c; has a.b.e; e.f = 4");
         row("maps", json("{'m': {'k':[1,'Two']}}"), "m ~ two; m ~ k; m !~ three; m = '{\"k\": [1, \"two\"]}'",
             "m ~ ':'; m !~ two");
         row("JSON in strings",
