@@ -37,6 +37,8 @@ etcdscope_room(
   kubectlcolumns.inc
   leasedeadlines.cpp
   leasedeadlines.h
+  lenientfields.cpp
+  lenientfields.h
   matcherpool.cpp
   matcherpool.h
   matchinglines.cpp
@@ -75,9 +77,13 @@ etcdscope_room(
   querytext.h
   querytree.cpp
   querytree.h
+  recodedtext.cpp
+  recodedtext.h
   rowcells.cpp
   rowcells.h
   storedappproblems.h
+  textescapes.cpp
+  textescapes.h
   textpattern.cpp
   textpattern.h
   textreplacer.cpp

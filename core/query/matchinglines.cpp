@@ -2,6 +2,7 @@
 #include "core/query/matchinglines.h"
 
 #include "core/query/fieldtree.h"
+#include "core/query/lenientfields.h"
 #include "core/query/plaintextsearch.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/querycondition.h"
@@ -111,7 +112,9 @@ class LinePicker
     Q_DISABLE_COPY_MOVE(LinePicker)
 
 public:
-    LinePicker(const QueriedValue &value, const QByteArray &text, TextSyntax syntax, qsizetype maxLines)
+    /// With `readsFields`, a plain text is read as JSON with comments or as YAML with placeholders.
+    LinePicker(const QueriedValue &value, const QByteArray &text, TextSyntax syntax, qsizetype maxLines,
+               bool readsFields = false)
         : m_masks(value, text)
         , m_text(m_masks.text())
         , m_maxLines(size_t(maxLines))
@@ -123,6 +126,9 @@ public:
             m_datum = std::move(expanded ? expanded->datum : parsed.datum);
         } else if (syntax != TextSyntax::Plain) {
             m_datum = parseNotation(notation);
+        } else if (readsFields) {
+            m_datum = (beginsLikeJson(m_text) ? readLenientJson(m_text, {}) : readLenientYaml(m_text, {}))
+                          .value_or(Datum());
         }
         if (!notation.ok() || m_datum.kind == Datum::Kind::Null)
             m_datum = placed(Datum::ofText(m_text), 0, m_text.size());
@@ -146,6 +152,8 @@ public:
             if (!m_tree[at].hasItems() && search.inText(m_tree[at].text) == QueryVerdict::Yes)
                 addScalar(at, search.marks(sourceOf(at)));
         }
+        if (m_marks.empty())
+            addEscapedText(search);
     }
 
     /// If the comparison holds for no field, because of `not` or a mask, all its fields are shown.
@@ -218,6 +226,20 @@ private:
         while (text.endsWith('\n') || text.endsWith('\r'))
             text.chop(1);
         return text;
+    }
+
+    /// Marks the whole lines in which the text is written with escapes. A backslash continues a line.
+    void addEscapedText(PlainTextSearch &search)
+    {
+        for (size_t line = 0; line < m_starts.size() && !isFull(); ++line) {
+            const qsizetype begin = m_starts[line];
+            while (line + 1 < m_starts.size() && textOf(line).endsWith('\\'))
+                ++line;
+            const qsizetype end = m_starts[line] + textOf(line).size();
+            if (search.inResolvedEscapes(asStdView(m_text).substr(size_t(begin), size_t(end - begin))) ==
+                QueryVerdict::Yes)
+                add({begin, end});
+        }
     }
 
     void addField(quint32 field, FieldComparison &comparison)
@@ -326,7 +348,7 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
         });
     const ValueDecoder &decoder = decoderOf(readsFields ? value.fieldFormat() : shown.value.encoding.format);
     LinePicker picker(value, shown.text, readsFields && decoder.isText ? decoder.syntax : shown.syntax,
-                      maxLines);
+                      maxLines, readsFields && value.fields()[0].hasItems());
     // The text may be laid out anew, so the places of the problems are looked up in it.
     if (decoder.isText &&
         std::ranges::count(reasons, QuerySubject::Kind::Problem, &QueryCondition::subjectKind) > 0) {

@@ -23,11 +23,12 @@ namespace etcdscope {
 
 namespace {
 
-QueryCell newestManagerCell(QueriedValue &value)
+QueryCell newestManagerCell(QueriedValue &stored)
 {
+    QueriedValue &value = stored.inUtf8();
     if (const std::optional<QueryVerdict> obstacle = value.obstacleToFields())
         return {.obstacle = obstacle};
-    const FieldTree &tree = value.tree();
+    const FieldTree &tree = value.fields();
     FieldFinder entries({"metadata", "managedFields"});
     QueryCell newest;
     std::string_view newestTime;

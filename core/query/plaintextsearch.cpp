@@ -4,6 +4,8 @@
 #include "core/base/printable.h"
 #include "core/query/fieldtree.h"
 #include "core/query/queriedvalue.h"
+#include "core/query/recodedtext.h"
+#include "core/query/textescapes.h"
 #include "core/query/verdictlogic.h"
 #include "core/values/jsonescapes.h"
 #include "core/values/jsonrewriter.h"
@@ -25,6 +27,8 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
                   ? TextPattern::expression(pattern.text, pattern.matchCase, budget)
                   : TextPattern::substring(pattern.text.toUtf8(), pattern.matchCase, budget))
     , m_hasBackslash(pattern.text.contains(u'\\'))
+    , m_dependsOnCharset(pattern.kind == KeyPattern::Kind::RegularExpression ||
+                         !isAsciiText(pattern.text.toUtf8()))
 {
     constexpr size_t maxWords = 8;
     if (pattern.kind == KeyPattern::Kind::RegularExpression)
@@ -65,12 +69,13 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
         return stored;
     // No wrapper begins like this, and without escapes, every form of the value has the words of its bytes.
     if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
-        value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes))
+        value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes) &&
+        (!m_dependsOnCharset || value.bytes().isValidUtf8()))
         return stored;
     if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes) // a single string counts as text
         return QueryVerdict::Yes;
     if (value.form() == QueriedValue::Form::Line)
-        return stored;
+        return eitherVerdict(stored, inResolvedEscapes(bytes));
     const bool isJson = value.form() == QueriedValue::Form::Json && value.encoding().isBare("json");
     return eitherVerdict(stored, isJson ? inJson(value) : inDecoded(value));
 }
@@ -79,6 +84,12 @@ QueryVerdict PlainTextSearch::inText(std::string_view text)
 {
     const QueryVerdict typed = m_typed.find(text);
     return typed == QueryVerdict::No && m_unescaped ? m_unescaped->find(text) : typed;
+}
+
+QueryVerdict PlainTextSearch::inResolvedEscapes(std::string_view text)
+{
+    const std::optional<QByteArray> resolved = resolveEscapes(text);
+    return resolved ? inText(asStdView(*resolved)) : QueryVerdict::No;
 }
 
 std::vector<ByteRange> PlainTextSearch::marks(std::string_view text)
@@ -146,6 +157,16 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
     };
     if (decoded.layers.isEmpty() ||
         (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
+        return found;
+    if (QueriedValue &text = *m_budget->exempt([&value] { return &value.inUtf8(); }); &text != &value) {
+        // Finding the text confirms a guessed character set, but not finding it proves nothing.
+        if (!has(inValue(text)) && text.isCharsetGuessed() && m_dependsOnCharset)
+            found = eitherVerdict(found, QueryVerdict::Undecodable);
+        if (found != QueryVerdict::No)
+            return found;
+    }
+    const bool isValidJson = decoder.syntax == TextSyntax::Json && !decoded.error;
+    if (decoder.isText && !isValidJson && has(inResolvedEscapes(asStdView(decoded.layers.last()))))
         return found;
     if (const std::optional<QueryVerdict> obstacle = value.obstacle()) {
         const bool isAllText =

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] QueryVerdict inName(const QueriedKey &key);
     [[nodiscard]] QueryVerdict inValue(QueriedValue &value);
     [[nodiscard]] QueryVerdict inText(std::string_view text);
+    /// No unless the text has escapes; see resolveEscapes().
+    [[nodiscard]] QueryVerdict inResolvedEscapes(std::string_view text);
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
 private:
@@ -42,7 +44,8 @@ private:
     TextPattern m_typed;
     std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
     std::vector<TextPattern> m_words;
-    bool m_hasBackslash; // so it may spell out an escape
+    bool m_hasBackslash;     // so it may spell out an escape
+    bool m_dependsOnCharset; // it may match characters beyond ASCII
     bool m_isOneWord = false;
     bool m_maySpanTokens = true; // otherwise a match in JSON lies in one scalar, which has no escapes
 };

@@ -2,6 +2,8 @@
 #include "core/query/queriedvalue.h"
 
 #include "core/kubernetes/valuemarks.h"
+#include "core/query/lenientfields.h"
+#include "core/query/recodedtext.h"
 #include "core/query/storedappproblems.h"
 #include "core/query/valuefields.h"
 #include "core/validation/validator.h"
@@ -36,31 +38,35 @@ bool isPlainLine(std::string_view bytes)
             isBase64ByChance(QByteArray(bytes.data(), qsizetype(bytes.size()))));
 }
 
-bool beginsLikeJson(std::string_view bytes)
-{
-    constexpr std::string_view blanks = " \t\r\n";
-    const auto take = [&bytes](std::string_view skipped, char wanted) {
-        bytes.remove_prefix(std::min(bytes.find_first_not_of(skipped), bytes.size()));
-        const bool isThere = bytes.starts_with(wanted);
-        bytes.remove_prefix(isThere ? 1 : 0);
-        return isThere;
-    };
-    if (bytes.starts_with("\xef\xbb\xbf"))
-        bytes.remove_prefix(3);
-    if (!take("[ \t\r\n", '{') || !take(blanks, '"'))
-        return false;
-    while (!bytes.empty() && bytes[0] != '"')
-        bytes.remove_prefix(bytes[0] == '\\' && bytes.size() > 1 ? 2 : 1);
-    return take({}, '"') && take(blanks, ':');
-}
-
 } // namespace
+
+struct QueriedValue::Utf8Copy
+{
+    Utf8Copy(const QueriedValue &original, const DecodedValue &stored, const RecodedText &recoded)
+        : value(original.m_rules, original.m_limits.isCancelled)
+        , key(original.key())
+    {
+        const QByteArray format = stored.encoding.format == "binary" ? QByteArray() : stored.encoding.format;
+        decoded = decodeValue(recoded.text, Encoding{format}.withKeysOf(stored.encoding), value.m_limits);
+        key.value = QByteArrayView(decoded.layers.constFirst());
+        key.decoded = &decoded;
+        value.reset(key);
+        value.m_hasTriedRecoding = true;
+        value.m_isCharsetGuessed = recoded.isGuessed;
+    }
+
+    QueriedValue value;
+    QueriedKey key;
+    DecodedValue decoded;
+};
 
 QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
     : m_rules(std::move(rules))
     , m_limits{.isCancelled = std::move(isCancelled)}
 {
 }
+
+QueriedValue::~QueriedValue() = default;
 
 void QueriedValue::reset(const QueriedKey &key)
 {
@@ -73,6 +79,26 @@ void QueriedValue::reset(const QueriedKey &key)
     m_hasFields = false;
     m_problems.reset();
     m_problemObstacle.reset();
+    m_utf8.reset();
+    m_hasTriedRecoding = false;
+}
+
+QueriedValue &QueriedValue::inUtf8()
+{
+    if (!isKnown() || form() != Form::Decoded)
+        return *this;
+    if (!std::exchange(m_hasTriedRecoding, true)) {
+        const DecodedValue &stored = decoded();
+        const bool isDetected = chosenFormat().format.isEmpty();
+        // Detected text is UTF-8. A table may have chosen the format, and then reports an error.
+        const bool mayBeOtherText =
+            stored.encoding.format == "binary"
+                ? isDetected
+                : (!isDetected || stored.error) && decoderOf(stored.encoding.format).isText;
+        if (const std::optional<RecodedText> text = mayBeOtherText ? recodeForSearch(stored) : std::nullopt)
+            m_utf8 = std::make_unique<Utf8Copy>(*this, stored, *text);
+    }
+    return m_utf8 ? m_utf8->value : *this;
 }
 
 std::optional<QueryVerdict> QueriedValue::obstacle()
@@ -91,15 +117,13 @@ std::optional<QueryVerdict> QueriedValue::obstacle()
 std::optional<QueryVerdict> QueriedValue::obstacleToFields()
 {
     const std::optional<QueryVerdict> found = obstacle();
-    if (found || form() != Form::Decoded || !chosenFormat().format.isEmpty())
+    if (found || form() == Form::Json)
         return found;
-    const DecodedValue &value = decoded();
-    // A configuration file in another character set is taken for bytes.
-    const bool hasBadByte =
-        value.encoding.format == "binary" && syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain;
-    const bool isBroken =
-        hasBadByte || ((value.encoding.format == "text" || value.encoding.format == "binary") &&
-                       beginsLikeJson(value.datum.text));
+    bool isBroken = fields()[0].kind == FieldTree::Node::Kind::Alias;
+    // A configuration file with a damaged part is detected as bytes.
+    if (form() == Form::Decoded && decoded().encoding.format == "binary" && chosenFormat().format.isEmpty())
+        isBroken = syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain ||
+                   beginsLikeJson(decoded().layers.last());
     return isBroken ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
 }
 
@@ -147,9 +171,10 @@ const FieldTree &QueriedValue::tree()
 bool QueriedValue::mayBeConfigLine() const
 {
     const std::string_view line = asStdView(bytes());
-    return line.starts_with('<') || (line.find_first_of("=:") != std::string_view::npos &&
-                                     asStdView(m_key->key).find('.') != std::string_view::npos &&
-                                     syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain);
+    return line.starts_with('<') || line.starts_with("/*") ||
+           (line.find_first_of("=:") != std::string_view::npos &&
+            asStdView(m_key->key).find('.') != std::string_view::npos &&
+            syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain);
 }
 
 const FieldTree &QueriedValue::fields()

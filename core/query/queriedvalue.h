@@ -31,7 +31,7 @@ public:
     };
 
     QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled);
-    ~QueriedValue() = default;
+    ~QueriedValue();
 
     /// Borrows `key` until the next call.
     void reset(const QueriedKey &key);
@@ -40,8 +40,13 @@ public:
     [[nodiscard]] bool isRead() const { return m_form.has_value(); }
     /// Why tree() cannot be had: LacksFact, Encrypted or Undecodable.
     [[nodiscard]] std::optional<QueryVerdict> obstacle();
-    /// The same for fields, which broken JSON hides too.
+    /// The same for fields, which a text with a syntax error hides too.
     [[nodiscard]] std::optional<QueryVerdict> obstacleToFields();
+    /// For text in another character set, such as GBK, returns a copy in UTF-8, which lasts until reset().
+    /// Returns this object for any other value.
+    [[nodiscard]] QueriedValue &inUtf8();
+    /// True for such a copy if only its ASCII characters are certain.
+    [[nodiscard]] bool isCharsetGuessed() const { return m_isCharsetGuessed; }
 
     // The rest needs isKnown().
     [[nodiscard]] QByteArrayView bytes() const;
@@ -76,6 +81,8 @@ public:
     [[nodiscard]] ValueText shown();
 
 private:
+    struct Utf8Copy;
+
     [[nodiscard]] bool mayBeConfigLine() const;
 
     FormatRules m_rules;
@@ -91,6 +98,9 @@ private:
     bool m_hasFields = false;
     std::optional<Problems> m_problems;
     std::optional<QueryVerdict> m_problemObstacle;
+    std::unique_ptr<Utf8Copy> m_utf8;
+    bool m_hasTriedRecoding = false;
+    bool m_isCharsetGuessed = false;
 };
 
 } // namespace etcdscope

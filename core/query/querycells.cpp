@@ -8,6 +8,7 @@
 #include "core/query/kubectlcolumns.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
+#include "core/query/recodedtext.h"
 #include "core/query/valuefields.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
@@ -147,6 +148,16 @@ QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetyp
     return cell.text || !isInNestedJson(value.fields(), finder) ? cell : QueryCell{QByteArray(secretMask)};
 }
 
+/// `text` is a copy from QueriedValue::inUtf8(). A cell never shows guessed characters.
+QueryCell cellOfRecodedField(QueriedValue &text, const QuerySubject &column, qsizetype maxBytes)
+{
+    const QueryCell cell = cellsOfKey(text, {column}, maxBytes).front();
+    QByteArray letters = cell.text.value_or(column.path.join());
+    letters.replace(secretMask, "").replace("…", "");
+    const bool isGuessed = text.isCharsetGuessed() && !isAsciiText(letters);
+    return isGuessed ? QueryCell{.obstacle = QueryVerdict::Undecodable} : cell;
+}
+
 } // namespace
 
 std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns, qsizetype maxBytes)
@@ -165,6 +176,8 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         QueryCell &cell = cells.emplace_back();
         if (!isField(column)) {
             cell = cellOfFact(value, column.kind, maxBytes);
+        } else if (column.kind == QuerySubject::Kind::Field && &value.inUtf8() != &value) {
+            cell = cellOfRecodedField(value.inUtf8(), column, maxBytes);
         } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field ? value.obstacleToFields()
                                                                                   : value.obstacle()) {
             cell.obstacle = obstacle;

@@ -4,6 +4,7 @@
 #include "core/kubernetes/valuemarks.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
+#include "core/query/recodedtext.h"
 #include "core/query/verdictlogic.h"
 #include "core/values/configline.h"
 #include "core/values/valuedecoder.h"
@@ -39,7 +40,7 @@ QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison, bool 
     QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
                                 comparison.ofText(decoderOf(encoding.format).name));
     if (namesConfigFormat)
-        verdict = join(verdict, comparison.ofText(asStdView(value.fieldFormat())));
+        verdict = join(verdict, comparison.ofText(asStdView(value.inUtf8().fieldFormat())));
     if (isEncrypted(value.bytes()))
         verdict = join(verdict, comparison.ofText("encrypted"));
     for (const QByteArray &id : encoding.wrappers) {
@@ -73,6 +74,12 @@ QueryVerdict judgeFields(const FieldTree &tree, FieldFinder &finder, FieldCompar
             break;
     }
     return finder.metAlias() ? eitherVerdict(verdict, QueryVerdict::Undecodable) : verdict;
+}
+
+bool dependsOnCharset(const QueryNode &node)
+{
+    return node.kind == QueryNode::Kind::Matches || !isAsciiText(node.literal.toUtf8()) ||
+           !isAsciiText(node.subject.path.join());
 }
 
 } // namespace
@@ -109,6 +116,28 @@ QueryVerdict QueryCondition::judge(QueriedValue &value)
         return judgeChildren(value);
     if (!m_finder)
         return judgeFact(value, *m_comparison);
+    QueriedValue &text = value.inUtf8();
+    return &text == &value ? compareValue(value) : compareRecoded(value, text);
+}
+
+QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &text)
+{
+    const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
+    const bool isNegative = m_comparison->isNegative();
+    QueryVerdict verdict = compareValue(text);
+    if (text.isCharsetGuessed() && dependsOnCharset(*m_node) && (!isField || text.fields()[0].hasItems())) {
+        // Finding the literal confirms the guess. Any other result may come from a wrong one.
+        const bool isFound = verdict == QueryVerdict::Yes && !isNegative && !m_node->isOrder();
+        verdict = isFound ? verdict : QueryVerdict::Undecodable;
+    }
+    // A binary ID may look like text by chance, and is still found by its hexadecimal form.
+    if (!isField && !stored.obstacle() && stored.bytes().size() <= RecodedText::maxIdBytes)
+        verdict = (isNegative ? bothVerdicts : eitherVerdict)(verdict, compareValue(stored));
+    return verdict;
+}
+
+QueryVerdict QueryCondition::compareValue(QueriedValue &value)
+{
     const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
     if (const std::optional<QueryVerdict> obstacle = isField ? value.obstacleToFields() : value.obstacle())
         return *obstacle;

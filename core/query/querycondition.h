@@ -36,6 +36,9 @@ public:
 
 private:
     [[nodiscard]] QueryVerdict judgeChildren(QueriedValue &value);
+    [[nodiscard]] QueryVerdict compareValue(QueriedValue &value);
+    /// `text` is QueriedValue::inUtf8() of `stored`.
+    [[nodiscard]] QueryVerdict compareRecoded(QueriedValue &stored, QueriedValue &text);
     [[nodiscard]] QueryVerdict judgeFact(QueriedValue &value, FieldComparison &comparison) const;
     [[nodiscard]] QueryVerdict judgeLease(KeyLease lease, FieldComparison &comparison) const;
 

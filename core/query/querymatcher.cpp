@@ -108,8 +108,12 @@ public:
         if (verdict == QueryVerdict::NotChecked)
             tally.note(
                 {QueryRemark::Kind::NotChecked, {QuerySubject::Kind::Problem}, printable(value.key().key)});
-        if (verdict == QueryVerdict::No && namesFields && value.isRead() && !value.obstacleToFields())
-            tally.withoutFields += int(!value.fields()[0].hasItems());
+        if (verdict == QueryVerdict::Undecodable && value.inUtf8().isCharsetGuessed())
+            tally.note({QueryRemark::Kind::UnknownCharset});
+        if (verdict == QueryVerdict::No && namesFields && value.isRead()) {
+            QueriedValue &readable = value.inUtf8();
+            tally.withoutFields += int(!readable.obstacleToFields() && !readable.fields()[0].hasItems());
+        }
     }
 
     void noteUnknown(const QueriedKey &key)
@@ -127,7 +131,7 @@ public:
     {
         const QList<QuerySubject> &subjects = query.subjects();
         if ((!tally.isPresent.isEmpty() && absent.empty()) || subjects.isEmpty() ||
-            (namesFields && value.obstacleToFields()))
+            (namesFields && value.inUtf8().obstacleToFields()))
             return;
         if (tally.isPresent.isEmpty()) {
             for (const QuerySubject &subject : subjects) {
@@ -138,7 +142,7 @@ public:
         }
         bool hasNews = false;
         for (auto &[index, finder] : absent) {
-            if (!finder.find(value.fields(), false).empty() || finder.metAlias())
+            if (!finder.find(value.inUtf8().fields(), false).empty() || finder.metAlias())
                 tally.isPresent[index] = hasNews = true;
         }
         if (hasNews)
@@ -152,14 +156,16 @@ public:
         const bool isFound = isMatch && found.chooses(value);
         if ((!isSeen && !isFound) || value.obstacle())
             return;
+        QueriedValue &readable = value.inUtf8();
         std::optional<FieldTree> masked;
-        const std::optional<Datum> secret = value.fields()[0].hasItems() ? value.covered() : std::nullopt;
+        const std::optional<Datum> secret =
+            readable.fields()[0].hasItems() ? readable.covered() : std::nullopt;
         if (secret)
             masked.emplace().read(*secret);
         if (isSeen)
-            tally.seen.add(masked ? *masked : value.fields(), value.chosenEncoding());
+            tally.seen.add(masked ? *masked : readable.fields(), value.chosenEncoding());
         if (isFound)
-            tally.found.add(masked ? *masked : value.fields(), value.chosenEncoding());
+            tally.found.add(masked ? *masked : readable.fields(), value.chosenEncoding());
     }
 
     const Query query;
@@ -238,7 +244,9 @@ std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype m
     if (d->condition)
         d->condition->collectReasons(d->value, QueryVerdict::Yes, reasons);
     d->budget.restart();
-    return matchingLines(d->value, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons, most);
+    // The place of a problem is in the stored bytes.
+    QueriedValue &shown = d->query.uses(QuerySubject::Kind::Problem) ? d->value : d->value.inUtf8();
+    return matchingLines(shown, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons, most);
 }
 
 MatchingLine QueryMatcher::excerpt(const QueriedKey &key)
@@ -247,7 +255,7 @@ MatchingLine QueryMatcher::excerpt(const QueriedKey &key)
     if (!d->plain || !d->searchesValues || d->plain->inValue(d->value) != QueryVerdict::Yes)
         return {};
     d->budget.restart();
-    return matchingExcerpt(d->value, *d->plain);
+    return matchingExcerpt(d->value.inUtf8(), *d->plain);
 }
 
 } // namespace etcdscope

@@ -21,6 +21,7 @@ struct QueryRemark
         TextsNotCompared,   ///< the reverse
         Thousandths,        ///< "5m" was read as 0.005
         NotChecked,         ///< `literal` is the printable name of such a key; only the first few are kept
+        UnknownCharset,     ///< a value was skipped, because it is text in an unknown character set
     };
 
     Kind kind = Kind::NotKnown;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/valuefields.h"
 
+#include "core/query/lenientfields.h"
 #include "core/values/configfields.h"
+#include "core/values/configline.h"
 #include "core/values/formats/protobufdefaults.h"
 #include "core/values/notation.h"
+#include "core/values/syntaxdetection.h"
 
 #include <QByteArray>
 
@@ -20,6 +23,38 @@ std::optional<DecodedValue> asConfigFile(const DecodedValue &value, bool isDetec
         return std::nullopt;
     DecodedValue config = withConfigFields(value, limits);
     return config.encoding.format == "text" ? std::nullopt : std::optional(std::move(config));
+}
+
+/// Fields that could not be read become an alias that was not followed, so that a query skips the value.
+DecodedValue withFieldsOrUnread(const DecodedValue &value, std::optional<Datum> fields)
+{
+    return {value.encoding, value.layers, fields ? std::move(*fields) : Datum::tagged("alias", {})};
+}
+
+/// For a value that was detected as plain text. Returns std::nullopt if it is known to have no fields.
+std::optional<DecodedValue> fieldsOfText(const DecodedValue &value, const DecodingLimits &limits)
+{
+    const QByteArray &text = value.layers.last();
+    if (QByteArrayView(text).trimmed().isEmpty())
+        return std::nullopt;
+    const TextSyntax named = syntaxOfKey(value.encoding.key, text);
+    if (named == TextSyntax::Json ? text.contains('{') : named != TextSyntax::Yaml && beginsLikeJson(text))
+        return withFieldsOrUnread(value, readLenientJson(text, limits));
+    const TextSyntax likely = named == TextSyntax::Plain ? syntaxOfContent(text) : named;
+    if (likely != TextSyntax::Plain) {
+        DecodedValue config = withFieldsOfSyntax(value, likely, named != TextSyntax::Plain, limits);
+        if (config.encoding.format != "text")
+            return config;
+    }
+    if (likely == TextSyntax::Yaml || (likely == TextSyntax::Plain && beginsLikeYaml(text))) {
+        std::optional<Datum> fields = readLenientYaml(text, limits);
+        if (fields && (fields->isScalar() || fields->items.empty()))
+            return std::nullopt;
+        return withFieldsOrUnread(value, std::move(fields));
+    }
+    const bool mayHaveFields =
+        isConfigSyntax(likely) && (text.contains('=') || text.contains(':') || text.contains('<'));
+    return mayHaveFields ? std::optional(withFieldsOrUnread(value, {})) : std::nullopt;
 }
 
 /// JSON that was encoded twice is one string, and so counts as text.
@@ -41,23 +76,18 @@ bool mayHaveAliases(const DecodedValue &value)
            (value.layers.last().contains('*') || value.layers.last().contains("<<"));
 }
 
-/// A message beyond the limits becomes an alias that was not followed, so that a query counts it as skipped.
-DecodedValue withDefaultFields(const DecodedValue &value, const DecodingLimits &limits)
-{
-    std::optional<Datum> fields = withProtobufDefaults(value.datum, value.encoding, limits.items);
-    return {value.encoding, value.layers, fields ? std::move(*fields) : Datum::tagged("alias", {})};
-}
-
 } // namespace
 
 std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected, DecodingLimits limits)
 {
     if (!value.encoding.schemaFile.isEmpty() && value.encoding.format == "protobuf" &&
         value.datum.kind == Datum::Kind::Map)
-        return withDefaultFields(value, limits);
+        return withFieldsOrUnread(value,
+                                  readWithProtobufDefaults(value.layers.last(), value.encoding, limits));
     if (std::optional<DecodedValue> nested = asNestedJson(value, isDetected, limits))
         return nested;
-    std::optional<DecodedValue> config = asConfigFile(value, isDetected, limits);
+    const bool isText = isDetected && !value.error && value.encoding.format == "text";
+    std::optional<DecodedValue> config = isText ? fieldsOfText(value, limits) : std::nullopt;
     const DecodedValue &parsed = config ? *config : value;
     if (!mayHaveAliases(parsed))
         return config;

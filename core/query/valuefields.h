@@ -7,13 +7,15 @@
 #include <optional>
 
 // The fields that queries, completion and tables see. They go beyond decodeValue(): TOML, XML, INI,
-// properties and .env are parsed, YAML aliases are followed, and protobuf fields have their defaults.
+// properties and .env are parsed, as are JSON with comments and YAML with placeholders. YAML aliases are
+// followed, and protobuf fields have their defaults.
 // `isDetected` is false if the user has chosen the format of the value.
 
 namespace etcdscope {
 
 /// Returns std::nullopt if the fields are those of `value.datum`. That includes YAML whose aliases expand
-/// beyond the limits. The result must not be encoded.
+/// beyond the limits. The result must not be encoded. Its datum is the tag "alias" if the value seems to
+/// have fields that cannot be read.
 [[nodiscard]] std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected,
                                                          DecodingLimits limits);
 

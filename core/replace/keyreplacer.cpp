@@ -2,6 +2,7 @@
 #include "core/replace/keyreplacer.h"
 
 #include "core/kubernetes/secretmarks.h"
+#include "core/query/textescapes.h"
 #include "core/values/jsonescapes.h"
 #include "core/values/textconversion.h"
 
@@ -12,11 +13,11 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether JSON can be neither binary data nor a Kubernetes object.
+/// Whether JSON in UTF-8 can be neither binary data nor a Kubernetes object.
 bool isOrdinaryText(QByteArrayView json)
 {
-    return !json.contains('\0') && firstInvalidUtf8(json) < 0 &&
-           asStdView(json).find("uid\":") == std::string_view::npos && !looksLikeSecret(json);
+    return !json.contains('\0') && asStdView(json).find("uid\":") == std::string_view::npos &&
+           !looksLikeSecret(json);
 }
 
 } // namespace
@@ -94,8 +95,8 @@ std::optional<KeyMatches> KeyReplacer::search(QByteArrayView key, QByteArrayView
     m_key = {.key = key, .value = value};
     m_value.reset(m_key);
     // No wrapper begins like this, so most JSON is searched without being parsed.
-    const bool isPlainJson =
-        value.startsWith("{\"") && !value.contains('\\') && m_value.chosenFormat().isAutomatic();
+    const bool isPlainJson = value.startsWith("{\"") && !value.contains('\\') && value.isValidUtf8() &&
+                             m_value.chosenFormat().isAutomatic();
     if (isPlainJson) {
         std::optional<KeyMatches> plain = searchText(value);
         if (!plain || plain->skip || isOrdinaryText(value))
@@ -139,7 +140,7 @@ std::optional<KeyMatches> KeyReplacer::searchText(QByteArrayView text)
                                                                     : ReplaceSkip::TooLarge};
     if (matches.items.empty()) {
         // The search in values finds such a key, so its absence needs an explanation.
-        if (!m_context.search.isRegex && text.contains('\\') && mayMatchField())
+        if ((!m_context.search.isRegex && text.contains('\\') && mayMatchField()) || mayMatchResolved(text))
             return KeyMatches{.skip = ReplaceSkip::Escaped};
         return std::nullopt;
     }
@@ -160,6 +161,13 @@ bool KeyReplacer::mayMatch(QByteArrayView text)
 {
     const TextReplacer::Matches matches = m_replacer.findInBytes(text);
     return !matches.items.empty() || matches.status != TextReplacer::Status::Complete;
+}
+
+bool KeyReplacer::mayMatchResolved(QByteArrayView text)
+{
+    // TextReplacer resolves the escapes of JSON by itself.
+    const std::optional<QByteArray> resolved = resolveEscapes(asStdView(text));
+    return resolved && m_value.form() != QueriedValue::Form::Json && mayMatch(*resolved);
 }
 
 bool KeyReplacer::mayMatchField()

@@ -24,7 +24,7 @@ enum class ReplaceSkip {
     // These have a match.
     Secret,
     BinaryFormat,
-    Escaped, ///< only a quoted string matches, once its escapes are resolved
+    Escaped, ///< the text matches only once its escapes are resolved
     TooLarge,
     Unstorable,   ///< the character set lacks a character of the replacement
     BreaksObject, ///< a Kubernetes API server could not read the result
@@ -84,6 +84,7 @@ private:
     [[nodiscard]] std::optional<KeyMatches> searchDecoded();
     [[nodiscard]] std::optional<KeyMatches> searchText(QByteArrayView text);
     [[nodiscard]] bool mayMatch(QByteArrayView text);
+    [[nodiscard]] bool mayMatchResolved(QByteArrayView text);
     [[nodiscard]] bool mayMatchField();
     [[nodiscard]] std::optional<ReplaceSkip> obstacle(const KeyMatches &found,
                                                       const SharedChange &staged) const;

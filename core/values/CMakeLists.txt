@@ -81,6 +81,8 @@ etcdscope_room(
   hexdump.h
   imageheader.cpp
   imageheader.h
+  jsoncomments.cpp
+  jsoncomments.h
   jsonescapes.cpp
   jsonescapes.h
   jsonformat.cpp

@@ -26,12 +26,18 @@ DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits)
     if (isYaml && !isConfigSyntax(named))
         return value;
     const TextSyntax likely = named == TextSyntax::Plain ? syntaxOfContent(text) : named;
+    return withFieldsOfSyntax(std::move(value), likely, named != TextSyntax::Plain, limits);
+}
+
+DecodedValue withFieldsOfSyntax(DecodedValue value, TextSyntax likely, bool isNamed,
+                                const DecodingLimits &limits)
+{
     // An INI file may begin like TOML.
-    const bool mayBeIni = named == TextSyntax::Plain && likely == TextSyntax::Toml;
+    const bool mayBeIni = !isNamed && likely == TextSyntax::Toml;
     for (const TextSyntax syntax : {likely, mayBeIni ? TextSyntax::Ini : TextSyntax::Plain}) {
         if (syntax == TextSyntax::Plain || syntax == TextSyntax::Json)
             break;
-        Coding coding(text, value.encoding, limits);
+        Coding coding(value.layers.last(), value.encoding, limits);
         Datum datum = decoderOfSyntax(syntax).decode(coding);
         if (coding.ok() && !datum.isScalar()) {
             value.encoding.format = decoderOfSyntax(syntax).id;

@@ -15,6 +15,11 @@ namespace etcdscope {
 /// decodeValue() does not detect these formats, because lists and scripts show such values as text.
 [[nodiscard]] DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits = {});
 
+/// The same, if the caller has already found the syntax with syntaxOfKey() or syntaxOfContent(). `isNamed` is
+/// true if the key names it.
+[[nodiscard]] DecodedValue withFieldsOfSyntax(DecodedValue value, TextSyntax likely, bool isNamed,
+                                              const DecodingLimits &limits);
+
 /// decodeValue(), and withConfigFields() unless `encoding` has a format.
 [[nodiscard]] DecodedValue decodeFields(const QByteArray &value, const Encoding &encoding = {},
                                         const DecodingLimits &limits = {});

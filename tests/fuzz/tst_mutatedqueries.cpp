@@ -53,6 +53,21 @@ private slots:
         }
     }
 
+    void valuesThatNoStrictParserReads()
+    {
+        QueryMatcher matcher(Query({.pattern = {QStringLiteral("a ~ é or 'é'")}}), {});
+        for (const char *seed :
+             {"/* c */ {\"a\": [\"\\u00e9\",], // c\n}", "b: &x {{ y }}/z\na: \"@v@ ${w} é\"\nc: *x\n",
+              "b=\\ud83d\\ude00\\U0001F600&#xe9;&amp;\\\n c\na=\\u00e9\n",
+              "<?xml version='1.0' encoding='GBK'?><a>\xa8\xa6</a>", "b=1\na=caf\xe9\n"}) {
+            parseMutations(seed, [&matcher](const QByteArray &bytes) {
+                const QueriedKey key{.key = "/k", .value = bytes};
+                (void)matcher.lines(key);
+                return matcher.match(key) == QueryVerdict::Yes;
+            });
+        }
+    }
+
     void escapedJson()
     {
         QueryMatcher matcher(Query({.pattern = {QStringLiteral("n.a.0 = 1")}}), {});

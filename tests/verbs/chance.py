@@ -14,7 +14,7 @@ import evaluator
 from evaluator import Map, Number
 from server import Client
 
-NAMES = ["a", "b", "A", "id", "status", "Status", "spec", "items", "first name", "app.io/name", "app", "größe", "GRÖSSE",
+NAMES = ["a", "b", "A", "a.b", "id", "status", "Status", "spec", "items", "first name", "app.io/name", "app", "größe", "GRÖSSE",
          "名字", "x-y", "0", "@type", "or", 'say "hi"']
 WORDS = ["red", "Red", "RED", "green", "active", "inactive", "nginx:1.25", "nginx", "Cy D", "rock and roll", "", "Äpfel",
          "äpfel", "straße", "ΣΟΦΟΣ", "σοφος", "中文", "true", "null", "a (b)", "it's", 'say "hi"', "C:\\temp", "1,5",
@@ -59,6 +59,8 @@ def random_value(chance):
         return gzip.compress(text.encode(), mtime=0)
     if kind < 0.45:
         text = re.sub(r"[^\x00-\x7f]", lambda sign: f"\\u{ord(sign[0]):04x}", text)
+    if chance.random() < 0.1:
+        text = text[:-1] + chance.choice([" /* a comment */", ", // a comment\n"]) + text[-1]
     return text.encode()
 
 

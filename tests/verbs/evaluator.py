@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rules of docs/design/query.md once more, written from that page alone, to judge the program by.
 
-It knows finished conditions in English, and values that are JSON, JSON in gzip, plain text or encrypted by Kubernetes.
+It knows finished conditions in English, and values that are JSON, JSON in gzip, JSON with comments, plain text in UTF-8,
+or encrypted by Kubernetes.
 A verdict is True, False, or None for what cannot be judged.
 """
 import gzip
@@ -282,6 +283,7 @@ class Parser:
 # --- values ---
 
 ENCRYPTED = object()
+UNKNOWN = object()
 BEGINS_LIKE_JSON = r'[\s\[]*\{\s*"(\\.|[^"\\])*"\s*:'
 
 
@@ -297,6 +299,20 @@ def decode(value):
         return tree, ["kubernetes" if value.startswith(b'{"apiVersion":"') else "json"]
     except ValueError:
         return value.decode(), ["text"]
+
+
+def fields_of(tree):
+    """What a path is looked up in. Text that begins like JSON is read without comments and trailing commas."""
+    if not isinstance(tree, str) or not re.match(BEGINS_LIKE_JSON, tree):
+        return tree
+    for extra in (r"//[^\n]*|/\*.*?\*/", r",(?=\s*[}\]])"):
+        tree = re.sub(rf'("(?:\\.|[^"\\])*")|{extra}', lambda found: found[1] or " ", tree, flags=re.S)
+    fields, formats = decode(tree.encode())
+    return UNKNOWN if "text" in formats else fields
+
+
+def without_escapes(text):
+    return re.sub(r"""\\u([0-9a-fA-F]{4})|\\([\\:=#!"'/ ])""", lambda found: found[2] or chr(int(found[1], 16)), text)
 
 
 def is_list(thing):
@@ -320,8 +336,8 @@ def follow(thing, path):
         wanted = ".".join(path[:count])
         members = [value for name, value in thing if name == wanted][-1:] \
             or [value for name, value in thing if folded(name) == folded(wanted)]
-        if members:
-            return [end for member in members for end in follow(member, path[count:])]
+        if ends := [end for member in members for end in follow(member, path[count:])]:
+            return ends
     return []
 
 
@@ -357,16 +373,13 @@ def problems(thing):
 
 # --- Kubernetes objects ---
 
-UNKNOWN = object()
-
-
 def member(thing, *path):
     return next(iter(follow(thing, path)), None)
 
 
 def object_fact(fact, key, tree):
     """The text of the fact, None if the key lacks it, or UNKNOWN."""
-    is_damaged = isinstance(tree, str) and re.match(BEGINS_LIKE_JSON, tree)
+    is_damaged = fields_of(tree) is UNKNOWN
     if fact == "@manager":
         if tree is ENCRYPTED or is_damaged:
             return UNKNOWN
@@ -402,6 +415,7 @@ class Query:
             return None if verdict is None else not verdict
         if kind == "text":
             texts = [key.name, key.value.decode(errors="replace")] + ([] if tree is ENCRYPTED else names_and_scalars(tree))
+            texts += [without_escapes(tree)] if "text" in formats else []
             return any(self.fold(node[1]) in self.fold(text) for text in texts) or (None if tree is ENCRYPTED else False)
 
         subject, literal = node[1], None if kind == "has" else node[2]
@@ -423,11 +437,11 @@ class Query:
         if tree is ENCRYPTED:
             return None
         if subject == "@problem":
-            checks = ["syntax"] if "text" in formats and re.match(BEGINS_LIKE_JSON, tree) else problems(tree)
+            checks = ["syntax"] if fields_of(tree) is UNKNOWN else problems(fields_of(tree))
             return any(kind == "has" or self.holds(kind, check, literal) for check in checks)
-        if subject != "@value" and "text" in formats:
-            return None if re.match(BEGINS_LIKE_JSON, tree) else False
-        found = [tree] if subject == "@value" else follow(tree, subject)
+        if subject != "@value" and fields_of(tree) is UNKNOWN:
+            return None
+        found = [tree] if subject == "@value" else follow(fields_of(tree), subject)
         if kind == "has":
             return bool(found)
         if not (kind in ("=", "!=") and literal.text.startswith("[")):

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 #include <memory>
 #include <span>
 #include <utility>
@@ -42,25 +43,64 @@ bool readBits(CodedInputStream &stream, WireType type, quint64 &bits)
 class MessageReader
 {
 public:
-    explicit MessageReader(Coding &coding)
+    MessageReader(Coding &coding, bool merges)
         : m_coding(coding)
+        , m_merges(merges)
     {
     }
 
     Datum message(qsizetype begin, qsizetype end, const MessageType *type, int depth)
     {
         std::vector<WireRecord> records;
-        if (const qsizetype reached = splitRecords(m_coding, begin, end, records); reached != end)
-            return m_coding.fail(qsizetype(records.size()) < m_coding.limits.items
-                                     ? DecodingProblem::Malformed
-                                     : DecodingProblem::TooLarge,
-                                 reached);
-        return placed(members(records, type, depth), begin, end);
+        return appendRecords(begin, end, records) ? placed(members(records, type, depth), begin, end)
+                                                  : Datum();
     }
 
 private:
+    bool appendRecords(qsizetype begin, qsizetype end, std::vector<WireRecord> &records)
+    {
+        if (const qsizetype reached = splitRecords(m_coding, begin, end, records); reached != end)
+            m_coding.fail(qsizetype(records.size()) < m_coding.limits.items ? DecodingProblem::Malformed
+                                                                            : DecodingProblem::TooLarge,
+                          reached);
+        return m_coding.ok();
+    }
+
+    /// A member of a oneof clears the other members that were stored before it.
+    static void removeClearedMembers(std::vector<WireRecord> &records, const MessageType *type)
+    {
+        std::map<int, quint32> lastMembers; // by oneof; 0 once another member has been passed
+        for (auto record = records.rbegin(); record != records.rend(); ++record) {
+            const int oneOf = fieldOf(type, record->number).oneOf;
+            if (oneOf < 0)
+                continue;
+            quint32 &last = lastMembers.try_emplace(oneOf, record->number).first->second;
+            if (last != record->number)
+                last = record->number = 0;
+        }
+        std::erase_if(records, [](const WireRecord &record) { return record.number == 0; });
+    }
+
+    /// Without a schema, a field that is stored several times counts as repeated.
+    Datum member(std::span<const WireRecord> records, const MessageField &field, int depth)
+    {
+        const bool isScalar = field.type != MessageField::Type::Unknown && !field.message;
+        if (!field.isRepeated && (records.size() == 1 || isScalar))
+            return element(records.back(), field, depth + 1);
+        if (field.isRepeated || !field.message || !m_merges)
+            return repeated(records, field, depth + 2);
+        std::vector<WireRecord> merged;
+        for (const WireRecord &record : records) {
+            if (record.type != WireType::Counted || !appendRecords(record.content, record.end, merged))
+                return m_coding.fail(DecodingProblem::Malformed, record.begin);
+        }
+        return members(merged, field.message, depth + 1);
+    }
+
     Datum members(std::vector<WireRecord> &records, const MessageType *type, int depth)
     {
+        if (m_merges)
+            removeClearedMembers(records, type);
         if (!std::ranges::is_sorted(records, {}, &WireRecord::number))
             std::ranges::stable_sort(records, {}, &WireRecord::number);
         Datum map{Datum::Kind::Map};
@@ -70,8 +110,7 @@ private:
                 std::ranges::upper_bound(first, records.end(), first->number, {}, &WireRecord::number);
             const MessageField &field = fieldOf(type, first->number);
             map.add(field.name.empty() ? Datum::ofUnsigned(first->number) : Datum::ofText(field.name),
-                    field.isRepeated || last - first > 1 ? repeated({first, last}, field, depth + 2)
-                                                         : element(*first, field, depth + 1));
+                    member({first, last}, field, depth));
             first = last;
         }
         return map;
@@ -156,6 +195,7 @@ private:
     }
 
     Coding &m_coding;
+    bool m_merges;
 };
 
 /// Null without a schema. The pointer keeps the schema alive.
@@ -276,7 +316,12 @@ quint32 fieldNumber(const MessageType *type, const Datum &name)
 
 Datum decodeMessage(Coding &coding, const MessageType *type)
 {
-    return MessageReader(coding).message(0, coding.source.size(), type, 0);
+    return MessageReader(coding, false).message(0, coding.source.size(), type, 0);
+}
+
+Datum decodeMergedMessage(Coding &coding, const MessageType &type)
+{
+    return MessageReader(coding, true).message(0, coding.source.size(), &type, 0);
 }
 
 const ValueDecoder protobufDecoder{

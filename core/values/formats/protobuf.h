@@ -8,8 +8,12 @@
 namespace etcdscope {
 
 /// Reads `coding.source` as a message of `type`, which may be null. Fields that the type does not have are
-/// named by their numbers. Fields that the bytes do not have are not shown.
+/// named by their numbers. Fields that the bytes do not have are not shown. A scalar that is stored
+/// several times has its last value.
 [[nodiscard]] Datum decodeMessage(Coding &coding, const MessageType *type);
+/// The same, but it also merges a message that is stored in several pieces, and keeps only the last member of
+/// a oneof. The result must not be encoded.
+[[nodiscard]] Datum decodeMergedMessage(Coding &coding, const MessageType &type);
 /// See ValueDecoder::encode. Fields keep their order, also those that the type does not have.
 [[nodiscard]] QByteArray encodeMessage(Coding &coding, const MessageType *type, const Datum &wanted,
                                        const Datum *former);

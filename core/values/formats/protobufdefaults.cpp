@@ -67,13 +67,18 @@ void addDefaults(Datum &message, const MessageType &type, qsizetype &room)
 
 } // namespace
 
-std::optional<Datum> withProtobufDefaults(const Datum &message, const Encoding &encoding, qsizetype maxItems)
+std::optional<Datum> readWithProtobufDefaults(const QByteArray &bytes, const Encoding &encoding,
+                                              const DecodingLimits &limits)
 {
     const std::shared_ptr<const Schema> schema = schemaOf(encoding);
     const auto type = schema->messages.find(encoding.message.toStdString());
     if (type == schema->messages.end())
         return std::nullopt;
-    Datum complete = message;
+    Coding coding(bytes, encoding, limits);
+    Datum complete = decodeMergedMessage(coding, type->second);
+    if (!coding.ok())
+        return std::nullopt;
+    qsizetype maxItems = limits.items;
     addDefaults(complete, type->second, maxItems);
     return maxItems >= 0 ? std::optional(std::move(complete)) : std::nullopt;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/coding.h"
 #include "core/values/datum.h"
 #include "core/values/encoding.h"
 
@@ -8,13 +9,13 @@
 
 namespace etcdscope {
 
-/// Returns a decoded protobuf message as its application sees it. Writers leave out fields that are zero or
+/// Reads a protobuf message as its application sees it. Writers leave out fields that are zero or
 /// empty, and the result has these. A field that can be unset stays missing: a message, a member of a oneof,
 /// and an optional field. An enum value with several names has the further names as its `items`.
 ///
-/// Returns std::nullopt if the schema cannot be read, or if more than `maxItems` items would be added. The
-/// result must not be encoded.
-[[nodiscard]] std::optional<Datum> withProtobufDefaults(const Datum &message, const Encoding &encoding,
-                                                        qsizetype maxItems);
+/// Returns std::nullopt if the schema or the bytes cannot be read, or if the defaults would exceed the
+/// limits. The result must not be encoded.
+[[nodiscard]] std::optional<Datum> readWithProtobufDefaults(const QByteArray &bytes, const Encoding &encoding,
+                                                            const DecodingLimits &limits);
 
 } // namespace etcdscope

@@ -93,6 +93,10 @@ def main() -> None:
         message = node()
         fill(message, 0)
         stored = message.SerializeToString(deterministic=True)
+        if dice.random() < 0.5:  # two messages in a row are one, in which fields are stored twice
+            later = node()
+            fill(later, 0)
+            stored += later.SerializeToString(deterministic=True)
         for condition, holds in conditions([node.FromString(stored)], node.DESCRIPTOR.fields, "", 0):
             print(stored.hex(), condition, int(holds), sep="\t")
 

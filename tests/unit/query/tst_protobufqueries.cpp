@@ -72,6 +72,27 @@ private slots:
         QCOMPARE(table.layout.withCell(third, {"role"}, "OLD_NAME", true).bytes.toHex(), "08031801");
     }
 
+    void aScalarThatIsStoredTwiceHasItsLastValue()
+    {
+        const Encoding node{"protobuf", {}, besideThisFile(u"random.proto"_s), u"Node"_s};
+        const DecodedValue twice = decodeValue(QByteArray::fromHex("08011201610802"), node);
+        QCOMPARE(twice.datum.find("small")->text, "2");
+        QCOMPARE(withField(twice, {"small"}, "3", false).bytes.toHex(), "0803120161");
+        QCOMPARE(withField(twice, {"host"}, "b", false).bytes.toHex(), "08011201620802");
+    }
+
+    void aSchemaWithAnEditionIsReadOrNamesTheCause()
+    {
+        const DecodedValue value =
+            decodeValue(QByteArray::fromHex("0a0178"),
+                        {"protobuf", {}, dataPath(u"inputs/everyday/edition.proto"_s), u"t.M"_s});
+        if (value.error) // it depends on the version of the library
+            QVERIFY2(value.error->detail.contains(u"edition.proto: protobuf editions are not supported"),
+                     qPrintable(value.error->detail));
+        else
+            QCOMPARE(value.datum.find("name")->text, "x");
+    }
+
     void defaultsCountAgainstTheLimits()
     {
         const Encoding node{"protobuf", {}, besideThisFile(u"random.proto"_s), u"Node"_s};

@@ -268,6 +268,10 @@ QString remarkSentence(const QueryRemark &remark)
             .arg(subject, shortened(remark.literal));
     case QueryRemark::Kind::Thousandths:
         return QueryWords::tr("In %1, “m” was read as thousandths, not as minutes.").arg(subject);
+    case QueryRemark::Kind::UnknownCharset:
+        return QueryWords::tr(
+            "Some values are not UTF-8. To search them fully, choose their character set in the "
+            "format menu below the value. @format = binary lists them.");
     }
     return {};
 }

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/recodedtext.h"
+
+#include "core/text/charset.h"
+#include "core/values/charsetedit.h"
+#include "core/values/proposedencoding.h"
+
+#include <QHash>
+#include <QRegularExpression>
+#include <QString>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+std::optional<Charset> charsetOfXmlDeclaration(const QByteArray &bytes)
+{
+    static const QRegularExpression declaration(
+        QStringLiteral(R"(\A<\?xml[^>]*\sencoding\s*=\s*["']([-\w]+))"));
+    static const QHash<QByteArray, Charset> otherNames{{"iso-8859-1", Charset::Latin1},
+                                                       {"gb2312", Charset::Gbk},
+                                                       {"gb18030", Charset::Gb18030},
+                                                       {"shift_jis", Charset::ShiftJis}};
+    if (!bytes.startsWith("<?xml"))
+        return std::nullopt;
+    const QString name = declaration.match(QString::fromLatin1(bytes.left(200))).captured(1);
+    const auto other = otherNames.constFind(name.toLower().toLatin1());
+    return other != otherNames.constEnd() ? std::optional(*other) : charsetNamed(name);
+}
+
+bool hasControlByte(const QByteArray &bytes)
+{
+    return std::ranges::any_of(bytes, [](uchar c) { return c < ' ' && (c < '\t' || c > '\r') && c != 0x1b; });
+}
+
+/// Trying character sets is slow, so this rules out most binary values before.
+bool mayBeUtf16(const QByteArray &bytes)
+{
+    return bytes.size() % 2 == 0 && !bytes.contains(QByteArrayView("\0\0\0", 3)) &&
+           4 * bytes.count('\0') >= bytes.size();
+}
+
+/// A short value without control bytes may also be a binary ID, half of whose bytes are beyond ASCII.
+bool isLikelyText(const QByteArray &bytes)
+{
+    const qsizetype beyondAscii = std::ranges::count_if(bytes, [](uchar c) { return c >= 0x80; });
+    return bytes.size() > RecodedText::maxIdBytes || 5 * beyondAscii <= 2 * bytes.size();
+}
+
+} // namespace
+
+std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
+{
+    if (value.layers.isEmpty() || !value.isUnwrapped() || value.decryptionProblem)
+        return std::nullopt;
+    const QByteArray &bytes = value.layers.last();
+    const bool hasControl = hasControlByte(bytes);
+    if (hasControl ? !mayBeUtf16(bytes) : bytes.isValidUtf8())
+        return std::nullopt;
+    if (const std::optional<Charset> declared = charsetOfXmlDeclaration(bytes)) {
+        if (const Recoded text = textInCharset(bytes, *declared); text.ok())
+            return RecodedText{text.bytes, false};
+    }
+    if (const std::optional<Encoding> proposed = proposedEncoding({{"binary"}, {bytes}}))
+        return RecodedText{textInCharset(bytes, charsetOf(*proposed)).bytes};
+    if (hasControl || !isLikelyText(bytes))
+        return std::nullopt;
+    return RecodedText{QString::fromLatin1(bytes).toUtf8()}; // has a character for every byte
+}
+
+bool isAsciiText(QByteArrayView text)
+{
+    return std::ranges::all_of(text, [](uchar c) { return c < 0x80; });
+}
+
+} // namespace etcdscope
