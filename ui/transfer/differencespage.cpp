@@ -36,6 +36,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
     , m_deletes(new QCheckBox(tr("Also stage &deletions of selected keys missing on the other side"), this))
     , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
     , m_ignored(new NoteLine(Glyph::Information, QStringLiteral("differencesIgnored"), this))
+    , m_unmatched(new NoteLine(Glyph::Warning, QStringLiteral("differencesUnmatched"), this))
     , m_open(addButton(tr("Side by Side"), "SideBySide"))
     , m_toLeft(addButton({}, "ToLeft"))
     , m_toRight(addButton({}, "ToRight"))
@@ -52,6 +53,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
     addBelowForms(m_ignore);
     card().add(m_ignore->switchLine());
     card().add(m_ignored);
+    card().add(m_unmatched);
     card().add(m_salvaged);
     card().add(m_deletes);
     setButtonRole(*m_compare, ButtonRole::Main);
@@ -182,6 +184,8 @@ void DifferencesPage::showResult()
     const QString ignored = m_result ? IgnoreForm::ignoredText(m_result->counts()) : QString();
     const bool isSame = m_result && m_result->rows().isEmpty() && found->hasAllRows();
     m_ignored->setText(isSame ? QString() : ignored);
+    m_unmatched->setText(m_result && !isSame ? IgnoreForm::unmatchedText(m_result->unmatchedRules())
+                                             : QString());
     m_compare->setVisible(!isWorking());
     setObjection(*m_compare, problem());
     m_deletes->setChecked(false); // it is asked for each comparison

@@ -51,6 +51,7 @@ private:
     QCheckBox *m_deletes;
     NoteLine *m_salvaged;
     NoteLine *m_ignored;
+    NoteLine *m_unmatched;
     IgnoreForm *m_ignore = nullptr;
     std::shared_ptr<const RuledComparison> m_result; // null until the rules have been applied to a survey
     std::shared_ptr<std::atomic<bool>> m_isDropped;  // of the work on m_result

@@ -153,6 +153,16 @@ QString IgnoreForm::ignoredText(const RuledComparison::Counts &counts)
     return parts.isEmpty() ? QString() : tr("Ignored: %1.").arg(parts.join(u", "_s));
 }
 
+QString IgnoreForm::unmatchedText(const QStringList &rules)
+{
+    if (rules.isEmpty())
+        return {};
+    return tr("%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you "
+              "stage.",
+              nullptr, int(rules.size()))
+        .arg(rules.join(u", "_s));
+}
+
 QString IgnoreForm::refusedText(const QList<PromotionRefusal> &refusals)
 {
     if (refusals.isEmpty())

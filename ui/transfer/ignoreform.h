@@ -34,8 +34,9 @@ public:
     /// Why the rules cannot be used; empty when they can.
     [[nodiscard]] QString problem() const;
 
-    /// Both return sentences, or nothing if there is nothing to tell.
+    /// These return sentences, or nothing if there is nothing to tell.
     [[nodiscard]] static QString ignoredText(const RuledComparison::Counts &counts);
+    [[nodiscard]] static QString unmatchedText(const QStringList &rules);
     [[nodiscard]] static QString refusedText(const QList<PromotionRefusal> &refusals);
 
 signals:

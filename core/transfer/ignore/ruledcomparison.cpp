@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ruledcomparison.h"
 
+#include "core/query/querytree.h"
 #include "core/transfer/ignore/ruledvalue.h"
 #include "core/values/secret.h"
 
@@ -60,6 +61,8 @@ struct RuledComparison::Sides
 
 RuledComparison::RuledComparison(Input input, const std::atomic<bool> &isCancelled)
     : m_input(std::move(input))
+    , m_unmatchedPatterns(m_input.rules.keys)
+    , m_unmatchedFields(m_input.rules.fields)
 {
     if (m_input.rules.isEmpty()) {
         m_rows = m_input.rows;
@@ -160,15 +163,22 @@ bool RuledComparison::isIgnored(const KeyPair &row)
     const std::array<QByteArray, 2> keys = keysOfSides(row);
     const std::array names{keys[0].sliced(m_input.prefixes[0].size()),
                            keys[1].sliced(m_input.prefixes[1].size())};
+    bool matchesPattern = false;
     for (const QByteArray &key : {keys[0], keys[1], names[0], names[1]}) {
-        if (!rules.keys.ruleOf(key).pattern.isEmpty()) {
-            ++m_counts.byPattern;
-            return true;
-        }
+        matchesPattern = matchesPattern || !rules.keys.ruleOf(key).pattern.isEmpty();
+        for (QString pattern; !(pattern = m_unmatchedPatterns.ruleOf(key).pattern).isEmpty();)
+            m_unmatchedPatterns.remove(pattern);
     }
-    if (!row.there || !rules.concernValues())
-        return false;
+    m_counts.byPattern += matchesPattern;
+    const bool comparesValues = !matchesPattern && row.there && rules.concernValues();
+    if (!comparesValues && m_unmatchedFields.isEmpty())
+        return matchesPattern;
     const Sides sides = sidesOf(row);
+    m_unmatchedFields.removeIf([&sides](const FieldPath &path) {
+        return sides.values[0].hasField(path) || sides.values[1].hasField(path);
+    });
+    if (!comparesValues)
+        return matchesPattern;
     std::array<QByteArray, 2> texts = sides.outlines();
     const bool areAlike = rules.words.areAlike(texts);
     const bool marksWords =
@@ -191,6 +201,18 @@ bool RuledComparison::isIgnored(const KeyPair &row)
         !unmasksSecret(texts[1], row.there->value, sides.encodings[1]))
         m_outlines[&row] = texts;
     return false;
+}
+
+QStringList RuledComparison::unmatchedRules() const
+{
+    QStringList texts;
+    for (const FormatRule &rule : m_unmatchedPatterns.all())
+        texts += rule.pattern;
+    for (const FieldPath &path : m_unmatchedFields)
+        texts += QuerySubject{QuerySubject::Kind::Field, path}.text();
+    for (const QByteArray &pair : m_input.rules.words.unseenPairs())
+        texts += QString::fromUtf8(pair);
+    return texts;
 }
 
 const std::array<QByteArray, 2> *RuledComparison::outlinesOf(const KeyPair &row) const

@@ -5,6 +5,7 @@
 #include "core/transfer/survey.h"
 
 #include <QHash>
+#include <QStringList>
 
 #include <array>
 #include <atomic>
@@ -69,6 +70,9 @@ public:
     /// What still differs, with the real values. Keys whose names differ only in paired words share a row.
     [[nodiscard]] const QList<SharedPair> &rows() const { return m_rows; }
     [[nodiscard]] const Counts &counts() const { return m_counts; }
+    /// The key patterns, fields and word pairs that match nothing in any row of the input, as they are
+    /// written.
+    [[nodiscard]] QStringList unmatchedRules() const;
     /// The texts to show for a row, with marks in place of what is ignored. Null = its real values.
     [[nodiscard]] const std::array<QByteArray, 2> *outlinesOf(const KeyPair &row) const;
     /// Prepares some of rows() for the side `to`. Each value is read back and checked.
@@ -89,6 +93,8 @@ private:
     Counts m_counts;
     std::map<const KeyPair *, std::array<QByteArray, 2>> m_outlines;
     std::set<const KeyPair *> m_uncertainNames;
+    FormatRules m_unmatchedPatterns;
+    QList<FieldPath> m_unmatchedFields;
 };
 
 } // namespace etcdscope

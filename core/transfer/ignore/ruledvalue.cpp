@@ -2,6 +2,7 @@
 #include "core/transfer/ignore/ruledvalue.h"
 
 #include "core/query/fieldfinder.h"
+#include "core/query/recodedtext.h"
 #include "core/query/valuefields.h"
 #include "core/values/configfields.h"
 #include "core/values/maskedlines.h"
@@ -25,7 +26,7 @@ void visitIgnoredFields(const DecodedValue &value, const IgnoreRules &rules, Vis
     for (const FieldPath &path : rules.fields) {
         FieldFinder finder(path);
         for (const quint32 at : finder.find(tree, false))
-            visit(tree[at]);
+            visit(path, tree[at]);
     }
 }
 
@@ -149,9 +150,11 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
 {
     DecodedValue decoded = decodeFields(value, encoding);
     const std::optional<DecodedValue> expanded = expandedFields(decoded, encoding.format.isEmpty(), {});
-    visitIgnoredFields(expanded ? *expanded : decoded, rules, [this](const FieldTree::Node &node) {
-        m_fieldValues += node.datum ? notationLine(*node.datum) : QByteArrayView(node.text).toByteArray();
-    });
+    visitIgnoredFields(
+        expanded ? *expanded : decoded, rules, [this](const FieldPath &path, const FieldTree::Node &node) {
+            m_foundFields.insert(path);
+            m_fieldValues += node.datum ? notationLine(*node.datum) : QByteArrayView(node.text).toByteArray();
+        });
     std::ranges::sort(m_fieldValues);
     const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
     m_isText = decoder.isText;
@@ -171,8 +174,9 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
                               std::back_inserter(finder.secrets));
     }
     finder.secrets = unitedSpans(std::move(finder.secrets));
-    visitIgnoredFields(decoded, rules,
-                       [&finder](const FieldTree::Node &node) { finder.fields.insert(node.datum); });
+    visitIgnoredFields(decoded, rules, [&finder](const FieldPath &, const FieldTree::Node &node) {
+        finder.fields.insert(node.datum);
+    });
     const bool hasTree = !decoded.error && !decoded.datum.isScalar();
     if (hasTree)
         finder.walk(decoded.datum, {}, false);
@@ -191,7 +195,8 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
         m_parts.push_back(std::move(part));
     }
     const bool missesField = !hasTree && std::ranges::any_of(rules.fields, [this](const FieldPath &path) {
-        return m_shown.text.toLower().contains(path.last().toLower());
+        const bool mayBeSpelledOtherwise = !isAsciiText(path.last()) && !m_shown.text.isValidUtf8();
+        return mayBeSpelledOtherwise || m_shown.text.toLower().contains(path.last().toLower());
     });
     const bool missesSecret =
         rules.secrets && m_parts.empty() &&

@@ -5,6 +5,8 @@
 #include "core/values/secretrules.h"
 #include "core/values/valuetext.h"
 
+#include <QSet>
+
 #include <map>
 #include <optional>
 #include <vector>
@@ -41,6 +43,8 @@ public:
     [[nodiscard]] QString format() const { return encodingName(m_shown.value.encoding); }
     /// The sorted values of the ignored fields as a query sees them, also behind aliases and in nested JSON.
     [[nodiscard]] const QByteArrayList &fieldValues() const { return m_fieldValues; }
+    /// Whether the value has this field of IgnoreRules::fields.
+    [[nodiscard]] bool hasField(const FieldPath &path) const { return m_foundFields.contains(path); }
 
     /// The text with a mark in place of each part. Fields that `other` lacks are left out.
     [[nodiscard]] QByteArray outline(const RuledValue &other) const;
@@ -58,6 +62,7 @@ private:
     std::vector<Part> m_parts;
     std::multimap<QByteArray, size_t> m_byId;
     QByteArrayList m_fieldValues;
+    QSet<FieldPath> m_foundFields;
     bool m_isText = false;
     bool m_isUnderstood = true;
 };

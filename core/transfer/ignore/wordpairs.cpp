@@ -58,8 +58,21 @@ std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
 
 void WordPairs::learn(size_t side, const QByteArray &text)
 {
-    for (const Match &match : find(text))
-        m_pairs[size_t(match.pair - m_pairs.data())].lead[side] += match.word == 0 ? 1 : -1;
+    for (const Match &match : find(text)) {
+        Pair &pair = m_pairs[size_t(match.pair - m_pairs.data())];
+        pair.lead[side] += match.word == 0 ? 1 : -1;
+        pair.isSeen = true;
+    }
+}
+
+QByteArrayList WordPairs::unseenPairs() const
+{
+    QByteArrayList unseen;
+    for (const Pair &pair : m_pairs) {
+        if (!pair.isSeen)
+            unseen += pair.words[0] + '=' + pair.words[1];
+    }
+    return unseen;
 }
 
 template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Spell spell) const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <array>
 #include <vector>
@@ -20,6 +21,8 @@ public:
     /// Takes note of a name or a value of this side. A pair is in use once each side has more of another one
     /// of its words. Until then, its words are ambiguous.
     void learn(size_t side, const QByteArray &text);
+    /// The pairs of which learn() has seen neither word, each as `stg=prod`.
+    [[nodiscard]] QByteArrayList unseenPairs() const;
 
     [[nodiscard]] QByteArray translated(const QByteArray &text, size_t toSide) const;
     /// Has "stg↔prod" in place of both words.
@@ -38,6 +41,7 @@ private:
     {
         std::array<QByteArray, 2> words;
         std::array<qint64, 2> lead = {}; ///< by side: how much more often it has the first word
+        bool isSeen = false;
     };
     struct Match
     {

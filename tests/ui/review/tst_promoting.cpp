@@ -40,6 +40,11 @@ private slots:
         QVERIFY(tells("differencesStatus", "1 different · 1 only left · 0 only right · 1 ignored"));
         QVERIFY(tells("differencesIgnored",
                       "1 key(s) by pattern, fields in 1 key(s), secrets in 1 key(s), words in 1"));
+        QVERIFY(!w->part("differencesUnmatched"));
+        QVERIFY(w->type("ignoreFields", "replica") &&
+                tells("differencesUnmatched", "matched nothing in the keys that differ: replica."));
+        QVERIFY(w->type("ignoreFields", "replicas") && tells("differencesIgnored", "fields in 1 key(s)"));
+        QVERIFY(!w->part("differencesUnmatched"));
 
         QVERIFY(w->click("differencesStart") && w->select("differencesRows", "stg/web"));
         ETCDSCOPE_SOON(textOf("differencesValueRows").contains("timeout"));

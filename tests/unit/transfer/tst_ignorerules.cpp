@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ruledcomparison.h"
 #include "core/values/valuedecoder.h"
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 
 #include <QCborValue>
 #include <QCoreApplication>
+#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -213,6 +215,30 @@ private slots:
         const RuledComparison unnamed(
             {{std::make_shared<const KeyPair>(pair)}, IgnoreRules::read({}, u"env.name"_s, {}, false)});
         QVERIFY(!unnamed.outlinesOf(*unnamed.rows()[0]));
+    }
+
+    void aFieldIsFoundBesideAShorterName()
+    {
+        QFile file(dataPath(u"inputs/everyday/log4j.properties"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        KeyPair pair{.source = {.key = "/log4j.properties", .value = file.readAll()},
+                     .name = "/log4j.properties"};
+        pair.there = pair.source;
+        pair.there->value.replace("shop.log", "prod.log").replace("INFO", "WARN");
+        const RuledComparison comparison({{std::make_shared<const KeyPair>(pair)},
+                                          IgnoreRules::read({}, u"log4j.appender.file.File"_s, {}, false)});
+        QCOMPARE(promoted(comparison, 1),
+                 "/log4j.properties=" + pair.source.value.replace("shop.log", "prod.log"));
+        QCOMPARE(comparison.unmatchedRules(), QStringList());
+    }
+
+    void namesTheRulesThatMatchNothing()
+    {
+        QCOMPARE(compare({{"k", "1"}}, {{"k", "2"}}, {"/", "/"}).unmatchedRules().join(u' '),
+                 u"*/leader cache/* replicas db.host limits prod=stg"_s);
+        // One key matches both patterns, and a key of one side counts too.
+        const Keys left{{"cache/leader", R"({"limits":1})"}, {"new", R"({"replicas":1})"}};
+        QCOMPARE(compare(left, {}).unmatchedRules(), QStringList{u"db.host"_s});
     }
 
     void mistakesAreNamed()
