@@ -16,6 +16,13 @@ QByteArray yamlBytes(const yaml_char_t *text, qsizetype size = -1)
     return {reinterpret_cast<const char *>(text), size};
 }
 
+bool isIndentingTab(QByteArrayView text, qsizetype offset)
+{
+    const QByteArrayView before = text.first(offset);
+    return text.sliced(offset).startsWith('\t') &&
+           before.sliced(before.lastIndexOf('\n') + 1).trimmed().isEmpty();
+}
+
 } // namespace
 
 struct YamlParser::State : yaml_parser_t
@@ -107,6 +114,8 @@ YamlParser::Problem YamlParser::locateProblem()
     problem.causeLine = m_line;
     problem.offset = advanceTo(m_state->problem_mark.index);
     problem.line = qint64(m_state->problem_mark.line) + 1;
+    if (isIndentingTab(m_text.sliced(m_start), problem.offset - m_start))
+        problem.words = Problem::tabIndentation;
     return problem;
 }
 

@@ -35,7 +35,10 @@ public:
 
     struct Problem
     {
-        QByteArray words = {}; ///< a constant of libyaml, which quotes nothing from the text
+        /// The `words` for a tab in the indentation, which libyaml describes in three ways.
+        static constexpr char tabIndentation[] = "the line is indented with a tab, but YAML needs spaces";
+
+        QByteArray words = {}; ///< a constant, which quotes nothing from the text
         qsizetype offset = 0;  ///< where libyaml has noticed the problem
         qint64 line = 0;       ///< the same, as libyaml counts lines
         qint64 causeLine = 0;  ///< earlier than `line` for a missing colon or quote

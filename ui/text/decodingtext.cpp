@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/decodingtext.h"
 
+#include "core/text/yamlparser.h"
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
@@ -69,6 +70,8 @@ QString DecodingText::problem(const DecodingError &error)
         return tr("invalid length or offset");
     case DecodingProblem::Malformed:
     case DecodingProblem::NoSchema:
+        if (error.detail == QLatin1String(YamlParser::Problem::tabIndentation))
+            return tr("the line is indented with a tab, but YAML needs spaces");
         return error.detail.isEmpty() ? tr("malformed") : error.detail;
     case DecodingProblem::Encrypted:
         return tr("encrypted with %1").arg(EncryptionText::name(encryptionOfError(error)));

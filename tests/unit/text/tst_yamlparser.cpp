@@ -35,6 +35,22 @@ private slots:
         QCOMPARE(parser.problem()->line, 4);
     }
 
+    void aTabInTheIndentationIsNamed()
+    {
+        const auto lineOfTab = [](QByteArrayView text) {
+            YamlParser parser(text);
+            while (parser.next()) {
+            }
+            const YamlParser::Problem problem = parser.problem().value_or(YamlParser::Problem());
+            return problem.words == YamlParser::Problem::tabIndentation ? problem.causeLine : 0;
+        };
+        QCOMPARE(lineOfTab("a:\n  b:\n\tc: 1\n"), 3);
+        QCOMPARE(lineOfTab("a:\r\n  b: 1\r\n \tc: 1\r\n"), 3);
+        QCOMPARE(lineOfTab("a: |\n\tb\n"), 2);
+        QCOMPARE(lineOfTab("\xef\xbb\xbf\tx: 1\n"), 1);
+        QCOMPARE(lineOfTab("a:\t@b\n"), 0);
+    }
+
     void aBadByteIsFoundAfterAByteOrderMark()
     {
         YamlParser parser("\xef\xbb\xbfx:\n \x01");
