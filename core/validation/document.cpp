@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/validation/document.h"
 
+#include "core/validation/declaredcharset.h"
 #include "core/validation/excuses.h"
 #include "core/values/configfields.h"
 #include "core/values/configline.h"
@@ -10,6 +11,8 @@
 #include "core/values/textconversion.h"
 
 #include <QRegularExpression>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -32,8 +35,26 @@ Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<Decoding
     return {};
 }
 
-/// Replaces comments and trailing commas with spaces, so that all offsets stay.
-QByteArray withoutJsonComments(QByteArray text, bool takesCommas = true)
+/// Whether a comment, with its opening sign, holds a member or an element rather than prose.
+bool isCommentedOutJson(QByteArrayView comment)
+{
+    const QByteArrayView content = comment.sliced(2).trimmed();
+    return !content.isEmpty() && QByteArrayView("\"{[0123456789").contains(content.front());
+}
+
+/// Whether the programs that read a file of this name are known to take comments and trailing commas.
+bool isNamedAsTolerantJson(const QByteArray &key)
+{
+    static const QRegularExpression names(QStringLiteral(
+        R"((?:^|/)(?:[jt]sconfig(?:[-.][^/]*)?|\.vscode/[^/]+|\.?devcontainer|\.babelrc|babel\.config|deno)"
+        R"(|typedoc|language-configuration|appsettings(?:\.[^/]*)?|launchSettings)\.json$)"
+        R"(|\.(?:code-workspace|code-snippets|babelrc|swcrc)$)"));
+    return names.match(QString::fromLatin1(key)).hasMatch();
+}
+
+/// Replaces comments and trailing commas with spaces, so that all offsets stay. Without `takesAllCommas`, a
+/// comma stays if the member after it has become a comment.
+QByteArray withoutJsonComments(QByteArray text, bool takesAllCommas = true)
 {
     qsizetype comma = -1;
     for (qsizetype at = 0; at < text.size(); ++at) {
@@ -42,6 +63,8 @@ QByteArray withoutJsonComments(QByteArray text, bool takesCommas = true)
         if (rest.startsWith("//") || (rest.startsWith("/*") && rest.indexOf("*/", 2) > 0)) {
             const qsizetype size = rest[1] == '/' ? rest.indexOf('\n') : rest.indexOf("*/", 2) + 2;
             const qsizetype end = size < 0 ? text.size() : at + size;
+            if (!takesAllCommas && isCommentedOutJson(rest.first(end - at)))
+                comma = -1;
             std::replace_if(
                 text.begin() + at, text.begin() + end, [](char one) { return one != '\n'; }, ' ');
             at = end - 1;
@@ -50,7 +73,7 @@ QByteArray withoutJsonComments(QByteArray text, bool takesCommas = true)
                 at += text[at] == '\\' ? 2 : 1;
             comma = -1;
         } else if (uchar(c) > ' ') {
-            if (takesCommas && comma >= 0 && (c == '}' || c == ']'))
+            if (comma >= 0 && (c == '}' || c == ']'))
                 text[comma] = ' ';
             comma = c == ',' ? at : -1;
         }
@@ -82,6 +105,17 @@ TextSyntax unmistakableSyntax(const QByteArray &text)
                                                       : TextSyntax::Plain;
 }
 
+qsizetype countControlBytes(const QByteArray &bytes)
+{
+    return std::ranges::count_if(bytes, [](uchar c) { return c < ' ' && std::isspace(c) == 0; });
+}
+
+/// Compressed or encrypted bytes have three times as many.
+bool hasManyControlBytes(const QByteArray &bytes)
+{
+    return bytes.size() < 32 * countControlBytes(bytes);
+}
+
 /// Whether bytes that were not detected as text are a text with some bad bytes. They may fit protobuf by
 /// chance.
 bool isDamagedText(const Document &document, const DecodedValue &decoded)
@@ -89,13 +123,11 @@ bool isDamagedText(const Document &document, const DecodedValue &decoded)
     if (decoded.encoding.format != "binary" && decoded.encoding.format != "protobuf")
         return false;
     const QByteArray &bytes = decoded.layers.last();
-    const auto controls =
-        std::ranges::count_if(bytes, [](uchar c) { return c < ' ' && std::isspace(c) == 0; });
-    if (decoded.encoding.format == "protobuf" && bytes.size() < 32 * controls)
+    if (decoded.encoding.format == "protobuf" && hasManyControlBytes(bytes))
         return false;
     if (syntaxOfKey(document.encoding.key, {}) != TextSyntax::Plain)
         return true;
-    return controls == 0 && decoded.encoding.format == "binary" &&
+    return countControlBytes(bytes) == 0 && decoded.encoding.format == "binary" &&
            (document.isNamedAsFile() || bytes.endsWith('\n') || bytes.startsWith("{\""));
 }
 
@@ -139,7 +171,7 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
     else
         document.syntax = decoderOf(encoding.format).syntax;
     const bool mayHaveBadByte = !decoder.isText || decoded.error || isConfigSyntax(document.syntax);
-    if (!(mayHaveBadByte && document.failsOnBadByte()) && document.tree.isScalar())
+    if (!(mayHaveBadByte && document.failsOnBadByte(expected)) && document.tree.isScalar())
         document.parse(expected);
     document.encoding.format = decoderOfSyntax(document.syntax).id;
     return document;
@@ -186,10 +218,12 @@ void Document::parseTolerantJson(const Expectation &expected)
 {
     const Document *const previous = expected.previous;
     const bool wasValid = previous && previous->isStructured();
-    const bool isJsonc = encoding.key.endsWith(".jsonc");
+    const CheckMode mode = expected.mode;
+    const bool isJsonc =
+        encoding.key.endsWith(".jsonc") || (!mode.isStrict && isNamedAsTolerantJson(encoding.key));
     const bool isTolerant = wasValid ? previous->hasComments : expected.isStored || previous;
-    const bool isFile = expected.mode.isFile && !wasValid && encoding.key.endsWith(".json");
-    if (isJsonc || ((isTolerant || isFile) && !expected.mode.isStrict)) {
+    const bool isFile = mode.isFile && !wasValid;
+    if (isJsonc || ((isTolerant || isFile) && !mode.isStrict)) {
         // A trailing comma alone is the most common slip, and no sign of a tolerant reader. In a file, it is
         // often left when the last member becomes a comment.
         const QByteArray bare = withoutJsonComments(text, isJsonc || isTolerant);
@@ -197,28 +231,50 @@ void Document::parseTolerantJson(const Expectation &expected)
         if (hasComments)
             tree = parsedAs(syntax, bare, error);
     }
-    const bool mayBeLines = !wasValid && !isFile;
+    const bool mayBeLines = !wasValid && !(isFile && mode.isStrict && encoding.key.endsWith(".json"));
     if (error && mayBeLines && error->problem == DecodingProblem::TrailingContent && isJsonLines(text))
         error.reset();
 }
 
 /// Sets `error` if the text is not UTF-8, or has a NUL.
-bool Document::failsOnBadByte()
+bool Document::failsOnBadByte(const Expectation &expected)
 {
-    static const QRegularExpression otherCharset(
-        QStringLiteral(R"(\A<\?xml[^>]*encoding\s*=\s*["'](?!(?i)utf-?8))"));
     const qsizetype invalid = firstInvalidUtf8(text);
     const qsizetype at = invalid >= 0 ? invalid : text.indexOf('\0');
     if (at < 0 || (invalid < 0 && syntax == TextSyntax::Plain))
         return false;
-    error = errorInText(invalid >= 0 ? DecodingProblem::InvalidUtf8 : DecodingProblem::ControlCharacter, at,
+    std::optional<DeclaredCharset> declared;
+    if (syntax == TextSyntax::Xml && (invalid >= 0 || at < 2)) // UTF-16 begins with a NUL
+        declared = DeclaredCharset::ofXml(text);
+    else if (syntax == TextSyntax::Properties && invalid >= 0)
+        declared = DeclaredCharset{Charset::Latin1}; // as Java reads them
+    const bool isOtherBytes = invalid >= 0 || declared;
+    error = errorInText(isOtherBytes ? DecodingProblem::InvalidUtf8 : DecodingProblem::ControlCharacter, at,
                         text);
     error->step = QString::fromLatin1(decoderOfSyntax(syntax).name);
-    tree = {};
-    // Java reads properties as Latin-1, and XML may declare its character set.
-    isUnsupported = invalid >= 0 && (syntax == TextSyntax::Plain || syntax == TextSyntax::Properties ||
-                                     otherCharset.match(QString::fromLatin1(text.left(100))).hasMatch());
+    const bool isSyntaxGuessed = !std::exchange(tree, {}).isScalar();
+    const bool needsUtf8 = !isSyntaxGuessed && syntax != TextSyntax::Plain && syntax != TextSyntax::Ini;
+    // A program may store its file encrypted, or compressed in a way that we do not know.
+    const bool isStoredBinary = expected.isStored && invalid >= 0 && hasManyControlBytes(text);
+    isUnsupported = declared || isStoredBinary || (invalid >= 0 && !needsUtf8);
+    if (declared && declared->known && !isSyntaxGuessed && !isStoredBinary)
+        findErrorInCharset(*declared->known);
     return true;
+}
+
+/// Replaces `error` if the text has a syntax error in its own character set.
+void Document::findErrorInCharset(Charset charset)
+{
+    const Recoded utf8 = recodeToUtf8(text, charset);
+    if (!utf8.ok())
+        return;
+    Document converted{.encoding = encoding, .text = utf8.bytes, .syntax = syntax};
+    converted.parse({});
+    if (!converted.error || converted.isTemplate)
+        return;
+    error = converted.error;
+    error->offset = recodeFromUtf8(utf8.bytes.left(error->offset), charset).bytes.size();
+    isUnsupported = false;
 }
 
 /// If an excuse only explains the first error, `error` becomes the next one.
@@ -232,12 +288,16 @@ void Document::findExcuse(bool mayBeTemplate)
         if (next && next->offset > error->offset) {
             const DecodingError place = errorInText(next->problem, next->offset, text);
             error = next;
+            error->line = place.line;
             error->column = place.column;
             tried = other;
         }
         return !next;
     };
-    isUnsupported = syntax == TextSyntax::Yaml && solves(withoutNewerYaml(text));
+    isUnsupported = (syntax == TextSyntax::Yaml && solves(withoutNewerYaml(text))) ||
+                    (syntax == TextSyntax::Env && solves(withoutShellSyntax(text)));
+    if (isUnsupported)
+        error->problem = DecodingProblem::Malformed;
     const auto namesKey = [this](const char *extension) { return encoding.key.endsWith(extension); };
     isTemplate = mayBeTemplate && !isUnsupported &&
                  (std::ranges::any_of(std::array{".in", ".tmpl", ".tpl", ".template", ".j2"}, namesKey) ||

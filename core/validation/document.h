@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/charset.h"
 #include "core/validation/checkmode.h"
 #include "core/validation/problem.h"
 #include "core/values/valuedecoder.h"
@@ -56,7 +57,8 @@ private:
     void chooseSyntax(const Expectation &expected, TextSyntax detected);
     void parse(const Expectation &expected);
     void parseTolerantJson(const Expectation &expected);
-    [[nodiscard]] bool failsOnBadByte();
+    [[nodiscard]] bool failsOnBadByte(const Expectation &expected);
+    void findErrorInCharset(Charset charset);
     void findExcuse(bool mayBeTemplate);
 };
 

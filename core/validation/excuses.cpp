@@ -20,10 +20,10 @@ QRegularExpression patternOutside(const QByteArrayList &skipped, const char *wan
     return QRegularExpression(QString::fromLatin1(pattern + wanted), QRegularExpression::MultilineOption);
 }
 
-QByteArray withMatchesOverwritten(QByteArray text, const QRegularExpression &pattern)
+QByteArray withMatchesOverwritten(QByteArray text, const QRegularExpression &pattern, char filler = 'x')
 {
     for (const QRegularExpressionMatch &match : pattern.globalMatch(QString::fromLatin1(text)))
-        std::fill_n(text.begin() + match.capturedStart(), match.capturedLength(), 'x');
+        std::fill_n(text.begin() + match.capturedStart(), match.capturedLength(), filler);
     return text;
 }
 
@@ -63,6 +63,28 @@ QByteArray withoutNewerYaml(const QByteArray &text)
                        R"(|(?<=\s[&*])\w[-\w]*+[./][-\w./]*+)"                      // &base.v1
                        R"(|\\u(?i:d[89ab]\w\w\\ud[c-f]\w\w))"));                    // a surrogate pair
     return withMatchesOverwritten(text, forms);
+}
+
+QByteArray withoutShellSyntax(const QByteArray &text)
+{
+    // The quotes inside of a substitution must be paired, so that a lost one is still found.
+    static const QRegularExpression partsOfValues(
+        QStringLiteral(R"(^\h*+#.*(*SKIP)(*FAIL))"
+                       R"(|\\\\(*SKIP)(*FAIL)|\\\r?\n)"                              // a continued line
+                       R"(|(?<=[$=])\((?:[^"()]++|"[^"\n]*+"|\([^()]*+\)){0,40}+\))" // $(…), an array
+                       R"(|\$\{(?:[^{}"\n]++|"[^"\n]*+"){0,20}+\})"                  // ${A:-"b c"}
+                       R"(|`(?:[^`"\n]++|"[^`"\n]*+")*+`)"                           // `cat "a b"`
+                       R"(|(?<=["'])\h*+(?:;|&&|\|\|)\h*+(?:export\h++[\w ]*+)?)"    // A="1"; export A
+                       R"(|(?<=["'])\h++(?=\w++=))"),                                // A="1" B="2"
+        QRegularExpression::MultilineOption);
+    static const QRegularExpression commands(
+        QStringLiteral(
+            R"(^\h*+case\h.*\hin\b(?:.*+\n){0,200}?.*\besac\b)"
+            R"(|^\h*+(?:set|unset|source|\.|alias|umask|ulimit|shopt|eval|echo|printf|cd|test|trap)"
+            R"(|readonly|declare|typeset|local|return|exit|if|then|elif|else|fi|for|while|do|done)"
+            R"(|function|\w++\h*+\(\)|\[\[?|[{}:])(?=[\s;]|\z)(?!\h*+=))"),
+        QRegularExpression::MultilineOption);
+    return withMatchesOverwritten(withMatchesOverwritten(text, partsOfValues), commands, '#');
 }
 
 QByteArray withoutPlaceholders(const QByteArray &text)

@@ -11,6 +11,10 @@ namespace etcdscope {
 /// Overwrites what YAML 1.2 allows and libyaml refuses, such as the first colon of `[::1]`.
 [[nodiscard]] QByteArray withoutNewerYaml(const QByteArray &text);
 
+/// Overwrites what a shell reads in a `.env` file and our parser does not: commands such as `set -a`,
+/// continued lines, arrays, quotes inside of `$(…)`, and several statements in one line.
+[[nodiscard]] QByteArray withoutShellSyntax(const QByteArray &text);
+
 /// Overwrites the placeholders of Go, Jinja and ERB, wherever they are. One with quotes of its own breaks the
 /// string around it: `"{{ getv "/port" }}"`.
 [[nodiscard]] QByteArray withoutPlaceholders(const QByteArray &text);

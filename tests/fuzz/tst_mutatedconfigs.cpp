@@ -41,6 +41,8 @@ private slots:
         row("ini", "; c\n[db]\nhost = \"é\" ; c\nport: 1\nflag\nl =\n  a \\\nb\n");
         row("properties", "# c\na.b = \\u00e9\\\n  x\n#---\nc\\ d:1\n");
         row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\nD='a\\'b'\nE=`a\nb`\nF\nG: 1\n");
+        QTest::newRow("shell") << QByteArray("env")
+                               << QByteArray("A=\"$(cat \"${B:-a}\")\"\nC=(a\\\nb)\nD=\"1\";E=`f`\n");
     }
 
     void ignoredPartsSpliceIntoTheirOwnValue_data() { placesStayInsideTheText_data(); }

@@ -3,6 +3,7 @@
 
 #include "core/validation/conflictmarkers.h"
 #include "core/validation/document.h"
+#include "core/values/configfields.h"
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
@@ -64,6 +65,9 @@ QString ProblemText::notChecked(const Problem &problem)
             .arg(formatSize(Document::maxBytes),
                  formatNumber(problem.error.mostItems > 0 ? problem.error.mostItems : Document::maxItems));
     case DecodingProblem::Malformed:
+        if (problem.error.step == QLatin1String(decoderOfSyntax(TextSyntax::Env).name))
+            return tr("Not checked: line %1 has syntax that only a shell can read.")
+                .arg(formatNumber(problem.error.line));
         return tr("Not checked: line %1 is valid %2, but not every parser can read it.")
             .arg(formatNumber(problem.error.line), formatName(problem.error.step));
     default:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/preferences/preferences.h"
+#include "core/text/charset.h"
 #include "core/validation/validator.h"
 #include "core/values/configfields.h"
 #include "core/values/fields.h"
@@ -143,6 +144,7 @@ struct FileCase
 };
 
 const char *const asTemplate = "not-checked: template";
+const char *const asShell = "not-checked: unsupported syntax";
 
 const FileCase files[] = {
     // A placeholder in a comment or a string excuses nothing.
@@ -194,7 +196,34 @@ const FileCase files[] = {
     {"/k.yaml", "a: [::1, b]\nc: 1\n", "not-checked: unsupported syntax"},
     {"/k.yaml", "a: &b.c \"\\ud83d\\ude00\"\nd: *b.c\n", "not-checked: unsupported syntax"},
     {"/k.yaml", "a: [::1, b]\nc: 1\n d: 2\n", "syntax: invalid YAML in line 3"},
+    // What only a shell reads, and mistakes beside it.
+    {"/k.env", "set -a\r\nA=1\r\nset +a\r\n", asShell},
+    {"/k.env", "A=a\\\nb\\\n  c\nB=1\n", asShell},
+    {"/k.env", "A=\"$(cd \"$(dirname \"$(readlink -f \"$0\")\")\" && pwd)\"\nB=\"${C:-\"d e\"}\"\n", asShell},
+    {"/k.env", "A=\"`cat \"a b\"`\"\nB=(\n  a\n  \"b c\"\n)\n", asShell},
+    {"/k.env", "A=\"1\"; export A\nexport B=\"1\" C='2'\n", asShell},
+    {"/k.env", ". ./base.env\nif [ -z \"$A\" ]; then\n  A=1\nfi\ncase $A in\n1) B=2 ;;\nesac\nunset A",
+     asShell},
+    {"/k.env", "set=1\nsource = 2\nDIR=c:\\\nB=1\n"},
+    {"/k.env", "set -a\nA=a\\\nb\nport 80\n", "syntax: invalid .env in line 4"},
+    {"/k.env", "set -a\nA=\"1\nB=2\n", "syntax: invalid .env in line 2"},
+    {"/k.env", "# c:\\\nport 80\n", "syntax: invalid .env in line 2"},
+    {"/k.env", "A=\"$(cat \"a b)\"\n", "syntax: invalid .env in line 1"},
+    {"/k.env", "settings 1\n", "syntax: invalid .env in line 1"},
     // Bad bytes.
+    {"/k.ini", "[s]\ncity=K\xf6ln\n", "not-checked: not UTF-8"},
+    {"/k.conf", "A=1\nCITY=K\xf6ln\n", "not-checked: not UTF-8"},
+    {"/k.toml", "city='K\xf6ln'\n", "syntax: invalid TOML in line 1"},
+    {"/k.properties", "city=K\xf6ln\ndir=c:\\users\n", "syntax: invalid Properties in line 2"},
+    {"/k.xml", "<a>\xf6</a>", "syntax: invalid XML in line 1"},
+    {"/k.xml", "<?xml version='1.0' encoding='utf-8'?><a>\xf6</a>", "syntax: invalid XML in line 1"},
+    {"/k.xml", "<?xml version='1.0' encoding='GB2312'?><a>\xb1\xb1\xbe\xa9\n</b>\n\n",
+     "syntax: invalid XML in line 2"},
+    {"/k.xml", "<?xml version='1.0' encoding='KOI8-R'?><a>\xf6</a>", "not-checked: not UTF-8"},
+    {"/k.xml", recodeFromUtf8("<?xml version='1.0' encoding='UTF-16LE'?><a/>", Charset::Utf16Le).bytes,
+     "not-checked: not UTF-8"},
+    {"/k.xml", QByteArray("<?xml version='1.0' encoding='ISO-8859-1'?><a/>") + '\0',
+     "invisible-character: invisible character U+0000 in line 1"},
     {"/k.json", "{\"city\": \"K\xf6ln\"}", "syntax: invalid JSON in line 1"},
     {"/k.json", QByteArray("{\"a\": 1}\0", 9), "invisible-character: invisible character U+0000 in line 1"},
     {"/k.env", "A=1\n# K\xf6ln\n", "syntax: invalid .env in line 2"},
@@ -263,9 +292,27 @@ private slots:
         QCOMPARE(passes("/k.json", "{'a':1, // 'b':2\n}"), "ynnn");
         QCOMPARE(passes("/k.json", "{'a':1,}"), "nnnn");
         QCOMPARE(passes("/k.jsonc", "{'a':1,}"), "yyyy");
-        QCOMPARE(passes("/k.json", "{'a':1}\n{'a':1}\n"), "ynyn");
+        QCOMPARE(passes("/k.json", "{'a':1}\n{'a':1}\n"), "yyyn");
+        QCOMPARE(passes("/k.json", "{'a':1}\n{'a':\n"), "nnnn");
+        QCOMPARE(passes("/k.json", "{'a':1, // why\n}"), "yynn");
+        QCOMPARE(passes("/.eslintrc", "{'a':1 // c\n}"), "yynn");
+        for (const char *const key : {"tsconfig.json", "/web/tsconfig.app.json", ".vscode/settings.json"}) {
+            QCOMPARE(passes(key, "{'a':[1,],}"), "yynn");
+            QCOMPARE(passes(key, "{'a':1, // 'b':2\n}"), "yynn");
+            QCOMPARE(passes(key, "{'a':1 'b':2,}"), "nnnn");
+        }
+        QCOMPARE(passes("/mytsconfig.json", "{'a':1,}"), "nnnn");
         QCOMPARE(passes("/k.json", ""), "ynyn");
         QVERIFY(!problemsOfEdit("/k.json", nullptr, quoted("{'a':1 // c\n}")).isEmpty());
+    }
+
+    void onlyAStoredValueMayBeBinaryDespiteItsName()
+    {
+        const QByteArray sealed = QByteArray::fromHex("9f03e1077bff1200c4d8a91c5e02f7b3");
+        QCOMPARE(summaries(checkedProblems(sealed, {.key = "/k.json"}, {}), false),
+                 u"not-checked: not UTF-8");
+        QCOMPARE(summaries(checkedProblems(sealed, {.key = "/k.json"}, {.isFile = true})),
+                 u"syntax: invalid JSON in line 1");
     }
 
     void newerFormsHaveTheirValues()

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/text/charset.h"
+
+#include <QByteArray>
+#include <QString>
+
+#include <optional>
+
+namespace etcdscope {
+
+/// The character set other than UTF-8 that an XML document says it has.
+struct DeclaredCharset
+{
+    std::optional<Charset> known = {}; ///< empty if we cannot convert it
+
+    /// Returns nothing if the document has to be UTF-8.
+    [[nodiscard]] static std::optional<DeclaredCharset> ofXml(const QByteArray &bytes);
+};
+
+} // namespace etcdscope
