@@ -3,6 +3,7 @@
 #include "app/verbs/inputaccount.h"
 #include "app/verbs/keyinput.h"
 #include "app/verbs/keyverbs.h"
+#include "app/verbs/spool.h"
 #include "core/base/filepaths.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
@@ -35,6 +36,8 @@ public:
     CheckRun(const QCommandLineParser &parser, KeyInput::Request request, Console &console)
         : m_isJson(parser.isSet(u"json"_s))
         , m_isStrict(parser.isSet(u"strict"_s))
+        , m_isQuiet(parser.isSet(u"quiet"_s))
+        , m_hasPrefix(parser.isSet(u"prefix"_s))
         , m_console(console)
         , m_account(parser, console)
         , m_input(std::move(request), console, m_account, [this] { start(); })
@@ -48,6 +51,8 @@ private:
         if (!rules)
             return;
         m_rules = *rules;
+        if (m_hasPrefix && m_input.keySpace())
+            m_account.requireKeyWithPrefix();
         m_keys =
             std::make_unique<AppSource>(m_input.open(m_input.readable()),
                                         SourceChoice{.ranges = m_input.known()}, m_input.keySpace(), m_rules);
@@ -90,8 +95,6 @@ private:
                                        : ProblemText::sentence(problem);
             m_account.skip(key, {InputAccount::Omission::Cause::NoVerdict, reason});
             m_hasEncrypted = m_hasEncrypted || problem.error.problem == DecodingProblem::Encrypted;
-            // It may be meant in another character set, but it may as well be damaged.
-            m_hasProblems = m_hasProblems || problem.error.problem == DecodingProblem::InvalidUtf8;
         }
     }
 
@@ -137,13 +140,13 @@ private:
                 if (m_failed.size() > before)
                     m_account.failUnnamed(findings.count - findings.listed.size());
                 if (findings.count > findings.listed.size())
-                    m_console.say(tr("%1: only %2 of %3 are listed.")
-                                      .arg(ObjectFaultText::title(findings.listed.first().fault),
-                                           formatNumber(findings.listed.size()),
-                                           formatNumber(findings.count)));
+                    sayUnlessQuiet(tr("%1: only %2 of %3 are listed.")
+                                       .arg(ObjectFaultText::title(findings.listed.first().fault),
+                                            formatNumber(findings.listed.size()),
+                                            formatNumber(findings.count)));
             }
             if (report.lacksNamespaces)
-                m_console.say(
+                sayUnlessQuiet(
                     tr("Namespaces could not be read, so the check for missing namespaces was skipped."));
             m_printing = printThen(m_console, text, ExitStatus::Warning, [this] { conclude(); });
         });
@@ -153,6 +156,8 @@ private:
                                     qint64 line)
     {
         m_hasProblems = true;
+        if (m_isQuiet)
+            return {};
         if (!m_isJson) {
             const QString message =
                 line > 0 ? tr("Line %1: %2").arg(QString::number(line), sentence) : sentence;
@@ -166,20 +171,28 @@ private:
         return json + R"(,"line":)" + (line > 0 ? QByteArray::number(line) : "null"_ba) + "}\n";
     }
 
+    void sayUnlessQuiet(const QString &sentence)
+    {
+        if (!m_isQuiet)
+            m_console.say(sentence);
+    }
+
     void conclude()
     {
         using enum ImportFormat;
         if (m_hasEncrypted && !m_rules.encryptionKeys())
-            m_console.say(tr("To check encrypted values, add --encryption-config."));
+            sayUnlessQuiet(tr("To check encrypted values, add --encryption-config."));
         if (const auto format = m_input.facts().import.used.format; format == Json || format == Yaml ||
                                                                     format == Toml || format == Ini ||
                                                                     format == Env || format == Properties)
-            m_console.say(tr("The file was read as a list of keys. To check it as one value, add --files."));
+            sayUnlessQuiet(tr("The file was read as a list of keys. To check it as one value, add --files."));
         m_account.conclude(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);
     }
 
     const bool m_isJson;
     const bool m_isStrict;
+    const bool m_isQuiet;
+    const bool m_hasPrefix;
     Console &m_console;
     InputAccount m_account;
     KeyInput m_input;
@@ -200,6 +213,8 @@ bool isDumpOfKeys(const QString &argument)
 {
     using enum RecognisedFile::Kind;
     const QString path = pathOfArgument(argument);
+    if (spoolingOf(path)) // a pipe can be read only once
+        return false;
     const RecognisedFile::Kind kind = recogniseFile(path).kind;
     if (kind != Keys)
         return kind == Snapshot || kind == DataDirectory;
@@ -225,10 +240,14 @@ std::unique_ptr<QObject> startCheck(const QCommandLineParser &parser, Console &c
     else if (paths.size() > 1 && !hasFilesOption && std::ranges::any_of(paths, isDumpOfKeys))
         request = Error::local(CheckRun::tr(
             "Give a snapshot or an export alone. To check each file as one value, add --files."));
+    else if (parser.isSet(u"stdin-name"_s) && !(hasFilesOption && paths.contains(u"-"_s)))
+        request = Error::local(CheckRun::tr("--stdin-name needs --files, and - as a PATH."));
     if (!request) {
         refuseUsage(console, parser, request.error().detail);
         return nullptr;
     }
+    request->isForCheck = true;
+    request->stdinName = parser.value(u"stdin-name"_s);
     return std::make_unique<CheckRun>(parser, std::move(*request), console);
 }
 
@@ -238,6 +257,10 @@ Verb checkVerb()
 {
     const QList<QCommandLineOption> own{
         {u"files"_s, CheckRun::tr("Checks each file as one value, with its path as the key.")},
+        {u"stdin-name"_s, CheckRun::tr("With --files, the file name for -. Its extension gives the format."),
+         u"NAME"_s},
+        {{u"q"_s, u"quiet"_s},
+         CheckRun::tr("Prints no problems. The exit status says whether there are any.")},
         {u"strict"_s,
          CheckRun::tr("Also fails for values that cannot be checked, and for comments in .json.")},
         {u"json"_s, CheckRun::tr("Prints one JSON object per line.")},

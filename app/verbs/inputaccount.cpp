@@ -72,8 +72,7 @@ void InputAccount::conclude(const QString &summary, bool hasFindings)
     using enum Omission::Cause;
     if (m_total != m_passed + m_failed + notChecked())
         addGap(tr("Some keys have no result. Please report this as a bug."));
-    if (m_total == m_outside + countOf(Chosen) &&
-        (m_outside > 0 || (m_total == 0 && m_options.contains(u"prefix"))))
+    if (m_total == m_outside + countOf(Chosen) && (m_outside > 0 || (m_total == 0 && m_needsKey)))
         addGap(tr("No key begins with the prefix."));
     const bool fails =
         hasFindings || m_failed > 0 || (m_options.contains(u"strict") && countOf(NoVerdict) > 0);

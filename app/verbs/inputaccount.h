@@ -52,6 +52,8 @@ public:
 
     /// For the keys of a file that lie outside the prefix. They need no expect().
     void dropByPrefix(qint64 keys, const QByteArray &example);
+    /// Makes an input without any key incomplete, because its prefix is probably mistyped.
+    void requireKeyWithPrefix() { m_needsKey = true; }
     /// An unknown number of keys was not read, so the status is 2. An empty sentence is ignored.
     void addGap(const QString &sentence);
 
@@ -74,6 +76,7 @@ private:
     QByteArray m_firstOutside;
     std::map<QByteArray, Omission> m_skipped;
     QStringList m_gaps;
+    bool m_needsKey = false;
     Call<Console::Reader> m_printing;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/inputfiles.h"
 
+#include "app/verbs/spool.h"
 #include "core/base/filepaths.h"
 #include "core/base/onworker.h"
 #include "core/transfer/import/folderlisting.h"
@@ -36,7 +37,8 @@ InputAccount::Omission irregularFile()
 
 Result<QByteArray> readValue(const InputFiles::File &file)
 {
-    Result<QByteArray> value = file.folder.read(file.path, FolderListing::maxBytes + 1);
+    Result<QByteArray> value = file.piped ? Result<QByteArray>(*file.piped)
+                                          : file.folder.read(file.path, FolderListing::maxBytes + 1);
     if (value && value->size() > FolderListing::maxBytes)
         return Error::local(InputFiles::tr("it is larger than %1").arg(formatSize(FolderListing::maxBytes)));
     return value;
@@ -55,13 +57,16 @@ void InputFiles::skip(const QByteArray &key, const InputAccount::Omission &omiss
     unknown.insert(unknown.end(), {KeyRange::single(key), KeyRange::prefix(key + '/')});
 }
 
-void InputFiles::add(const QString &path, const QByteArray &key, const Exclusions &exclusions)
+void InputFiles::add(const QString &path, const QByteArray &key, const Exclusions &exclusions,
+                     const SnapshotProgress &progress)
 {
     const QFileInfo target(realPath(path));
     if (isGitFile(key)) {
         skipped[key] = gitFile();
     } else if (exclusions.matches(key)) {
         skip(key, excluded());
+    } else if (spoolingOf(path)) {
+        addPipe(path, key, progress);
     } else if (target.isDir()) {
         addFolder(path, key.isEmpty() || key.endsWith('/') ? key : QByteArray(key + '/'), exclusions);
     } else if (target.isFile()) {
@@ -72,6 +77,29 @@ void InputFiles::add(const QString &path, const QByteArray &key, const Exclusion
                       ? irregularFile()
                       : InputAccount::Omission{Cause::Unread, tr("Not read: it was not found.")});
     }
+}
+
+void InputFiles::addPipe(const QString &path, const QByteArray &key, const SnapshotProgress &progress)
+{
+    if (files.contains(key))
+        return;
+    const Result<QByteArray> value = readPipe(path, FolderListing::maxBytes + 1, progress);
+    if (!value)
+        return skip(key, {Cause::Unread, tr("Not read: %1.").arg(value.error().detail)});
+    if (value->isEmpty()) // the command before it has probably failed
+        return skip(key, {Cause::Unread, tr("Not read: the pipe is empty.")});
+    files.insert({key, {DiskFolder(path), {}, *value}});
+    listed.push_back(KeyRange::single(key));
+}
+
+InputAccount::Omission InputFiles::omissionOfEntry(DiskFolder::Type type) const
+{
+    if (needsEveryEntry)
+        return irregularFile();
+    return {Cause::NoVerdict,
+            type == DiskFolder::Type::Link
+                ? tr("Not checked: it is a link. To check its target, name it after --files.")
+                : tr("Not checked: it is not a regular file.")};
 }
 
 void InputFiles::addFolder(const QString &path, const QByteArray &prefix, const Exclusions &exclusions)
@@ -87,7 +115,7 @@ void InputFiles::addFolder(const QString &path, const QByteArray &prefix, const 
         files.insert(files.end(), {prefix + item.key, {folder, item.path}});
     for (const FolderListing::Item &item : listing.skipped) {
         if (!isGitFile(item.path))
-            skip(prefix + item.key, isLeftOut(item) ? excluded() : irregularFile());
+            skip(prefix + item.key, isLeftOut(item) ? excluded() : omissionOfEntry(item.status.type));
         else if (!files.contains(prefix + item.key))
             skipped[prefix + item.key] = gitFile();
     }

@@ -7,10 +7,13 @@
 #include "core/transfer/keysource.h"
 
 #include <map>
+#include <optional>
 
 namespace etcdscope {
 
-/// Files that each hold the value of one key. No value is read yet.
+struct SnapshotProgress;
+
+/// Files that each hold the value of one key. Only pipes are read yet.
 struct InputFiles
 {
     Q_DECLARE_TR_FUNCTIONS(InputFiles)
@@ -20,15 +23,18 @@ public:
     {
         DiskFolder folder;
         QByteArray path;
+        std::optional<QByteArray> piped = {}; ///< the value itself, if it came from a pipe
     };
 
     [[nodiscard]] static InputAccount::Omission excluded();
-    /// Adds a file as `key`, or the files of a folder below `key`. A link is followed only if it is `path`
-    /// itself. Blocks.
-    void add(const QString &path, const QByteArray &key, const Exclusions &exclusions);
+    /// Adds a file or a pipe as `key`, or the files of a folder below `key`. A link is followed only if it is
+    /// `path` itself. Blocks.
+    void add(const QString &path, const QByteArray &key, const Exclusions &exclusions,
+             const SnapshotProgress &progress);
     /// Adds the files of a folder with `prefix` before their paths. Blocks.
     void addFolder(const QString &path, const QByteArray &prefix, const Exclusions &exclusions);
 
+    bool needsEveryEntry = true; ///< a link or a device in a folder makes the input incomplete
     std::map<QByteArray, File> files = {};
     std::map<QByteArray, InputAccount::Omission> skipped = {}; ///< a folder among them is not entered
     std::vector<KeyRange> listed = {};                         ///< the keys that the paths stand for
@@ -36,6 +42,8 @@ public:
     QString fault = {};                 ///< why a folder cannot be listed; then the rest is incomplete
 
 private:
+    void addPipe(const QString &path, const QByteArray &key, const SnapshotProgress &progress);
+    [[nodiscard]] InputAccount::Omission omissionOfEntry(DiskFolder::Type type) const;
     void skip(const QByteArray &key, const InputAccount::Omission &omission);
 };
 

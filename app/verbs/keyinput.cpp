@@ -11,6 +11,7 @@
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/transfer/sortedfilesource.h"
+#include "core/values/syntaxdetection.h"
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"
 #include "ui/text/storetext.h"
@@ -84,6 +85,8 @@ KeyInput::~KeyInput()
 {
     if (m_pipe)
         m_pipe->progress.isCancelled = true;
+    if (m_listing)
+        m_listing->isCancelled = true;
 }
 
 void KeyInput::openPath(const QString &path)
@@ -116,13 +119,18 @@ void KeyInput::openSource(SourceRequest request)
 
 void KeyInput::listFiles()
 {
+    m_listing = std::make_shared<SnapshotProgress>();
     const auto list = [paths = m_request.paths, areValues = m_request.areValues,
-                       prefix = m_request.folderPrefix, exclusions = m_request.exclusions] {
+                       prefix = m_request.folderPrefix, exclusions = m_request.exclusions,
+                       isForCheck = m_request.isForCheck, stdinName = m_request.stdinName,
+                       progress = m_listing] {
         auto files = std::make_shared<InputFiles>();
+        files->needsEveryEntry = !isForCheck;
         for (const QString &path : paths) {
-            const QByteArray name = QDir::cleanPath(path).toUtf8();
+            const bool isNamed = path == u"-" && !stdinName.isEmpty();
+            const QByteArray name = QDir::cleanPath(isNamed ? stdinName : nameOfInput(path)).toUtf8();
             if (areValues && name != ".")
-                files->add(path, prefix + name, exclusions);
+                files->add(path, prefix + name, exclusions, *progress);
             else
                 files->addFolder(path, prefix, exclusions);
         }
@@ -259,7 +267,10 @@ void KeyInput::fail(const TransferFailure &failure)
 {
     if (m_source)
         return m_console.fail(m_source->failureText(failure.error));
-    m_console.fail(nameOfInput(m_request.paths.first()) + u": "_s + keyFileFailureText(failure));
+    QString text = nameOfInput(m_request.paths.first()) + u": "_s + keyFileFailureText(failure);
+    if (m_request.isForCheck && syntaxOfKey(m_keyFile.toUtf8(), {}) != TextSyntax::Plain)
+        text += u' ' + tr("To check the file as one value, add --files.");
+    m_console.fail(text);
 }
 
 } // namespace etcdscope

@@ -14,6 +14,7 @@ class InputAccount;
 class SortedFileSource;
 struct InputFiles;
 struct PipeCopy;
+struct SnapshotProgress;
 
 /// The keys of a cluster, a snapshot, a file or a folder, in byte order. It enters every key that it meets in
 /// an InputAccount, and everything that it could not read. A failure ends the subcommand.
@@ -31,6 +32,8 @@ public:
             false; ///< each file is a value, with its path as the key; otherwise there is one path
         QByteArray folderPrefix = {}; ///< is put before the keys of files; other keys are of no interest
         Exclusions exclusions = {};
+        bool isForCheck = false; ///< then a link in a folder leaves the input complete
+        QString stdinName = {};  ///< with `areValues`, the path that `-` stands for
     };
     /// --folder-prefix and --exclude.
     [[nodiscard]] static QList<QCommandLineOption> options();
@@ -73,6 +76,7 @@ private:
     InputAccount &m_account;
     const std::function<void()> m_opened;
     std::shared_ptr<PipeCopy> m_pipe;
+    std::shared_ptr<SnapshotProgress> m_listing; // cancels the reading of pipes in listFiles()
     // One of the next three is set.
     std::unique_ptr<VerbSource> m_source;
     std::shared_ptr<const InputFiles> m_files;

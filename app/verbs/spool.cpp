@@ -3,11 +3,14 @@
 
 #include "app/verbs/terminal.h"
 
+#include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <cerrno>
 #include <fcntl.h>
+#include <functional>
 #ifdef Q_OS_WIN
 #include <io.h>
 #else
@@ -26,10 +29,13 @@ bool namesStandardInput(const QString &path)
     return path == u"-" || (path == u"/dev/stdin" && !QFileInfo(path).isFile());
 }
 
-std::optional<SnapshotFault> spoolDescriptor(int input, ScratchFile &scratch,
+/// Gets the pieces of a pipe. A fault ends the reading.
+using PipeSink = std::function<std::optional<SnapshotFault>(QByteArrayView)>;
+
+std::optional<SnapshotFault> spoolDescriptor(int input, const PipeSink &sink,
                                              const SnapshotProgress &progress)
 {
-    std::optional<SnapshotFault> fault = scratch.create(0);
+    std::optional<SnapshotFault> fault;
     QByteArray piece(1 << 20, Qt::Uninitialized);
     while (!fault && !progress.isCancelled) {
 #ifdef Q_OS_WIN
@@ -43,44 +49,53 @@ std::optional<SnapshotFault> spoolDescriptor(int input, ScratchFile &scratch,
         if (size == 0)
             return std::nullopt;
         if (size > 0)
-            fault = scratch.append({piece.constData(), size});
+            fault = sink({piece.constData(), size});
         else if (errno != EINTR && errno != EAGAIN)
             fault = SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
     }
     return fault.value_or(SnapshotFault{SnapshotFault::Kind::Cancelled});
 }
 
-std::optional<SnapshotFault> spoolStandardInput(ScratchFile &file, const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolStandardInput(const PipeSink &sink, const SnapshotProgress &progress)
 {
     if (isTerminalStream(stdin))
         return SnapshotFault{SnapshotFault::Kind::NotAFile, QStringLiteral("a terminal")};
 #ifdef Q_OS_WIN
     ::_setmode(0, _O_BINARY);
 #endif
-    return spoolDescriptor(0, file, progress);
+    return spoolDescriptor(0, sink, progress);
 }
 
 #ifndef Q_OS_WIN
-std::optional<SnapshotFault> spoolPipe(const QString &path, ScratchFile &file,
+std::optional<SnapshotFault> spoolPipe(const QString &path, const PipeSink &sink,
                                        const SnapshotProgress &progress)
 {
     const int input = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (input < 0)
         return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
-    std::optional<SnapshotFault> fault = spoolDescriptor(input, file, progress);
+    std::optional<SnapshotFault> fault = spoolDescriptor(input, sink, progress);
     ::close(input);
     return fault;
 }
 #endif
 
-std::optional<SnapshotFault> spoolInto([[maybe_unused]] const QString &path, ScratchFile &file,
-                                       const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolToSink([[maybe_unused]] const QString &path, const PipeSink &sink,
+                                         const SnapshotProgress &progress)
 {
 #ifndef Q_OS_WIN
     if (!namesStandardInput(path))
-        return spoolPipe(path, file, progress);
+        return spoolPipe(path, sink, progress);
 #endif
-    return spoolStandardInput(file, progress);
+    return spoolStandardInput(sink, progress);
+}
+
+std::optional<SnapshotFault> spoolInto(const QString &path, ScratchFile &file,
+                                       const SnapshotProgress &progress)
+{
+    if (std::optional<SnapshotFault> fault = file.create(0))
+        return fault;
+    return spoolToSink(
+        path, [&file](QByteArrayView piece) { return file.append(piece); }, progress);
 }
 
 std::optional<SnapshotFault> spool(const QString &path, RawFile &file, const SnapshotProgress &progress)
@@ -114,6 +129,22 @@ FileOpening spoolingOf(const QString &path)
         return spool;
 #endif
     return nullptr;
+}
+
+Result<QByteArray> readPipe(const QString &path, qsizetype maxBytes, const SnapshotProgress &progress)
+{
+    using enum SnapshotFault::Kind;
+    QByteArray bytes;
+    const auto append = [&bytes, maxBytes](QByteArrayView piece) {
+        bytes.append(piece.first(std::min(piece.size(), maxBytes - bytes.size())));
+        return bytes.size() < maxBytes ? std::nullopt : std::optional(SnapshotFault{NoSpace});
+    };
+    const std::optional<SnapshotFault> fault = spoolToSink(path, append, progress);
+    if (!fault || fault->kind == NoSpace)
+        return bytes;
+    return Error::local(fault->kind == NotAFile
+                            ? QCoreApplication::translate("InputFiles", "it is a terminal, not a pipe")
+                            : fault->detail);
 }
 
 bool PipeCopy::canCopy(const QString &path)

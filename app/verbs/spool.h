@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/result.h"
 #include "core/datadir/storedfiles.h"
 #include "core/snapshot/scratchfile.h"
 #include "core/snapshot/snapshotcontents.h"
@@ -15,6 +16,11 @@ namespace etcdscope {
 /// The function's faults are NotAFile with a detail for a terminal, Unreadable, NoSpace, NotUnpacked and
 /// Cancelled.
 [[nodiscard]] FileOpening spoolingOf(const QString &path);
+
+/// Reads a path for which spoolingOf() is not null into memory, up to its end or `maxBytes`. Blocks. The
+/// detail of an error is the reason, without the path.
+[[nodiscard]] Result<QByteArray> readPipe(const QString &path, qsizetype maxBytes,
+                                          const SnapshotProgress &progress);
 
 /// A copy of a pipe for readers that open a path, and open it several times. The copy has no name in any
 /// folder, so it needs the /proc of Linux.
