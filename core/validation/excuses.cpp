@@ -70,7 +70,7 @@ QByteArray withoutShellSyntax(const QByteArray &text)
     // The quotes inside of a substitution must be paired, so that a lost one is still found.
     static const QRegularExpression partsOfValues(
         QStringLiteral(R"(^\h*+#.*(*SKIP)(*FAIL))"
-                       R"(|\\\\(*SKIP)(*FAIL)|\\\r?\n)"                              // a continued line
+                       R"(|\\\\(*SKIP)(*FAIL)|(?:(?<=["'])\h++)?\\\r?\n\h*+)"        // a continued line
                        R"(|(?<=[$=])\((?:[^"()]++|"[^"\n]*+"|\([^()]*+\)){0,40}+\))" // $(…), an array
                        R"(|\$\{(?:[^{}"\n]++|"[^"\n]*+"){0,20}+\})"                  // ${A:-"b c"}
                        R"(|`(?:[^`"\n]++|"[^`"\n]*+")*+`)"                           // `cat "a b"`

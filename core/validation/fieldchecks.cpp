@@ -131,10 +131,15 @@ private:
         const bool isIni = m_document.syntax == TextSyntax::Ini;
         return m_allowsRepeats || (m_document.syntax == TextSyntax::Yaml && name.text == "<<") ||
                (isIni && (value.kind == Datum::Kind::Map ? !m_isCommonIni : isListSetting(name.text))) ||
-               // A shell script extends a variable.
-               (m_document.syntax == TextSyntax::Env &&
-                (value.text.find('$' + name.text) != std::string::npos ||
-                 value.text.find("${" + name.text) != std::string::npos));
+               (m_document.syntax == TextSyntax::Env && mayRepeatInShell(name, value));
+    }
+
+    /// A shell script extends a variable, and takes a continued line for a part of the value above it.
+    [[nodiscard]] bool mayRepeatInShell(const Datum &name, const Datum &value) const
+    {
+        return value.text.find('$' + name.text) != std::string::npos ||
+               value.text.find("${" + name.text) != std::string::npos ||
+               QByteArrayView(m_document.text).first(name.begin).trimmed().endsWith(" \\");
     }
 
     /// Returns the shape that a new member is compared with: in a map of records, that of another record.

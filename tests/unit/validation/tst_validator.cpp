@@ -204,6 +204,8 @@ const FileCase files[] = {
     {"/k.env", "A=\"1\"; export A\nexport B=\"1\" C='2'\n", asShell},
     {"/k.env", ". ./base.env\nif [ -z \"$A\" ]; then\n  A=1\nfi\ncase $A in\n1) B=2 ;;\nesac\nunset A",
      asShell},
+    {"/k.env", "export A=\"1\" \\\n  B=\"2\"\n", asShell},
+    {"/k.env", "A=-v \\\n  --tag=a \\\n  --tag=b\n"},
     {"/k.env", "set=1\nsource = 2\nDIR=c:\\\nB=1\n"},
     {"/k.env", "set -a\nA=a\\\nb\nport 80\n", "syntax: invalid .env in line 4"},
     {"/k.env", "set -a\nA=\"1\nB=2\n", "syntax: invalid .env in line 2"},
