@@ -34,7 +34,7 @@ bool repeatsAnySetting(const Document &document)
 bool isListSetting(const std::string &name)
 {
     static const QRegularExpression lists(QStringLiteral(
-        R"(\[\]$|^(?:zend_)?extension$|^(?:fetch|push|pushurl|insteadOf)$|^(?:loose.)?(?:replicate.|)"
+        R"(^--|\[\]$|^(?:zend_)?extension$|^(?:fetch|push|pushurl|insteadOf)$|^(?:loose.)?(?:replicate.|)"
         R"(binlog.(?:do|ignore).db|plugin.load.add|performance.schema.instrument|ignore.(?:db.dir|table)))"));
     return lists.match(QString::fromStdString(name)).hasMatch();
 }

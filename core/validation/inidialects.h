@@ -11,7 +11,7 @@ namespace etcdscope {
 [[nodiscard]] bool isCommonIni(const Document &document);
 /// Whether this is a file of systemd or uWSGI, which make a list of any setting that is repeated.
 [[nodiscard]] bool repeatsAnySetting(const Document &document);
-/// Whether MySQL, PHP or git make a list of this setting when it is repeated.
+/// Whether MySQL, PHP, git or Jetty make a list of this setting when it is repeated.
 [[nodiscard]] bool isListSetting(const std::string &name);
 
 /// Returns the name that has probably lost its "=": the only word alone in a file of assignments. Or null.

@@ -176,6 +176,7 @@ const FileCase files[] = {
      "duplicate-key: duplicate key c in line 6"},
     {"/my.cnf", "[mysqld]\nreplicate-do-db=a\nreplicate-do-db=b\nskip-grant\n[mysqld]\n"},
     {"/my.cnf", "[mysqld]\nport=1\nport=2\n", "duplicate-key: duplicate key port in line 3"},
+    {"/start.ini", "--module=server\n--module=http\n--module=jsp\n"},
     {"/cobol.words", "word: a\nword: b\nword: c\n"},
     {"/php.ini", "[PHP]\nextension=a\nextension=b\nx=1\nx=2\n", "duplicate-key: duplicate key x in line 5"},
     {"/k.ini", "[s]\na=1\n[s]\na=2\n", "duplicate-key: duplicate key s in line 3"},
