@@ -37,7 +37,6 @@ public:
         : m_isJson(parser.isSet(u"json"_s))
         , m_isStrict(parser.isSet(u"strict"_s))
         , m_isQuiet(parser.isSet(u"quiet"_s))
-        , m_hasPrefix(parser.isSet(u"prefix"_s))
         , m_console(console)
         , m_account(parser, console)
         , m_input(std::move(request), console, m_account, [this] { start(); })
@@ -51,7 +50,7 @@ private:
         if (!rules)
             return;
         m_rules = *rules;
-        if (m_hasPrefix && m_input.keySpace())
+        if (m_input.keySpace())
             m_account.requireKeyWithPrefix();
         m_keys =
             std::make_unique<AppSource>(m_input.open(m_input.readable()),
@@ -192,7 +191,6 @@ private:
     const bool m_isJson;
     const bool m_isStrict;
     const bool m_isQuiet;
-    const bool m_hasPrefix;
     Console &m_console;
     InputAccount m_account;
     KeyInput m_input;

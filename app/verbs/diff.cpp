@@ -51,6 +51,8 @@ private:
         if (!rules)
             return;
         m_rules = withSecrets(*rules, m_new.keySpace()->preferences().secretPatterns(), m_reveals);
+        if (m_old.keySpace())
+            m_account.requireKeyWithPrefix();
         m_keys = {m_old.open(compared()), m_new.open(compared())};
         m_console.showProgress([] { return tr("Comparing…"); });
         readNext();

@@ -52,8 +52,9 @@ public:
 
     /// For the keys of a file that lie outside the prefix. They need no expect().
     void dropByPrefix(qint64 keys, const QByteArray &example);
-    /// Makes an input without any key incomplete, because its prefix is probably mistyped.
-    void requireKeyWithPrefix() { m_needsKey = true; }
+    /// For a cluster or a snapshot, which is read only within --prefix, so that dropByPrefix() is not called.
+    /// If there is no key at all, the prefix is probably mistyped, and the status is 2.
+    void requireKeyWithPrefix() { m_needsKey = m_options.contains(u"prefix"); }
     /// An unknown number of keys was not read, so the status is 2. An empty sentence is ignored.
     void addGap(const QString &sentence);
 
