@@ -1038,6 +1038,18 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
         <translation>Ein PATH ist ein Ordner mit Dateien, ein Export oder ein Snapshot. Bei mehreren gilt --files.
 Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Schlüssel nicht gelesen werden konnten.</translation>
     </message>
+    <message>
+        <source>--stdin-name needs --files, and - as a PATH.</source>
+        <translation>--stdin-name braucht --files und - als PATH.</translation>
+    </message>
+    <message>
+        <source>With --files, the file name for -. Its extension gives the format.</source>
+        <translation>Mit --files der Dateiname für -. Seine Endung bestimmt das Format.</translation>
+    </message>
+    <message>
+        <source>Prints no problems. The exit status says whether there are any.</source>
+        <translation>Gibt keine Probleme aus. Der Exit-Status sagt, ob es welche gibt.</translation>
+    </message>
 </context>
 <context>
     <name>ChosenShell</name>
@@ -1344,6 +1356,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
         <translation>Liest v2-Schlüssel über das Quorum. Jedes Lesen erzeugt einen Raft-Eintrag.</translation>
+    </message>
+    <message>
+        <source>--base-path differs from the path in the address.</source>
+        <translation>--base-path weicht vom Pfad in der Adresse ab.</translation>
     </message>
 </context>
 <context>
@@ -2302,6 +2318,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>This %1 value is not decoded: it has too many repeated references.</source>
         <translation>Dieser %1-Wert wird nicht dekodiert: zu viele wiederholte Referenzen.</translation>
+    </message>
+    <message>
+        <source>the line is indented with a tab, but YAML needs spaces</source>
+        <translation>die Zeile ist mit einem Tabulator eingerückt, aber YAML verlangt Leerzeichen</translation>
     </message>
 </context>
 <context>
@@ -6327,6 +6347,22 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>Not read: %1.</source>
         <translation>Nicht gelesen: %1.</translation>
     </message>
+    <message>
+        <source>Not read: the pipe is empty.</source>
+        <translation>Nicht gelesen: Die Pipe ist leer.</translation>
+    </message>
+    <message>
+        <source>Not checked: it is a link. To check its target, name it after --files.</source>
+        <translation>Nicht geprüft: ein symbolischer Link. Geben Sie ihn nach --files an, um sein Ziel zu prüfen.</translation>
+    </message>
+    <message>
+        <source>Not checked: it is not a regular file.</source>
+        <translation>Nicht geprüft: keine reguläre Datei.</translation>
+    </message>
+    <message>
+        <source>it is a terminal, not a pipe</source>
+        <translation>ein Terminal, keine Pipe</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -6432,6 +6468,10 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>The v2 API does not list names that begin with “_”.</source>
         <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
+    </message>
+    <message>
+        <source>To check the file as one value, add --files.</source>
+        <translation>Mit --files wird die Datei als ein Wert geprüft.</translation>
     </message>
 </context>
 <context>
@@ -9131,6 +9171,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Unresolved merge conflict.</source>
         <translation>Ungelöster Merge-Konflikt.</translation>
     </message>
+    <message>
+        <source>Not checked: line %1 has syntax that only a shell can read.</source>
+        <translation>Nicht geprüft: Zeile %1 hat eine Syntax, die nur eine Shell lesen kann.</translation>
+    </message>
 </context>
 <context>
     <name>ProfileServices</name>
@@ -9515,6 +9559,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
             <numerusform>%Ln Schlüssel wurde nicht geprüft, weil andere Schlüssel seiner App nicht gelesen wurden.</numerusform>
             <numerusform>%Ln Schlüssel wurden nicht geprüft, weil andere Schlüssel ihrer App nicht gelesen wurden.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Some values are not UTF-8. To search them fully, choose their character set in the format menu below the value. @format = binary lists them.</source>
+        <translation>Einige Werte sind kein UTF-8. Um sie ganz zu durchsuchen, wählen Sie ihren Zeichensatz im Formatmenü unter dem Wert. @format = binary listet sie auf.</translation>
     </message>
 </context>
 <context>
@@ -12458,10 +12506,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Wie lange auf eine Verbindung gewartet wird, etwa 5s.</translation>
     </message>
     <message>
-        <source>The server&apos;s certificate is always verified. Give --cacert, or accept the certificate in a saved connection.</source>
-        <translation>Das Serverzertifikat wird immer geprüft. Geben Sie --cacert an, oder akzeptieren Sie das Zertifikat in einer gespeicherten Verbindung.</translation>
-    </message>
-    <message>
         <source>--transport must be auto, grpc or gateway.</source>
         <translation>--transport muss auto, grpc oder gateway sein.</translation>
     </message>
@@ -12570,6 +12614,30 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
         <translation>Liest v2-Schlüssel über das Quorum. Jedes Lesen erzeugt einen Raft-Eintrag.</translation>
+    </message>
+    <message>
+        <source>Trusts only the server certificate with this SHA-256. Can be repeated.</source>
+        <translation>Vertraut nur dem Serverzertifikat mit diesem SHA-256. Kann wiederholt werden.</translation>
+    </message>
+    <message>
+        <source>--fingerprint needs the SHA-256 of a certificate: 64 hexadecimal digits, with or without colons.</source>
+        <translation>--fingerprint braucht den SHA-256 eines Zertifikats: 64 Hexadezimalziffern, mit oder ohne Doppelpunkte.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is always verified. Give its CA with --cacert, or its SHA-256 with --fingerprint.</source>
+        <translation>Das Serverzertifikat wird immer geprüft. Geben Sie seine CA mit --cacert an oder seinen SHA-256 mit --fingerprint.</translation>
+    </message>
+    <message>
+        <source>The password is not used, because no user is given.</source>
+        <translation>Das Passwort wird nicht verwendet, weil kein Benutzer angegeben ist.</translation>
+    </message>
+    <message>
+        <source>The user is ignored, because a token is given.</source>
+        <translation>Der Benutzer wird ignoriert, weil ein Token angegeben ist.</translation>
+    </message>
+    <message>
+        <source>--base-path differs from the path in the address.</source>
+        <translation>--base-path weicht vom Pfad in der Adresse ab.</translation>
     </message>
 </context>
 <context>
@@ -17039,6 +17107,13 @@ Nicht verfügbar: %2</translation>
         <source>%1 has another lease</source>
         <translation>%1 hat eine andere Lease</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>%Ln Schlüssel gelöscht</numerusform>
+            <numerusform>%Ln Schlüssel gelöscht</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesView</name>
@@ -20534,10 +20609,6 @@ Nicht verfügbar: %2</translation>
         <translation>etcdctl-Skript</translation>
     </message>
     <message>
-        <source>A shell script that puts the exact bytes, with new leases. It overwrites keys without comparing them.</source>
-        <translation>Ein Shell-Skript, das die exakten Bytes mit neuen Leases schreibt. Es überschreibt Schlüssel, ohne sie zu vergleichen.</translation>
-    </message>
-    <message>
         <source>F&amp;rom</source>
         <translation>V&amp;on</translation>
     </message>
@@ -20642,20 +20713,12 @@ Nicht verfügbar: %2</translation>
         <translation>Kubernetes-Manifeste</translation>
     </message>
     <message>
-        <source>A PowerShell script that puts the exact bytes, with new leases. It overwrites keys without comparing them.</source>
-        <translation>Ein PowerShell-Skript, das die exakten Bytes mit neuen Leases schreibt. Es überschreibt Schlüssel, ohne sie zu vergleichen.</translation>
-    </message>
-    <message>
         <source>Human-readable. Only text values can be imported again.</source>
         <translation>Gut lesbar. Nur Textwerte lassen sich wieder importieren.</translation>
     </message>
     <message>
         <source>For spreadsheets. Cells that look like formulas are escaped with an apostrophe. Only text values can be imported again.</source>
         <translation>Für Tabellenkalkulationen. Zellen, die wie Formeln aussehen, erhalten einen Apostroph. Nur Textwerte lassen sich wieder importieren.</translation>
-    </message>
-    <message>
-        <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped.</source>
-        <translation>Für kubectl apply, ohne vom Server vergebene Felder. Secrets werden entschlüsselt mit ihren Werten geschrieben. Andere Schlüssel werden übersprungen.</translation>
     </message>
     <message>
         <source>Update Files</source>
@@ -20712,6 +20775,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>File preview</source>
         <translation>Dateivorschau</translation>
+    </message>
+    <message numerus="yes">
+        <source>This file cannot be imported, because %Ln value(s) are written decoded, such as %1 (%2). To keep the exact bytes, export as JSON Lines.</source>
+        <translation>
+            <numerusform>Diese Datei lässt sich nicht importieren, weil %Ln Wert dekodiert geschrieben wurde: %1 (%2). Für die exakten Bytes exportieren Sie als JSON Lines.</numerusform>
+            <numerusform>Diese Datei lässt sich nicht importieren, weil %Ln Werte dekodiert geschrieben wurden, etwa %1 (%2). Für die exakten Bytes exportieren Sie als JSON Lines.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A shell script that puts the exact bytes, with new leases. It overwrites keys without comparing them, and cannot be imported.</source>
+        <translation>Ein Shell-Skript, das die exakten Bytes mit neuen Leases schreibt. Es überschreibt Schlüssel, ohne sie zu vergleichen, und lässt sich nicht importieren.</translation>
+    </message>
+    <message>
+        <source>A PowerShell script that puts the exact bytes, with new leases. It overwrites keys without comparing them, and cannot be imported.</source>
+        <translation>Ein PowerShell-Skript, das die exakten Bytes mit neuen Leases schreibt. Es überschreibt Schlüssel, ohne sie zu vergleichen, und lässt sich nicht importieren.</translation>
+    </message>
+    <message>
+        <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped. An import does not restore the keys.</source>
+        <translation>Für kubectl apply, ohne vom Server vergebene Felder. Secrets werden entschlüsselt mit ihren Werten geschrieben. Andere Schlüssel werden übersprungen. Ein Import stellt die Schlüssel nicht wieder her.</translation>
     </message>
 </context>
 <context>
@@ -21892,6 +21974,13 @@ Nicht verfügbar: %2</translation>
         <source>Stage fewer keys at a time to see the other reasons.</source>
         <translation>Merken Sie weniger Schlüssel auf einmal vor, um die übrigen Gründe zu sehen.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
+        <translation>
+            <numerusform>%Ln Ignorierregel passt in den abweichenden Schlüsseln auf nichts: %1. Prüfen Sie vor dem Vormerken die Schreibweise.</numerusform>
+            <numerusform>%Ln Ignorierregeln passen in den abweichenden Schlüsseln auf nichts: %1. Prüfen Sie vor dem Vormerken die Schreibweise.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::IgnoredChecksDialog</name>
@@ -22224,6 +22313,14 @@ Nicht verfügbar: %2</translation>
         <source>the base path %1</source>
         <translation>der Basispfad %1</translation>
     </message>
+    <message>
+        <source>%1 requires TLS here, so the address must begin with https://.</source>
+        <translation>%1 verlangt hier TLS, daher muss die Adresse mit https:// beginnen.</translation>
+    </message>
+    <message>
+        <source>The certificate files are not used, because the address begins with http://. Nothing is encrypted.</source>
+        <translation>Die Zertifikatsdateien werden nicht verwendet, weil die Adresse mit http:// beginnt. Nichts wird verschlüsselt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ImportOptions</name>
@@ -22442,6 +22539,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Invalid regular expression.</source>
         <translation>Ungültiger regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>Only groups are selected. Expand them and select their keys.</source>
+        <translation>Nur Gruppen sind ausgewählt. Klappen Sie sie auf und wählen Sie ihre Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -22996,6 +23097,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Changes in Folder Since…</source>
         <translation>Änderungen im Ordner seit…</translation>
+    </message>
+    <message>
+        <source>Select one key to set its TTL.</source>
+        <translation>Wählen Sie einen einzelnen Schlüssel, um seine TTL zu setzen.</translation>
     </message>
 </context>
 <context>
@@ -35808,6 +35913,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
         <translation>Es gibt keine v3-Schlüssel, und die v2-Schlüssel können nicht aus Dateien gelesen werden.</translation>
+    </message>
+    <message>
+        <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
+        <translation>Wenn Sie geprüft haben, dass dieses Zertifikat dem Server gehört, vertrauen Sie ihm mit --fingerprint %1</translation>
     </message>
 </context>
 <context>

@@ -1201,6 +1201,13 @@
             <numerusform>%Ln keys were deleted before then, and their names cannot be known.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>%Ln key deleted</numerusform>
+            <numerusform>%Ln keys deleted</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesView</name>
@@ -1460,6 +1467,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ExportPage</name>
+    <message numerus="yes">
+        <source>This file cannot be imported, because %Ln value(s) are written decoded, such as %1 (%2). To keep the exact bytes, export as JSON Lines.</source>
+        <translation>
+            <numerusform>This file cannot be imported, because %Ln value is written decoded: %1 (%2). To keep the exact bytes, export as JSON Lines.</numerusform>
+            <numerusform>This file cannot be imported, because %Ln values are written decoded, such as %1 (%2). To keep the exact bytes, export as JSON Lines.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FileOpener</name>
     <message numerus="yes">
         <source>%1, and %n more</source>
@@ -1560,6 +1577,13 @@
         <translation>
             <numerusform>%Ln key cannot be staged with the ignore rules:</numerusform>
             <numerusform>%Ln keys cannot be staged with the ignore rules:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
+        <translation>
+            <numerusform>%Ln ignore rule matched nothing in the keys that differ: %1. Check the spelling before you stage.</numerusform>
+            <numerusform>%Ln ignore rules matched nothing in the keys that differ: %1. Check the spelling before you stage.</numerusform>
         </translation>
     </message>
 </context>

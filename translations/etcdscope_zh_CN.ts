@@ -1030,6 +1030,18 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
         <translation>单个 PATH 可以是文件夹、导出文件或快照。指定多个时隐含 --files。
 退出状态：没有问题为 0，有问题为 1，出错或部分键无法读取为 2。</translation>
     </message>
+    <message>
+        <source>--stdin-name needs --files, and - as a PATH.</source>
+        <translation>--stdin-name 需要 --files，并以 - 作为 PATH。</translation>
+    </message>
+    <message>
+        <source>With --files, the file name for -. Its extension gives the format.</source>
+        <translation>与 --files 一起使用时，作为 - 的文件名。其扩展名决定格式。</translation>
+    </message>
+    <message>
+        <source>Prints no problems. The exit status says whether there are any.</source>
+        <translation>不输出问题。退出状态表明是否存在问题。</translation>
+    </message>
 </context>
 <context>
     <name>ChosenShell</name>
@@ -1336,6 +1348,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
         <translation>通过法定人数读取 v2 键。每次读取都会增加一个 Raft 条目。</translation>
+    </message>
+    <message>
+        <source>--base-path differs from the path in the address.</source>
+        <translation>--base-path 与地址中的路径不一致。</translation>
     </message>
 </context>
 <context>
@@ -2289,6 +2305,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>This %1 value is not decoded: it has too many repeated references.</source>
         <translation>此 %1 值重复引用过多，未解码。</translation>
+    </message>
+    <message>
+        <source>the line is indented with a tab, but YAML needs spaces</source>
+        <translation>该行使用制表符缩进，但 YAML 需要空格</translation>
     </message>
 </context>
 <context>
@@ -6296,6 +6316,22 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>Not read: %1.</source>
         <translation>未读取：%1。</translation>
     </message>
+    <message>
+        <source>Not read: the pipe is empty.</source>
+        <translation>未读取：管道为空。</translation>
+    </message>
+    <message>
+        <source>Not checked: it is a link. To check its target, name it after --files.</source>
+        <translation>未检查：这是一个符号链接。要检查其目标，请在 --files 之后指定它。</translation>
+    </message>
+    <message>
+        <source>Not checked: it is not a regular file.</source>
+        <translation>未检查：不是常规文件。</translation>
+    </message>
+    <message>
+        <source>it is a terminal, not a pipe</source>
+        <translation>这是终端，不是管道</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -6401,6 +6437,10 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>The v2 API does not list names that begin with “_”.</source>
         <translation>v2 API 不会列出以“_”开头的名称。</translation>
+    </message>
+    <message>
+        <source>To check the file as one value, add --files.</source>
+        <translation>要将该文件作为一个值检查，请添加 --files。</translation>
     </message>
 </context>
 <context>
@@ -9069,6 +9109,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Unresolved merge conflict.</source>
         <translation>存在未解决的合并冲突。</translation>
     </message>
+    <message>
+        <source>Not checked: line %1 has syntax that only a shell can read.</source>
+        <translation>未检查：第 %1 行的语法只有 shell 才能读取。</translation>
+    </message>
 </context>
 <context>
     <name>ProfileServices</name>
@@ -9443,6 +9487,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>
             <numerusform>%Ln 个键未检查，因为其应用的其他键尚未读取。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Some values are not UTF-8. To search them fully, choose their character set in the format menu below the value. @format = binary lists them.</source>
+        <translation>有些值不是 UTF-8。要完整搜索它们，请在值下方的格式菜单中选择其字符集。@format = binary 可列出这些值。</translation>
     </message>
 </context>
 <context>
@@ -12366,10 +12414,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>等待连接的时长，例如 5s。</translation>
     </message>
     <message>
-        <source>The server&apos;s certificate is always verified. Give --cacert, or accept the certificate in a saved connection.</source>
-        <translation>服务器证书始终会被验证。请指定 --cacert，或在已保存的连接中接受该证书。</translation>
-    </message>
-    <message>
         <source>--transport must be auto, grpc or gateway.</source>
         <translation>--transport 必须是 auto、grpc 或 gateway。</translation>
     </message>
@@ -12478,6 +12522,30 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Reads v2 keys through the quorum. Each read adds a raft entry.</source>
         <translation>通过法定人数读取 v2 键。每次读取都会增加一个 Raft 条目。</translation>
+    </message>
+    <message>
+        <source>Trusts only the server certificate with this SHA-256. Can be repeated.</source>
+        <translation>只信任具有此 SHA-256 的服务器证书。可重复指定。</translation>
+    </message>
+    <message>
+        <source>--fingerprint needs the SHA-256 of a certificate: 64 hexadecimal digits, with or without colons.</source>
+        <translation>--fingerprint 需要证书的 SHA-256：64 位十六进制数字，可带或不带冒号。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is always verified. Give its CA with --cacert, or its SHA-256 with --fingerprint.</source>
+        <translation>服务器证书始终会被验证。请用 --cacert 指定其 CA，或用 --fingerprint 指定其 SHA-256。</translation>
+    </message>
+    <message>
+        <source>The password is not used, because no user is given.</source>
+        <translation>未指定用户，因此不会使用密码。</translation>
+    </message>
+    <message>
+        <source>The user is ignored, because a token is given.</source>
+        <translation>已指定令牌，因此忽略用户。</translation>
+    </message>
+    <message>
+        <source>--base-path differs from the path in the address.</source>
+        <translation>--base-path 与地址中的路径不一致。</translation>
     </message>
 </context>
 <context>
@@ -16889,6 +16957,12 @@ Not available: %2</source>
         <source>%1 has another lease</source>
         <translation>%1 的租约已改变</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>已删除 %Ln 个键</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangesView</name>
@@ -20353,10 +20427,6 @@ Not available: %2</source>
         <translation>etcdctl 脚本</translation>
     </message>
     <message>
-        <source>A shell script that puts the exact bytes, with new leases. It overwrites keys without comparing them.</source>
-        <translation>按原始字节写入的 shell 脚本，使用新租约。它会不经比较直接覆盖键。</translation>
-    </message>
-    <message>
         <source>F&amp;rom</source>
         <translation>来源(&amp;R)</translation>
     </message>
@@ -20461,20 +20531,12 @@ Not available: %2</source>
         <translation>Kubernetes 清单</translation>
     </message>
     <message>
-        <source>A PowerShell script that puts the exact bytes, with new leases. It overwrites keys without comparing them.</source>
-        <translation>按原始字节写入的 PowerShell 脚本，使用新租约。它会不经比较直接覆盖键。</translation>
-    </message>
-    <message>
         <source>Human-readable. Only text values can be imported again.</source>
         <translation>便于阅读。只有文本值可以再次导入。</translation>
     </message>
     <message>
         <source>For spreadsheets. Cells that look like formulas are escaped with an apostrophe. Only text values can be imported again.</source>
         <translation>用于电子表格。形似公式的文本前会加上撇号。只有文本值可以再次导入。</translation>
-    </message>
-    <message>
-        <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped.</source>
-        <translation>供 kubectl apply 使用，不含服务器分配的字段。Secret 会解密后连同其值写入。其他键会被跳过。</translation>
     </message>
     <message>
         <source>Update Files</source>
@@ -20531,6 +20593,24 @@ Not available: %2</source>
     <message>
         <source>File preview</source>
         <translation>文件预览</translation>
+    </message>
+    <message numerus="yes">
+        <source>This file cannot be imported, because %Ln value(s) are written decoded, such as %1 (%2). To keep the exact bytes, export as JSON Lines.</source>
+        <translation>
+            <numerusform>此文件无法导入，因为有 %Ln 个值以解码后的形式写入，例如 %1（%2）。要保留原始字节，请导出为 JSON Lines。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A shell script that puts the exact bytes, with new leases. It overwrites keys without comparing them, and cannot be imported.</source>
+        <translation>按原始字节写入的 shell 脚本，使用新租约。它会不经比较直接覆盖键，且无法导入。</translation>
+    </message>
+    <message>
+        <source>A PowerShell script that puts the exact bytes, with new leases. It overwrites keys without comparing them, and cannot be imported.</source>
+        <translation>按原始字节写入的 PowerShell 脚本，使用新租约。它会不经比较直接覆盖键，且无法导入。</translation>
+    </message>
+    <message>
+        <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped. An import does not restore the keys.</source>
+        <translation>供 kubectl apply 使用，不含服务器分配的字段。Secret 会解密后连同其值写入。其他键会被跳过。导入无法恢复这些键。</translation>
     </message>
 </context>
 <context>
@@ -21698,6 +21778,12 @@ Not available: %2</source>
         <source>Stage fewer keys at a time to see the other reasons.</source>
         <translation>每次少暂存一些键即可查看其余原因。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
+        <translation>
+            <numerusform>%Ln 条忽略规则在有差异的键中没有任何匹配：%1。请在暂存前检查拼写。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::IgnoredChecksDialog</name>
@@ -22027,6 +22113,14 @@ Not available: %2</source>
         <source>the base path %1</source>
         <translation>基础路径 %1</translation>
     </message>
+    <message>
+        <source>%1 requires TLS here, so the address must begin with https://.</source>
+        <translation>%1 在此处要求使用 TLS，因此地址必须以 https:// 开头。</translation>
+    </message>
+    <message>
+        <source>The certificate files are not used, because the address begins with http://. Nothing is encrypted.</source>
+        <translation>地址以 http:// 开头，因此不会使用证书文件。所有内容都不加密。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ImportOptions</name>
@@ -22245,6 +22339,10 @@ Not available: %2</source>
     <message>
         <source>Invalid regular expression.</source>
         <translation>正则表达式无效。</translation>
+    </message>
+    <message>
+        <source>Only groups are selected. Expand them and select their keys.</source>
+        <translation>只选中了分组。请展开分组并选择其中的键。</translation>
     </message>
 </context>
 <context>
@@ -22798,6 +22896,10 @@ Not available: %2</source>
     <message>
         <source>Changes in Folder Since…</source>
         <translation>查看文件夹的变更…</translation>
+    </message>
+    <message>
+        <source>Select one key to set its TTL.</source>
+        <translation>请只选择一个键来设置其 TTL。</translation>
     </message>
 </context>
 <context>
@@ -35526,6 +35628,10 @@ Not available: %2</source>
     <message>
         <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
         <translation>没有 v3 键，而 v2 键无法从文件中读取。</translation>
+    </message>
+    <message>
+        <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
+        <translation>如果已确认此证书属于该服务器，可用以下选项信任它：--fingerprint %1</translation>
     </message>
 </context>
 <context>
