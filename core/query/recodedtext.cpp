@@ -2,11 +2,10 @@
 #include "core/query/recodedtext.h"
 
 #include "core/text/charset.h"
+#include "core/validation/declaredcharset.h"
 #include "core/values/charsetedit.h"
 #include "core/values/proposedencoding.h"
 
-#include <QHash>
-#include <QRegularExpression>
 #include <QString>
 
 #include <algorithm>
@@ -14,21 +13,6 @@
 namespace etcdscope {
 
 namespace {
-
-std::optional<Charset> charsetOfXmlDeclaration(const QByteArray &bytes)
-{
-    static const QRegularExpression declaration(
-        QStringLiteral(R"(\A<\?xml[^>]*\sencoding\s*=\s*["']([-\w]+))"));
-    static const QHash<QByteArray, Charset> otherNames{{"iso-8859-1", Charset::Latin1},
-                                                       {"gb2312", Charset::Gbk},
-                                                       {"gb18030", Charset::Gb18030},
-                                                       {"shift_jis", Charset::ShiftJis}};
-    if (!bytes.startsWith("<?xml"))
-        return std::nullopt;
-    const QString name = declaration.match(QString::fromLatin1(bytes.left(200))).captured(1);
-    const auto other = otherNames.constFind(name.toLower().toLatin1());
-    return other != otherNames.constEnd() ? std::optional(*other) : charsetNamed(name);
-}
 
 bool hasControlByte(const QByteArray &bytes)
 {
@@ -59,8 +43,9 @@ std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
     const bool hasControl = hasControlByte(bytes);
     if (hasControl ? !mayBeUtf16(bytes) : bytes.isValidUtf8())
         return std::nullopt;
-    if (const std::optional<Charset> declared = charsetOfXmlDeclaration(bytes)) {
-        if (const Recoded text = textInCharset(bytes, *declared); text.ok())
+    if (const std::optional<DeclaredCharset> declared = DeclaredCharset::ofXml(bytes);
+        declared && declared->known) {
+        if (const Recoded text = textInCharset(bytes, *declared->known); text.ok())
             return RecodedText{text.bytes, false};
     }
     if (const std::optional<Encoding> proposed = proposedEncoding({{"binary"}, {bytes}}))

@@ -6,6 +6,7 @@
 #include "core/values/configfields.h"
 #include "core/values/configline.h"
 #include "core/values/formats/yaml.h"
+#include "core/values/jsoncomments.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/syntaxdetection.h"
 #include "core/values/textconversion.h"
@@ -35,13 +36,6 @@ Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<Decoding
     return {};
 }
 
-/// Whether a comment, with its opening sign, holds a member or an element rather than prose.
-bool isCommentedOutJson(QByteArrayView comment)
-{
-    const QByteArrayView content = comment.sliced(2).trimmed();
-    return !content.isEmpty() && QByteArrayView("\"{[0123456789").contains(content.front());
-}
-
 /// Whether the programs that read a file of this name are known to take comments and trailing commas.
 bool isNamedAsTolerantJson(const QByteArray &key)
 {
@@ -50,35 +44,6 @@ bool isNamedAsTolerantJson(const QByteArray &key)
         R"(|typedoc|language-configuration|appsettings(?:\.[^/]*)?|launchSettings)\.json$)"
         R"(|\.(?:code-workspace|code-snippets|babelrc|swcrc)$)"));
     return names.match(QString::fromLatin1(key)).hasMatch();
-}
-
-/// Replaces comments and trailing commas with spaces, so that all offsets stay. Without `takesAllCommas`, a
-/// comma stays if the member after it has become a comment.
-QByteArray withoutJsonComments(QByteArray text, bool takesAllCommas = true)
-{
-    qsizetype comma = -1;
-    for (qsizetype at = 0; at < text.size(); ++at) {
-        const char c = text[at];
-        const QByteArrayView rest = QByteArrayView(text).sliced(at);
-        if (rest.startsWith("//") || (rest.startsWith("/*") && rest.indexOf("*/", 2) > 0)) {
-            const qsizetype size = rest[1] == '/' ? rest.indexOf('\n') : rest.indexOf("*/", 2) + 2;
-            const qsizetype end = size < 0 ? text.size() : at + size;
-            if (!takesAllCommas && isCommentedOutJson(rest.first(end - at)))
-                comma = -1;
-            std::replace_if(
-                text.begin() + at, text.begin() + end, [](char one) { return one != '\n'; }, ' ');
-            at = end - 1;
-        } else if (c == '"') {
-            for (++at; at < text.size() && text[at] != '"';)
-                at += text[at] == '\\' ? 2 : 1;
-            comma = -1;
-        } else if (uchar(c) > ' ') {
-            if (comma >= 0 && (c == '}' || c == ']'))
-                text[comma] = ' ';
-            comma = c == ',' ? at : -1;
-        }
-    }
-    return text;
 }
 
 bool isJsonLines(const QByteArray &text)

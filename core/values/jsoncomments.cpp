@@ -7,7 +7,18 @@
 
 namespace etcdscope {
 
-QByteArray withoutJsonComments(QByteArray text, bool removesCommas)
+namespace {
+
+/// Whether a comment, with its opening sign, holds a member or an element rather than prose.
+bool isCommentedOutJson(QByteArrayView comment)
+{
+    const QByteArrayView content = comment.sliced(2).trimmed();
+    return !content.isEmpty() && QByteArrayView("\"{[0123456789").contains(content.front());
+}
+
+} // namespace
+
+QByteArray withoutJsonComments(QByteArray text, bool removesAllCommas)
 {
     qsizetype comma = -1;
     for (qsizetype at = 0; at < text.size(); ++at) {
@@ -19,6 +30,8 @@ QByteArray withoutJsonComments(QByteArray text, bool removesCommas)
             if (isBlock && close < 0)
                 break;
             const qsizetype end = close < 0 ? text.size() : at + close + (isBlock ? 2 : 0);
+            if (!removesAllCommas && isCommentedOutJson(rest.first(end - at)))
+                comma = -1;
             std::replace_if(
                 text.begin() + at, text.begin() + end, [](char one) { return one != '\n'; }, ' ');
             at = end - 1;
@@ -27,7 +40,7 @@ QByteArray withoutJsonComments(QByteArray text, bool removesCommas)
                 at += text[at] == '\\' ? 2 : 1;
             comma = -1;
         } else if (uchar(c) > ' ') {
-            if (removesCommas && comma >= 0 && (c == '}' || c == ']'))
+            if (comma >= 0 && (c == '}' || c == ']'))
                 text[comma] = ' ';
             comma = c == ',' ? at : -1;
         }

@@ -5,8 +5,9 @@
 
 namespace etcdscope {
 
-/// Replaces the comments of a JSON text with spaces, so that all offsets and line numbers stay. With
-/// `removesCommas`, it also replaces a comma before a closing bracket. An unclosed comment stays.
-[[nodiscard]] QByteArray withoutJsonComments(QByteArray text, bool removesCommas = true);
+/// Replaces the comments and trailing commas of a JSON text with spaces, so that all offsets and line numbers
+/// stay. An unclosed comment stays. Without `removesAllCommas`, so does a comma whose member has become a
+/// comment.
+[[nodiscard]] QByteArray withoutJsonComments(QByteArray text, bool removesAllCommas = true);
 
 } // namespace etcdscope
