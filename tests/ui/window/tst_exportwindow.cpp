@@ -108,7 +108,8 @@ private slots:
         const Contents exported = contentsOf(*server);
         ctl("del / --prefix");
         QVERIFY(previewImport("keys.csv") && tells("copyStatus", "2 new"));
-        QVERIFY(w->part<QAbstractButton>("fromGuards")->isChecked() && copyAll());
+        QVERIFY(w->part<QAbstractButton>("fromGuards")->isChecked() && copy());
+        QVERIFY(tells("copyStatus", "0 new"));
         QCOMPARE(contentsOf(*server), exported);
     }
 
