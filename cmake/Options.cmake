@@ -36,6 +36,8 @@ endif()
 target_compile_options(etcdscope_options INTERFACE "$<$<AND:$<CONFIG:RelWithDebInfo>,$<CXX_COMPILER_ID:GNU>>:-Wno-maybe-uninitialized>")
 # With time stamps in it, a precompiled header from the compiler cache would not fit a fresh clone.
 target_compile_options(etcdscope_options INTERFACE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+# Clang blames our calls of std::stable_sort for a deprecated function inside libstdc++ 12. GCC reports the real cases.
+target_compile_options(etcdscope_options INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 if(ETCDSCOPE_FORCE_ASSERTS)
   target_compile_definitions(etcdscope_options INTERFACE QT_FORCE_ASSERTS)
 endif()
