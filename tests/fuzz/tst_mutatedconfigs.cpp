@@ -75,12 +75,25 @@ private slots:
             const Encoding encoding{.key = "/k." + format};
             const Problems problems =
                 validate({text, encoding, seed}).problems + checkedProblems(text, encoding, {.isFile = true});
+            // A mutation may become UTF-16 or compressed. Places then count in the text inside of that.
+            const qsizetype size = decodeValue(text, encoding).layers.last().size();
             for (const Problem &problem : problems)
-                isInside = isInside && problem.begin <= text.size() &&
-                           (!problem.fix || problem.fix->end <= text.size());
+                isInside = isInside && problem.begin <= size && (!problem.fix || problem.fix->end <= size);
             QTest::qVerify(isInside, "places inside the text", text.toHex().constData(), __FILE__, __LINE__);
             return !decoded.error;
         });
+    }
+
+    /// libFuzzer found this value. It is UTF-16, ends with white space, and is longer in UTF-8.
+    void placesInUtf16CountInTheConvertedText()
+    {
+        const QByteArray stored =
+            QByteArray::fromHex("feff4952b946a6b9b9b95249464686b90100519000c4b060b9b9b9b93030036037f0000b");
+        const Encoding encoding{.key = "/k.env"};
+        const QByteArray text = decodeValue(stored, encoding).layers.last();
+        const Problems problems = checkedProblems(stored, encoding, {.isFile = true});
+        QVERIFY(text.size() > stored.size() && problems.size() == 1);
+        QCOMPARE(text.mid(problems.first().begin), "\v");
     }
 };
 
