@@ -85,7 +85,7 @@ set(OUR_WIDGETS_HEADERS
     <ui/widgets/messagebar.h>
     <ui/workspace/pageframe.h>
     <ui/workspace/workspace.h>)
-set(TEST_HEADERS <QDir> <QProcess> <QRandomGenerator> <QSignalSpy> <QTemporaryDir> <QTest>)
+set(TEST_HEADERS <QDir> <QProcess> <QRandomGenerator> <QSignalSpy> <QTemporaryDir> <QTest> <tests/support/waiting.h>)
 etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS})
 etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} LIBRARIES Qt6::Widgets)
 target_include_directories(etcdscope_widgets_headers SYSTEM

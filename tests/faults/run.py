@@ -31,7 +31,7 @@ def parse_options():
     add("--watcher", metavar="PATH", type=os.path.abspath, help="health_watch, which stands for a background tab")
     add("--etcd", metavar="DIR", type=os.path.abspath, action="append", default=[],
         help="looks here first for etcd, etcdctl and etcdutl. Several take turns; give the oldest first")
-    add("--seed", type=int, default=1)
+    add("--seed", type=int, default=int(os.environ.get("ETCDSCOPE_SEED", 0)) or 1)
     add("--rounds", type=int, default=ALL_ROUNDS, help="the default of %(default)s covers every event and layout")
     add("--round", metavar="N", type=int, action="append", help="replays this round; can be repeated")
     add("--seconds", type=float, help="starts no round after this time; with --hold, how long to stay (default: 300)")

@@ -31,11 +31,15 @@ bool survivesLibFuzzer(const QByteArray &seed, const std::function<bool(const QB
     // The memory of the threads that the fork has left behind looks leaked. The parent still finds leaks.
     std::atexit([] { std::_Exit(0); });
     const int seconds = qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_SECONDS");
-    QByteArrayList texts{
-        "test_sanitized",       "-max_total_time=" + QByteArray::number(seconds > 0 ? seconds : 10),
-        "-timeout=10",          "-detect_leaks=0",
-        "-print_funcs=0",       "-verbosity=0",
-        "-print_final_stats=1", QFile::encodeName(corpus.path())};
+    QByteArrayList texts{"test_sanitized",
+                         "-max_total_time=" + QByteArray::number(seconds > 0 ? seconds : 10),
+                         "-timeout=10",
+                         "-detect_leaks=0",
+                         "-print_funcs=0",
+                         "-verbosity=0",
+                         "-print_final_stats=1",
+                         "-seed=" + QByteArray::number(testSeed(1)),
+                         QFile::encodeName(corpus.path())};
     std::vector<char *> pointers;
     for (QByteArray &text : texts)
         pointers.push_back(text.data());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/support/mutatedbytes.h"
+#include "tests/support/seeds.h"
 
 #include <QByteArrayList>
 #include <QTest>
@@ -17,13 +18,13 @@ namespace etcdscope {
                                      const std::function<bool(const QByteArray &)> &parse);
 
 /// Gives `parse` the seed, and then 3,000 mutations of it, or as many as $ETCDSCOPE_FUZZ_RUNS says. They are
-/// the same in every run. `parse` returns whether it has accepted the bytes; accepted ones are mutated
-/// further. The test fails unless the seed and some mutations are accepted, and some are refused: otherwise
-/// the mutations do not reach the parser.
+/// the same for the same ETCDSCOPE_SEED. `parse` returns whether it has accepted the bytes; accepted ones are
+/// mutated further. The test fails unless the seed and some mutations are accepted, and some are refused:
+/// otherwise the mutations do not reach the parser.
 inline void parseMutations(const QByteArray &seed, const std::function<bool(const QByteArray &)> &parse)
 {
     QVERIFY2(parse(seed), "the seed was refused");
-    QRandomGenerator random(1);
+    QRandomGenerator random(testSeed(1));
     QByteArrayList parents(64, seed);
     const int runs = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
     int accepted = 0;

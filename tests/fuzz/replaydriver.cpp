@@ -2,7 +2,7 @@
 //
 // Stands in for libFuzzer where there is none: runs every file of the folders and files named on the command
 // line, then mutations of them until 10^6 executions are done or 60 seconds have passed. The environment
-// ETCDSCOPE_FUZZ_SECONDS sets another time and no bound on executions; ETCDSCOPE_FUZZ_SEED another seed. A
+// ETCDSCOPE_FUZZ_SECONDS sets another time and no bound on executions; ETCDSCOPE_SEED another seed. A
 // finding is left as `finding-<seed>-<execution>` in the current folder.
 #include "tests/fuzz/fuzztarget.h"
 
@@ -163,7 +163,7 @@ int main(int argc, char **argv)
     using Clock = std::chrono::steady_clock;
     const bool isTimed = std::getenv("ETCDSCOPE_FUZZ_SECONDS") != nullptr;
     const long seconds = numberFrom("ETCDSCOPE_FUZZ_SECONDS", defaultSeconds);
-    const long seed = numberFrom("ETCDSCOPE_FUZZ_SEED", 1);
+    const long seed = numberFrom("ETCDSCOPE_FUZZ_SEED", numberFrom("ETCDSCOPE_SEED", 0) + 1);
     for (const int signal : {SIGABRT, SIGALRM})
         std::signal(signal, died);
     if (__sanitizer_set_death_callback)

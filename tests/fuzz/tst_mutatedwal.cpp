@@ -101,7 +101,7 @@ private slots:
         const auto node = [](const QByteArray &name, const QByteArray &children) -> QByteArray {
             return '"' + name + "\":{\"Children\":{" + children + "}}";
         };
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         QByteArray file;
         for (int round = 0; round < 100; ++round) {
             SnappedStore expected{.hasKeys = random.bounded(2) == 0};

@@ -2,6 +2,7 @@
 #include "tests/integration/faultwriter.h"
 
 #include "core/rpc/grpcchannel.h"
+#include "tests/support/seeds.h"
 
 #include <QRandomGenerator>
 
@@ -30,7 +31,7 @@ void FaultWriter::write(size_t writer)
 {
     if (!m_running)
         return;
-    auto *random = QRandomGenerator::global();
+    auto *random = &sharedTestRandom();
     Transaction transaction;
     // Neighbours, so that no key is written twice in one transaction.
     const int first = random->bounded(m_keys);

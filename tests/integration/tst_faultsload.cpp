@@ -109,7 +109,7 @@ void TestFaultsLoad::lossyLink()
     m_relay->setBytesPerSecond(0);
     for (int i = 0; i < 12 && m_recorded->feed().state() == State::Loading; ++i) {
         const int before = m_relay->acceptedConnections();
-        m_relay->dropAfterBytesToClient(QRandomGenerator::global()->bounded(1'000, 300'000));
+        m_relay->dropAfterBytesToClient(sharedTestRandom().bounded(1'000, 300'000));
         QTRY_VERIFY_WITH_TIMEOUT(
             m_relay->acceptedConnections() > before || m_recorded->feed().state() == State::Live, 20'000);
     }
@@ -199,4 +199,5 @@ void TestFaultsLoad::cancelIsQuick()
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestFaultsLoad, QCoreApplication)
+#include "tests/support/seeds.h"
 #include "tst_faultsload.moc"

@@ -123,7 +123,7 @@ void TestFaultsWatch::lossyLink()
 {
     for (int i = 0; i < 8; ++i) { // each wait before a reconnect is longer
         const int before = m_relay->acceptedConnections();
-        m_relay->dropAfterBytesToClient(QRandomGenerator::global()->bounded(1, 20'000));
+        m_relay->dropAfterBytesToClient(sharedTestRandom().bounded(1, 20'000));
         QTRY_VERIFY_WITH_TIMEOUT(m_relay->acceptedConnections() > before, 20'000);
     }
     m_relay->dropAfterBytesToClient(-1);
@@ -216,4 +216,5 @@ void TestFaultsWatch::severalRangesOverFaults()
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestFaultsWatch, QCoreApplication)
+#include "tests/support/seeds.h"
 #include "tst_faultswatch.moc"

@@ -153,7 +153,7 @@ void TestLiveFeed::splitsLargeRangesExactly()
     QVERIFY(fixture.open(m_server.url(), Transport(transport)));
     std::vector<std::pair<QByteArray, QByteArray>> entries;
     const int count = Transport(transport) == Transport::Gateway ? 10'000 : 150'000;
-    auto *random = QRandomGenerator::global();
+    auto *random = &sharedTestRandom();
     for (int i = 0; i < count; ++i) {
         QByteArray key;
         if (shape == 0)
@@ -454,4 +454,5 @@ void TestLiveFeed::survivesTheLossOfOneMember()
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestLiveFeed, QCoreApplication)
+#include "tests/support/seeds.h"
 #include "tst_livefeed.moc"

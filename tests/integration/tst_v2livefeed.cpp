@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/livefeed.h"
 #include "tests/integration/v2fixture.h"
+#include "tests/support/seeds.h"
 #include "tests/support/tcprelay.h"
 
 #include <QRandomGenerator>
@@ -107,7 +108,7 @@ private slots:
 
     void anythingThatOthersDoIsInTheIndex()
     {
-        QRandomGenerator random(5);
+        QRandomGenerator random(testSeed(5));
         for (int i = 0; i < 60; ++i)
             changeAnything(random);
         QVERIFY(start());

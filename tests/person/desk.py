@@ -37,6 +37,10 @@ def start(command, log, end_with=signal.SIGKILL, **more):
                             **({"stdout": log} | more))
 
 
+class WaitRanOut(AssertionError):
+    """The only failure after which a test may be tried again; see tests/verdict/failures.py."""
+
+
 def wait_until(holds, what):
     """Waits until holds() gives something true, and gives that back. `what` is said when it does not within a minute,
     which is long enough for a busy machine."""
@@ -47,7 +51,7 @@ def wait_until(holds, what):
         if found:
             return found
         if time.monotonic() - began > 60:
-            raise AssertionError(what() if callable(what) else what)
+            raise WaitRanOut(what() if callable(what) else what)
         time.sleep(max(0.03, time.monotonic() - looked))  # others need the processor too
 
 

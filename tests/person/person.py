@@ -81,6 +81,7 @@ class Person:
     def closes_the_window(self):
         self.presses("ctrl+q")
         wait_until(lambda: self.window.process.poll() is not None, "the window does not close")
+        assert self.window.process.returncode == 0, f"closing ended with status {self.window.process.returncode}"
         self.window = None
 
     def has_to_sign_in(self, at_once=True):

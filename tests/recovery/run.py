@@ -4,6 +4,7 @@
 import argparse
 import contextlib
 import itertools
+import os
 import random
 import shutil
 import subprocess
@@ -49,7 +50,7 @@ def main():
     parser.add_argument("--planner", required=True, help="the program print_plan")
     parser.add_argument("--etcd", action="append", type=Path, help="a folder with etcd and its tools; repeatable")
     parser.add_argument("--all-pairs", action="store_true", help="instead of one round per disaster")
-    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--seed", type=int, default=int(os.environ.get("ETCDSCOPE_SEED", 0)) or 1)
     parser.add_argument("--round", type=int, action="append", help="play only this round; repeatable")
     options = parser.parse_args()
     if not shutil.which("openssl") or not (options.etcd or shutil.which("etcd")):

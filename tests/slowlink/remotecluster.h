@@ -8,6 +8,7 @@
 #include "core/session/session.h"
 #include "tests/slowlink/slowlink.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/seeds.h"
 #include "tests/support/tcprelay.h"
 
 #include <QRandomGenerator>
@@ -62,7 +63,7 @@ public:
     /// Bytes that do not compress.
     [[nodiscard]] static QByteArray noise(int bytes, int seed)
     {
-        QRandomGenerator random{quint32(seed)};
+        QRandomGenerator random{testSeed(seed)};
         QByteArray value(bytes, Qt::Uninitialized);
         for (char &byte : value)
             byte = char(random.generate());

@@ -36,7 +36,7 @@ class TestLagging final : public QObject
     [[nodiscard]] static QByteArray largeValue()
     {
         QByteArray value(50'000, '\0');
-        std::ranges::generate(value, [] { return char(QRandomGenerator::global()->generate()); });
+        std::ranges::generate(value, [] { return char(sharedTestRandom().generate()); });
         return value;
     }
 

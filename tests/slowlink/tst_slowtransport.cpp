@@ -5,6 +5,7 @@
 #include "tests/integration/storefixture.h"
 #include "tests/slowlink/slowlink.h"
 #include "tests/support/scriptedhttp2server.h"
+#include "tests/support/seeds.h"
 
 #include <QRandomGenerator>
 
@@ -20,7 +21,7 @@ class TestSlowTransport : public QObject
     static QByteArray noise(qsizetype size)
     {
         QByteArray bytes(size, Qt::Uninitialized);
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (char &byte : bytes)
             byte = char(random.bounded(256));
         return bytes;

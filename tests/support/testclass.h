@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/seeds.h"
+#include "tests/support/waiting.h"
+
 #include <QCoreApplication>
 #include <QTest>
 

@@ -2,6 +2,7 @@
 #include "tests/trust/certificatesets.h"
 
 #include "core/net/tlsder.h"
+#include "tests/support/seeds.h"
 
 #include <QMap>
 #include <QRandomGenerator>
@@ -366,7 +367,7 @@ int CertificateSets::kindCount()
 CertificateSet CertificateSets::make(int seed)
 {
     Private &own = *m_private;
-    own.random.seed(quint32(seed));
+    own.random.seed(testSeed(seed));
     own.usedRsaKeys = 0;
     const Kind &kind = kinds()[size_t(seed) % kinds().size()];
     Plan plan = own.anyPlan();

@@ -13,16 +13,21 @@ import time
 import urllib.request
 from pathlib import Path
 
+RUN_SEED = int(os.environ.get("ETCDSCOPE_SEED", 0)) * 1_000_003  # as testSeed() in tests/support/seeds.h
 PR_SET_PDEATHSIG = 1
 LIBC = ctypes.CDLL(None)
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class WaitRanOut(AssertionError):
+    """The only failure after which a test may be tried again; see tests/verdict/failures.py."""
 
 
 def wait_until(holds, what):
     began = time.monotonic()
     while not holds():
         if time.monotonic() - began > 60:
-            raise AssertionError(what)
+            raise WaitRanOut(what)
         time.sleep(0.02)
 
 

@@ -829,7 +829,7 @@ void TestKeyTree::randomChangesAgreeWithTheModel()
 {
     QFETCH(const bool, joins);
     m_view->setJoinsDirectories(joins);
-    QRandomGenerator random(7);
+    QRandomGenerator random(testSeed(7));
     const auto anyKey = [&random] {
         QByteArray key;
         for (int depth = 0, levels = 1 + int(random.bounded(3)); depth < levels; ++depth)

@@ -86,7 +86,7 @@ void TestRandomActs::theWindowSurvivesAndStaysTrue_data()
 void TestRandomActs::theWindowSurvivesAndStaysTrue()
 {
     QFETCH(int, seed);
-    m_random.seed(quint32(seed));
+    m_random.seed(testSeed(seed));
     f = std::make_unique<KeysFixture>(seed % 2 == 0 ? Api::V3 : Api::V2);
     for (const QByteArray &key : m_names)
         f->store->put(key, "first");

@@ -96,7 +96,7 @@ private slots:
         KeyTreeModel alone(index);
         alone.setStage(&stage);
         const QAbstractItemModelTester tester(&alone, QAbstractItemModelTester::FailureReportingMode::Fatal);
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (qint64 revision = 1; revision < 600; ++revision) {
             QByteArray key = "k";
             for (int i = random.bounded(5); i > 0; --i)

@@ -54,7 +54,7 @@ private slots:
     {
         for (int seed = 1; seed <= qMax(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed) {
             QProcess python;
-            python.start(u"/usr/bin/python3"_s, {QFINDTESTDATA("cases.py"), QString::number(seed)});
+            python.start(u"/usr/bin/python3"_s, {QFINDTESTDATA("cases.py"), QString::number(testSeed(seed))});
             QVERIFY(python.waitForFinished(120'000));
             const QByteArrayList lines = python.readAllStandardOutput().trimmed().split('\n');
             QVERIFY2(lines.size() == 1'000, python.readAllStandardError().constData());
@@ -73,7 +73,8 @@ private slots:
     {
         for (int seed = 1; seed <= qMax(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed) {
             QProcess python;
-            python.start(u"/usr/bin/python3"_s, {QFINDTESTDATA("escapedcases.py"), QString::number(seed)});
+            python.start(u"/usr/bin/python3"_s,
+                         {QFINDTESTDATA("escapedcases.py"), QString::number(testSeed(seed))});
             QVERIFY(python.waitForFinished(120'000));
             const QByteArrayList lines = python.readAllStandardOutput().trimmed().split('\n');
             QVERIFY2(lines.size() == 500, python.readAllStandardError().constData());

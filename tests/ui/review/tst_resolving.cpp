@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/conflicts.h"
+#include "tests/support/seeds.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/review/resulteditor.h"
 
@@ -209,7 +210,7 @@ private slots:
     {
         using enum Resolution::Choice;
         const QTemporaryDir folder;
-        QRandomGenerator random(219);
+        QRandomGenerator random(testSeed(219));
         int conflicts = 0;
         for (int round = 0; round < 100; ++round) {
             const QByteArray ending = round % 2 ? "\r\n" : "\n";

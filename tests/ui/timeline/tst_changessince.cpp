@@ -61,7 +61,7 @@ private slots:
     void theListIsTheDifferenceOfTwoDumps()
     {
         QFETCH(const int, seed);
-        QRandomGenerator random(static_cast<quint32>(seed));
+        QRandomGenerator random(testSeed(seed));
         const bool compacts = seed % 4 >= 1;
         const bool hasCache = seed % 4 == 2;
         const bool restores = seed % 8 == 7;

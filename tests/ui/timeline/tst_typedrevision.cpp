@@ -86,7 +86,7 @@ private slots:
 
     void whatIsShownCanBeTypedAndIsNeverANumber()
     {
-        QRandomGenerator random(39);
+        QRandomGenerator random(testSeed(39));
         for (int run = 0; run < 2'000; ++run) {
             // In December, no zone repeats an hour.
             const qint64 seconds = 1 + random.bounded(run % 2 == 0 ? 86'400 : 20 * 86'400);

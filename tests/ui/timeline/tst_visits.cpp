@@ -297,7 +297,7 @@ private slots:
 
     void theFileKeepsTheNewestVisitsAndNoticesDamage()
     {
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         const auto number = [&random] { return random.bounded(qint64(1), qint64(1) << 50); };
         SavedVisits saved;
         for (qint64 time = 1; time <= 80; ++time) {

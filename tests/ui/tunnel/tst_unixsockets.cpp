@@ -10,6 +10,7 @@
 #include "core/session/clientendpoints.h"
 #include "core/session/profilesettings.h"
 #include "tests/integration/sessionfixture.h"
+#include "tests/support/seeds.h"
 #include "tests/support/tlscertificates.h"
 
 #include <QDir>
@@ -114,7 +115,7 @@ void TestUnixSockets::theFormsOfEtcdAreRead()
 
 void TestUnixSockets::everyPathComesBack()
 {
-    QRandomGenerator random(1);
+    QRandomGenerator random(testSeed(1));
     const QString letters = u"aZ09/.:@%#? -_é中"_s;
     for (int run = 0; run < 2'000; ++run) {
         QString path = u"/"_s;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/seeds.h"
 #include "tests/ui/walk/walkselection.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keys/commands/keycommand.h"
@@ -70,7 +71,7 @@ class TestRandomWalk : public QObject, walk::WalkSelection
                 command.effect == ActionRegistry::Effect::Writes || command.id == "keys.history";
             drawn += QByteArrayList(isCommon ? 26 : edits ? 7 : 1, command.id);
         }
-        QRandomGenerator random(seed);
+        QRandomGenerator random(testSeed(seed));
         QList<Step> steps;
         QByteArray key;
         while (steps.size() < stepsPerWindow) {

@@ -523,7 +523,7 @@ private slots:
     void anyEditChangesOnlyWhatItMeans()
     {
         QFETCH(quint32, seed);
-        QRandomGenerator random(seed);
+        QRandomGenerator random(testSeed(seed));
         CodeEditor editor;
         QByteArray bytes;
         for (int line = 0; line < 8; ++line)
@@ -614,7 +614,7 @@ private slots:
     {
         const QByteArrayList pieces{"\n", "\r\n", "\r", "a", "b"};
         for (quint32 seed = 1; seed <= 30; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             const auto someText = [&](int size) {
                 QByteArrayList text;
                 while (text.size() < size) {

@@ -103,7 +103,7 @@ private slots:
     {
         const QStringList pieces =
             QStringLiteral("\n|\n|'|\"|'''|\\|[|]|a=|#| |<a|>|/>|</|<!--|-->|&|;").split(u'|');
-        QRandomGenerator random(56);
+        QRandomGenerator random(testSeed(56));
         for (const TextSyntax syntax :
              {TextSyntax::Toml, TextSyntax::Xml, TextSyntax::Ini, TextSyntax::Properties, TextSyntax::Env}) {
             QPlainTextEdit editor;

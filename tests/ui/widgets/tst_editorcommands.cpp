@@ -99,7 +99,7 @@ private slots:
     void randomEditsKeepLongLinesAndMixedEndings()
     {
         for (quint32 seed = 1; seed <= 40; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             QByteArrayList lines;
             for (char letter = 'a'; letter < 'f'; ++letter)
                 lines += QByteArray(random.bounded(3) == 0 ? 7'000 : 3, letter) +

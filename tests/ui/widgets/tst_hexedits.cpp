@@ -14,7 +14,7 @@ class TestHexEdits final : public QObject
 private slots:
     void undoAndRedoWalkTheSameStates()
     {
-        QRandomGenerator random(4);
+        QRandomGenerator random(testSeed(4));
         HexEdits edits;
         edits.reset("0123456789");
         QByteArrayList states{edits.bytes()};

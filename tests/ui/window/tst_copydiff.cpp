@@ -93,7 +93,7 @@ private slots:
         std::vector<ComparedValues> keys;
         for (int seed = 0; seed < 200 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
              ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             const bool isJson = seed % 4 == 0;
             std::array<QByteArray, 2> values;
             values.fill(isJson ? "{\n  \"a\": 1,\n" : "first\n");

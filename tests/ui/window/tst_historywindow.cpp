@@ -33,7 +33,7 @@ private slots:
     {
         begin({u"--max-txn-ops=50"_s});
         open();
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         QList<qint64> expected;
         for (int i = 0; i < 120; ++i) {
             writeOthers(random.bounded(12) == 0 ? 60 : 0);

@@ -38,7 +38,7 @@ void TestTheme::plainCellsLookAsQtDrawsThem()
     const QTreeView view;
     const QStringList words =
         QStringLiteral("/app/key|12,345|Zürich|名称|שלום| |\t|a&b|…|\u009c").split(u'|');
-    QRandomGenerator random(82);
+    QRandomGenerator random(testSeed(82));
     for (int round = 0; round < 1'000; ++round) {
         QStyleOptionViewItem item;
         item.initFrom(&view);

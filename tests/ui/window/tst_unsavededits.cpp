@@ -45,7 +45,7 @@ private slots:
     void aModelPredictsEveryBuffer()
     {
         QFETCH(const int, seed);
-        m_random.seed(quint32(seed));
+        m_random.seed(testSeed(seed));
         m_model.clear();
         // So many tabs that typing never changes the style of indentation.
         const QByteArray text = QByteArray("server\n\tlisten\n").repeated(40) + "end";

@@ -165,7 +165,7 @@ private slots:
     void calculationsAgreeWithArithmetic()
     {
         const SharedAnalysis analysis = own({"format: json"}, {"{'n':7}"});
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int i = 0; i < 500; ++i) {
             const auto [text, result] = calculation(random, 5);
             QVERIFY2(evaluated(*analysis, "a", text) == QByteArray::number(result), text.constData());
@@ -175,7 +175,7 @@ private slots:
     /// A model says which names are missing after random changes, and which of them are new.
     void referencesAgreeWithAModel()
     {
-        QRandomGenerator random(2);
+        QRandomGenerator random(testSeed(2));
         const auto anyName = [&random] { return QByteArray(1, char('a' + random.bounded(8))); };
         for (int round = 0; round < 200; ++round) {
             QByteArrayList values;

@@ -123,7 +123,7 @@ void TestPrintable::everyPairOfBytesIsItsOwnText()
 
 void TestPrintable::randomBytesComeBack()
 {
-    QRandomGenerator random(20240229);
+    QRandomGenerator random(testSeed(20240229));
     for (int round = 0; round < 4000; ++round) {
         QByteArray bytes(random.bounded(40), Qt::Uninitialized);
         // Every second round leans towards bytes that form and break sequences and escapes.

@@ -24,7 +24,7 @@ private slots:
 
     void numbersAreReadBackOnlyWhenWhole()
     {
-        QRandomGenerator random(58);
+        QRandomGenerator random(testSeed(58));
         for (int i = 0; i < 2'000; ++i) {
             const quint64 written = random.generate64() >> (i % 64);
             QByteArray bytes;

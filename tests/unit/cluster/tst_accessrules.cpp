@@ -19,7 +19,7 @@ private slots:
     void excludingTakesExactlyWhatIsDenied()
     {
         const QByteArrayList keys{"a", {"a\0", 2}, "aa", "ab", "a\xff", "b", "bb", "c", "\xff"};
-        QRandomGenerator random(16);
+        QRandomGenerator random(testSeed(16));
         const auto any = [&] {
             const QByteArray key = keys[random.bounded(9)];
             const KeyRange ranges[]{KeyRange::all(), KeyRange::single(key), KeyRange::prefix(key),

@@ -40,7 +40,7 @@ private slots:
 
     void membersOfOneHistoryNeverDiverge()
     {
-        QRandomGenerator random(57);
+        QRandomGenerator random(testSeed(57));
         std::vector<qint64> revisions{1}; // by index; some entries make none
         for (int i = 0; i < 60'000; ++i)
             revisions.push_back(revisions.back() + (random.bounded(20) > 0 ? 1 : 0));

@@ -180,7 +180,7 @@ private slots:
 
     void pagesOfAnyLengthGiveExactlyTheDamagedKeys()
     {
-        QRandomGenerator random(39);
+        QRandomGenerator random(testSeed(39));
         for (int round = 0; round < 20; ++round) {
             PlayedCluster cluster;
             cluster.keysInPage = random.bounded(3, 40);

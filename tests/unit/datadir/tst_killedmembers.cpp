@@ -6,6 +6,7 @@
 #include "tests/support/etcdcluster.h"
 #include "tests/support/processsignals.h"
 #include "tests/support/realmember.h"
+#include "tests/support/seeds.h"
 #include "tests/unit/datadir/mixedload.h"
 #include "tests/unit/datadir/replayedtext.h"
 
@@ -211,7 +212,7 @@ private slots:
             QVERIFY(!signsIn || enableAuthentication(cluster.at(0)));
             MixedLoad load({.members = cluster.urls(), .seed = quint32(seed), .signsIn = signsIn});
             QVERIFY(load.signIn());
-            QRandomGenerator random(quint32(1'000 + seed));
+            QRandomGenerator random(testSeed(1'000 + seed));
             for (const int end = std::min(rounds, round + 5); round < end; ++round) {
                 killAndCompare(cluster, load, random, tally);
                 QVERIFY2(!QTest::currentTestFailed(), ("in round " + QByteArray::number(round)).constData());

@@ -278,7 +278,7 @@ private slots:
 
     void noDamageGivesAWrongRow()
     {
-        QRandomGenerator random(40);
+        QRandomGenerator random(testSeed(40));
         Log whole;
         std::map<qint64, QByteArray> written;
         for (qint64 index = 1; index <= 60; ++index) {

@@ -7,6 +7,7 @@
 #include "core/snapshot/snapshotcontents.h"
 #include "tests/support/madelog.h"
 #include "tests/support/realmember.h"
+#include "tests/support/seeds.h"
 #include "tests/support/serverfiles.h"
 #include "tests/unit/datadir/tracingclient.h"
 
@@ -214,7 +215,7 @@ private slots:
         ETCDSCOPE_NEEDS_ETCD();
         QFETCH(QString, story);
         QFETCH(int, minPercent);
-        QRandomGenerator random(quint32(story.size() + 100 * qEnvironmentVariableIntValue("ETCDSCOPE_SEED")));
+        QRandomGenerator random(testSeed(story.size()));
         EtcdServer server(story.contains(u"lag") ? laggingMember() : quickMember());
         QVERIFY(server.start());
         TracingClient client(server);
@@ -349,7 +350,7 @@ private slots:
         EtcdServer server(quickMember());
         QVERIFY(server.start());
         TracingClient client(server);
-        QRandomGenerator random(quint32(7 + 100 * qEnvironmentVariableIntValue("ETCDSCOPE_SEED")));
+        QRandomGenerator random(testSeed(7));
         sendMixedRequests(client, random, 120);
         client.compact();
         sendMixedRequests(client, random, 60);

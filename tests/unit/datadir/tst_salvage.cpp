@@ -5,6 +5,7 @@
 #include "core/snapshot/snapshotreader.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/realmember.h"
+#include "tests/support/seeds.h"
 #include "tests/support/serverfiles.h"
 #include "tests/unit/snapshot/archivefile.h"
 
@@ -157,7 +158,7 @@ private slots:
     {
         EtcdServer server(testing::quickMember({u"--backend-batch-interval=10ms"_s}));
         QVERIFY(server.start());
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         const QByteArray lease = server.etcdctl({"lease", "grant", "3600"}).split(' ').value(1);
         QVERIFY(write(server, 45, lease, random));
         server.etcdctl({"compaction", "--physical", "36"});
@@ -234,7 +235,7 @@ private slots:
         qint64 certain = 0;
         std::array<qint64, 2> saved{};
         for (int round = 0; round < rounds; ++round) {
-            QRandomGenerator random{quint32(round)};
+            QRandomGenerator random{testSeed(round)};
             const QByteArray bytes = damaged(whole, Harm(harm), truth->pages, random);
             const bool isLoose = round % 2 == 1;
             const Contents sure =

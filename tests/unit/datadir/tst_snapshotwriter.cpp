@@ -56,7 +56,7 @@ class SnapshotWriterTest final : public QObject
     /// Each transaction puts 120 keys with values of seeded sizes.
     static void fill(const EtcdServer &server, int transactions)
     {
-        QRandomGenerator random(40);
+        QRandomGenerator random(testSeed(40));
         for (int i = 0; i < transactions; ++i) {
             QByteArray steps = "\n";
             for (int k = 0; k < 120; ++k)
@@ -212,7 +212,7 @@ private Q_SLOTS:
         const QString whole = m_out.filePath(u"source.db"_s);
         server.etcdctl({"snapshot", "save", QFile::encodeName(whole)});
 
-        QRandomGenerator random(41);
+        QRandomGenerator random(testSeed(41));
         const int rounds = std::max(qEnvironmentVariableIntValue("ETCDSCOPE_TEST_ROUNDS"), 4);
         qint64 saved = 0;
         for (int round = 0; round < rounds; ++round) {

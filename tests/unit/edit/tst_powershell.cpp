@@ -196,7 +196,7 @@ private slots:
                                     "\u2018", "\u201d",
                                     "\u2013", "\u00a0",
                                     "\ufeff", "\U0001f600"};
-        QRandomGenerator random(41);
+        QRandomGenerator random(testSeed(41));
         const auto some = [&](int least) {
             QByteArray bytes;
             for (int left = random.bounded(least, 5); left > 0; --left)

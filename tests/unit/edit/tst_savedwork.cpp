@@ -136,7 +136,7 @@ private slots:
         WriteAheadFile log(folder.filePath(u"a.work"_s));
         QVERIFY(log.append(intent(1, "/1")) && log.append(intent(2, "/2")));
         const QByteArray whole = contentsOf(log.path());
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int round = 0; round < 2'000; ++round) {
             QByteArray bytes = whole;
             for (int left = random.bounded(1, 4); left > 0; --left)

@@ -101,7 +101,7 @@ class TestTxnParser : public QObject
         return transaction;
     }
 
-    QRandomGenerator m_random{32};
+    QRandomGenerator m_random{testSeed(32)};
 
 private slots:
     void texts_data()

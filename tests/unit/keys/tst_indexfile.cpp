@@ -52,7 +52,7 @@ class TestIndexFile : public QObject
                                   QByteArray("\0\xff/\0", 4),
                                   QByteArray(3'000, '/'),
                                   QByteArray(300'000, 'x')};
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int i = 0; i < count; ++i)
             keys.insert('/' + QByteArray::number(random.bounded(9)) + '/' + QByteArray::number(i));
         EntryBatch batch;

@@ -396,7 +396,7 @@ void tst_KeyIndexRandom::staysEqualToAMap()
     QFETCH(quint32, seed);
     QFETCH(bool, withDirectories);
     QFETCH(QByteArray, kept);
-    m_random.seed(seed);
+    m_random.seed(testSeed(seed));
     m_revision = 1;
     m_withDirectories = withDirectories;
     m_kept = kept;

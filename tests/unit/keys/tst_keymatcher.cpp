@@ -265,7 +265,7 @@ void TestKeyMatcher::literalPrefix()
 
 void TestKeyMatcher::substringsAgreeWithQt()
 {
-    QRandomGenerator random(1);
+    QRandomGenerator random(testSeed(1));
     const auto text = [&random](int size) {
         QByteArray made;
         while (made.size() < size)

@@ -297,7 +297,7 @@ void TestKeySearch::theOutcomeIsRightWhileKeysComeAndGo()
     KeyIndex index;
     fill(index, count);
     KeySearch search(index);
-    QRandomGenerator random(7);
+    QRandomGenerator random(testSeed(7));
     qint64 revision = 2;
     int passes = 0;
     connect(&search, &KeySearch::progressed, this, [&] { passes += search.isActive() ? 0 : 1; });

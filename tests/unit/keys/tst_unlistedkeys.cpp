@@ -149,7 +149,7 @@ void tst_UnlistedKeys::countsStayExact_data()
 void tst_UnlistedKeys::countsStayExact()
 {
     QFETCH(uint, seed);
-    std::mt19937 random(seed);
+    std::mt19937 random(testSeed(seed));
     const auto roll = [&](int sides) { return int(random() % unsigned(sides)); };
     const auto someKey = [&] {
         QByteArray key = "d" + QByteArray::number(roll(3)) + '/';

@@ -116,7 +116,7 @@ private slots:
     {
         const QByteArrayList words{"/",        "/",     "/",   "/registry", "pods",
                                    "services", "specs", "a.b", "minions",   "x"};
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         int paths = 0;
         for (int i = 0; i < 20'000; ++i) {
             QByteArray key = "/";

@@ -112,7 +112,7 @@ private slots:
 
     void aMutatedObjectStaysOwnedAndNamesOnlyItsOwnBytes()
     {
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int round = 0; round < 20'000; ++round) {
             QByteArray pod = protobufObject("Pod", "shop", "web");
             for (int left = random.bounded(1, 4); left > 0; --left)

@@ -349,7 +349,7 @@ private Q_SLOTS:
 
     void ranksAnySpanAsCountingDoes()
     {
-        QRandomGenerator random(39);
+        QRandomGenerator random(testSeed(39));
         struct Made
         {
             int second;
@@ -659,7 +659,7 @@ private Q_SLOTS:
         QFETCH(int, count);
         QFETCH(int, padding);
         QFETCH(int, width);
-        QRandomGenerator random(count + width);
+        QRandomGenerator random(testSeed(count + width));
         QByteArray log = startAt(0, "one", "a1");
         for (int i = 1; i <= count; ++i) {
             const QByteArray key =

@@ -231,7 +231,7 @@ private slots:
     {
         const int seeds = std::max(5, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             for (const LogSample &sample : logSamples()) {
                 const LogLine bare = lastOf(sample.line);
                 for (int frame = 0; frame < frameCount; ++frame) {
@@ -255,7 +255,7 @@ private slots:
                                       "at=\"a b\" line="};
         const int seeds = std::max(20, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             for (const LogSample &sample : logSamples()) {
                 const LogLine bare = lastOf(sample.line);
                 if (!bare.time && bare.kind != LogLine::Kind::Panic)

@@ -130,7 +130,7 @@ void tst_ExpandedRows::randomChangesAgreeWithANaiveTree_data()
 void tst_ExpandedRows::randomChangesAgreeWithANaiveTree()
 {
     QFETCH(const quint32, seed);
-    QRandomGenerator random(seed);
+    QRandomGenerator random(testSeed(seed));
     Naive naive;
     ExpandedRows rows;
     std::vector<DirectoryId> unused; // ids are used again

@@ -401,7 +401,7 @@ void tst_KeyTreeModel::survivesRandomChanges_data()
 void tst_KeyTreeModel::survivesRandomChanges()
 {
     QFETCH(quint32, seed);
-    QRandomGenerator random(seed);
+    QRandomGenerator random(testSeed(seed));
     KeyIndex index;
     KeyTreeModel model(index);
     QAbstractItemModelTester tester(&model, fatal);

@@ -104,7 +104,7 @@ private slots:
         const QStringList paths = QStringLiteral(",,/etcd,/a%20b/c&d=e,/ü").split(u',');
         for (int seed = 0; seed < 2'000 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
              ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             const auto pick = [&random](const auto &list) { return list.at(random.bounded(list.size())); };
             QByteArray bytes;
             for (int left = 1 + random.bounded(12); left > 0; --left)

@@ -135,7 +135,7 @@ private slots:
 
     void randomBundlesGiveTheChainInOrder()
     {
-        QRandomGenerator random(3);
+        QRandomGenerator random(testSeed(3));
         const auto allLayouts = layouts();
         const auto allEncodings = encodings();
         for (int run = 0; run < 60; ++run) {

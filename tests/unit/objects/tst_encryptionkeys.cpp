@@ -75,7 +75,7 @@ private slots:
 
     void everyLengthComesBackAndDamageIsNoticed()
     {
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (const auto &[name, bytes] : {std::pair{"aescbc", 16},
                                           {"aescbc", 24},
                                           {"aescbc", 32},
@@ -102,7 +102,7 @@ private slots:
     void aPaddingThatFitsByChanceIsNoDecryption()
     {
         const auto wrong = keysOf(entry("secrets", provider("aescbc", "key1", otherSecret)));
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int i = 0; i < 5'000; ++i) { // about 20 of them have a padding
             QByteArray value = "k8s:enc:aescbc:v1:key1:";
             for (int byte = 0; byte < 48; ++byte)

@@ -279,7 +279,7 @@ private slots:
 
     void anyTreeIsReadBackTheSame()
     {
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (int run = 0; run < 3'000; ++run) {
             Datum tree = randomTree(random, 0);
             if (run % 100 == 0)

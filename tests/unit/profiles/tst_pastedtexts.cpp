@@ -195,7 +195,7 @@ void TestPastedTexts::noSecretIsNamed()
 
 void TestPastedTexts::anyWrappingGivesTheSameValues()
 {
-    QRandomGenerator random(35);
+    QRandomGenerator random(testSeed(35));
     const auto pick = [&random](const QStringList &list) {
         return list.at(random.bounded(int(list.size())));
     };

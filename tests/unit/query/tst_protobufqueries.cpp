@@ -111,7 +111,7 @@ private slots:
         for (int seed = 1; seed <= qMax(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed) {
             QProcess judge;
             judge.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-            judge.start(python, {besideThisFile(u"protobufcases.py"_s), QString::number(seed)});
+            judge.start(python, {besideThisFile(u"protobufcases.py"_s), QString::number(testSeed(seed))});
             QVERIFY(judge.waitForFinished(60'000) && judge.exitCode() == 0);
             const QByteArrayList lines = judge.readAllStandardOutput().chopped(1).split('\n');
             QVERIFY(lines.size() > 1'000);

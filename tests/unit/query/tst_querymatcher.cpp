@@ -409,7 +409,7 @@ private slots:
 
     void allFormatsGiveTheSameVerdicts()
     {
-        QRandomGenerator random(36);
+        QRandomGenerator random(testSeed(36));
         const QList<Encoding> encodings{
             {"yaml"}, {"cbor"}, {"msgpack"}, {"json", {"gzip"}}, {"cbor", {"zstd"}}};
         int matches = 0;
@@ -432,7 +432,7 @@ private slots:
 
     void theQuickWaysAgreeWithTheDecoder()
     {
-        QRandomGenerator random(37);
+        QRandomGenerator random(testSeed(37));
         const QByteArrayList pieces{"\"",          "\\",      "\\u0041", "\\ud83d", "\\ud83d\\ude00",
                                     "\\n",         "\\u00G0", ",",       ":",       "{",
                                     "}",           "[",       "]",       " ",       "\n",

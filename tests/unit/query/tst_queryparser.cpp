@@ -532,7 +532,7 @@ void TestQueryParser::completions()
 
 void TestQueryParser::printedTreesReadBack()
 {
-    QRandomGenerator random(1);
+    QRandomGenerator random(testSeed(1));
     for (int run = 0; run < 3'000; ++run) {
         const QueryNode tree = randomQueryTree(random, 3);
         const QString text = printedQuery(tree);
@@ -545,7 +545,7 @@ void TestQueryParser::printedTreesReadBack()
 
 void TestQueryParser::anyTextIsConsistent()
 {
-    QRandomGenerator random(2);
+    QRandomGenerator random(testSeed(2));
     int conditions = 0;
     for (int run = 0; run < 20'000; ++run) {
         const QString text =

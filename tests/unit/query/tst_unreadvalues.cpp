@@ -205,7 +205,7 @@ private slots:
                                            {u":"_s, u"\\:"_s},
                                            {u"u0061 amp;"_s, u"u0061 amp;"_s}};
         for (int seed = 0; seed < 500; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             QString plain = u"="_s;
             QString escaped = u"\\="_s;
             for (int count = random.bounded(12); count > 0; --count) {

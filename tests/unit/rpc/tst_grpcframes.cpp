@@ -95,7 +95,7 @@ private slots:
 
     void compressedMessagesArriveWholeInAnyPieces()
     {
-        QRandomGenerator random(5);
+        QRandomGenerator random(testSeed(5));
         for (int round = 0; round < 50; ++round) {
             QList<QByteArray> expected;
             QByteArray body;

@@ -306,7 +306,7 @@ private slots:
 
     void randomBytesDoNoHarm()
     {
-        QRandomGenerator random(4711);
+        QRandomGenerator random(testSeed(4711));
         const QByteArray good = unknownFields() + encoded(someKeys()) + encoded(someChanges());
         for (int round = 0; round < 20'000; ++round) {
             QByteArray bytes;

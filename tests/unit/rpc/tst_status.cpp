@@ -161,7 +161,7 @@ private slots:
         QCOMPARE(headerRevision(put.SerializeAsString()), 0);
         QCOMPARE(headerRevision({}), 0);
 
-        QRandomGenerator random(57);
+        QRandomGenerator random(testSeed(57));
         for (int i = 0; i < 200; ++i) {
             const quint64 id = random.generate64() >> random.bounded(64);
             put.mutable_header()->set_cluster_id(id);

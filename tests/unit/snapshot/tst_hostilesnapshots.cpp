@@ -361,7 +361,7 @@ private slots:
         for (const qsizetype meta : {qsizetype(0), B::pageSize})
             start.replace(meta + 48, 16, B::little<quint64>(free + 1) + B::little<quint64>(free + 2));
         B::signMetaPages(start);
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int run = 0; run < 300; ++run) {
             QByteArray changed = list;
             if (run > 0)
@@ -385,7 +385,7 @@ private slots:
                     places[seed].push_back(i);
             }
         }
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         const int runs = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
         int withLoss = 0;
         for (int run = 0; run < runs; ++run) {
@@ -435,7 +435,7 @@ private slots:
             if (seed[i] != '\0')
                 places.push_back(i);
         }
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         QByteArrayList accepted(64, seed);
         const int runs = std::max(10'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
         int opened = 0;

@@ -25,7 +25,7 @@ class TestKeyOrder : public QObject
 private slots:
     void agreesWithAMapAtEveryRevision()
     {
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         VersionLog log;
         std::map<std::string, VersionNumber> keys;
         std::vector<std::optional<VersionNumber>> formers;

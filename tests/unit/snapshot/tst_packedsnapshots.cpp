@@ -123,7 +123,7 @@ private slots:
 
     void randomArchivesGiveTheirDatabase()
     {
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (int run = 0; run < 40; ++run) {
             const QByteArray database = databaseWith(noise(random.bounded(300'000), random.generate()));
             std::vector<ArchivedFile> files;

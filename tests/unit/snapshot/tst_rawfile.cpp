@@ -74,7 +74,7 @@ private slots:
         readers.reserve(threads);
         for (quint32 seed = 0; seed < threads; ++seed) {
             readers.emplace_back([&, seed] {
-                QRandomGenerator random(seed);
+                QRandomGenerator random(testSeed(seed));
                 for (int i = 0; i < 2'000; ++i) {
                     const int offset = random.bounded(int(bytes.size()) - 100);
                     wrong += bytesAt(file, offset, 100) == bytes.sliced(offset, 100) ? 0 : 1;

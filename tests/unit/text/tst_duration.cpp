@@ -19,7 +19,7 @@ private slots:
         const QList<std::pair<QStringView, qint64>> units{
             {u"s", 1},         {u"Secs", 1},   {u"m", 60},        {u"分钟", 60},
             {u"hours", 3'600}, {u"D", 86'400}, {u"week", 604'800}};
-        QRandomGenerator random(58);
+        QRandomGenerator random(testSeed(58));
         for (int round = 0; round < 1'000; ++round) {
             QString text;
             qint64 expected = 0;

@@ -66,7 +66,7 @@ private slots:
 void TestTextInput::everyWayOfSavingGivesTheSameLines()
 {
     const QByteArrayList words{"key", "=", " ", "Zürich", "订单", "😀", "`", "\t", "\xef\xbb\xbf"};
-    QRandomGenerator random(35);
+    QRandomGenerator random(testSeed(35));
     for (int round = 0; round < 200; ++round) {
         // The large ones put line ends, characters and the closing fence on the borders of pieces.
         QByteArrayList lines{"first"};

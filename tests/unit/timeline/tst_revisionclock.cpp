@@ -79,7 +79,7 @@ private slots:
     void theTruthLiesWithinTheBounds()
     {
         for (quint32 seed = 1; seed <= 40; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             Truth truth;
             for (qint64 time = start; truth.newest() < 2'000;) {
                 time += random.bounded(50) == 0 ? random.bounded(60'000) : random.bounded(300);

@@ -80,7 +80,7 @@ private slots:
 
     void aBusyClusterIsNoBurst()
     {
-        QRandomGenerator random(39);
+        QRandomGenerator random(testSeed(39));
         for (int second = 0; second < 600; ++second)
             run(1, random.bounded(100, 900));
         QVERIFY(m_surges.empty());
@@ -148,7 +148,7 @@ private slots:
         run(900, 0);
         run(12, 8); // too short
         run(60, 0);
-        QRandomGenerator random(39);
+        QRandomGenerator random(testSeed(39));
         for (int second = 0; second < 3'000; ++second)
             run(1, random.bounded(0, 3 + second / 300));
         QVERIFY(m_surges.empty());

@@ -205,7 +205,7 @@ private slots:
     void randomKeysComeBack()
     {
         QFETCH(const int, seed);
-        QRandomGenerator random(seed);
+        QRandomGenerator random(testSeed(seed));
         const QRegularExpression unfit(
             uR"([<>:\x22\\|?*\x00-\x1f]|[. ](/|$)|/(\.git|nul|com1)(/|$)|[^/]{256})"_s,
             QRegularExpression::CaseInsensitiveOption);

@@ -252,7 +252,7 @@ private slots:
     void randomPromotionsKeepTheIgnoredParts()
     {
         for (int seed = 0; seed < std::max(300, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             const std::array<quint32, 5> s{random(), random(), random(), random(), random()};
             const bool isCbor = seed % 3 == 0;
             const auto bytesOf = [&](const QJsonObject &config) {

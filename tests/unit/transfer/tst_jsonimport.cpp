@@ -389,7 +389,7 @@ private slots:
         };
         QCOMPARE(read("a: 1\nb: 2\na: 3\n").listing, "b=2;a=3;");
         QCOMPARE(read("[s]\na=x\n[s]\na=y\n").listing, "s/a=y;");
-        QRandomGenerator random(3);
+        QRandomGenerator random(testSeed(3));
         QByteArray text;
         Pairs pairs;
         for (int line = 0; line < 5'000; ++line) {
@@ -463,7 +463,7 @@ private slots:
     void randomKeysComeBackExactly()
     {
         using enum ImportFormat;
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (const ImportFormat format : {Export, EtcdctlJson, V2Dump, Consul, Dbx, TableCraft, Json}) {
             const bool hasTextValues = format == V2Dump || format == Json;
             Pairs pairs;
@@ -482,7 +482,7 @@ private slots:
     void theStreamAgreesWithTheScanner()
     {
         const QByteArray seed = json("[{'a':[-0.5e+3,0,true,null],'\\u00fc\\n':{'b':'ü'}} , [],false]");
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int run = 0; run < 5'000; ++run) {
             const QByteArray text = '[' + mutatedBytes(seed, random).replace('\r', ' ') + ']';
             JsonStream stream([&] { return std::make_unique<TextInput>(text); });

@@ -107,7 +107,7 @@ class TestTextRoundTrips : public QObject
     static Keys randomKeys(quint32 seed, QByteArray (*name)(QRandomGenerator &),
                            QByteArray (*value)(QRandomGenerator &))
     {
-        QRandomGenerator random(seed);
+        QRandomGenerator random(testSeed(seed));
         Keys keys(5'000);
         for (size_t i = 0; i < keys.size(); ++i) {
             keys[i].key = name(random) + '_' + QByteArray::number(qint64(i)) + '_';
@@ -202,7 +202,7 @@ private slots:
         int warnings = 0;
         const int files = 400 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
         for (int seed = 0; seed < files; ++seed) {
-            QRandomGenerator random(seed);
+            QRandomGenerator random(testSeed(seed));
             FormatRules rules;
             Keys keys(1 + random.bounded(3));
             for (size_t i = 0; i < keys.size(); ++i) {
@@ -332,7 +332,7 @@ private slots:
     void tablesWithTtls()
     {
         Keys keys = randomKeys(6, randomText, randomText);
-        QRandomGenerator random(6);
+        QRandomGenerator random(testSeed(6));
         QByteArray text = "ttl,key,value\n";
         for (ImportedKey &key : keys) {
             key.seconds = random.bounded(2) == 0 ? 0 : random.bounded(ImportedKey::maxTtl);

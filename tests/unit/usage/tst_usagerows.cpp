@@ -244,7 +244,7 @@ private slots:
         QFETCH(int, width);
         QFETCH(int, depth);
         QFETCH(int, sizes);
-        QRandomGenerator random(width);
+        QRandomGenerator random(testSeed(width));
         Sizes keys;
         for (int i = 0; i < 40'000; ++i) {
             QByteArray key(i % 2 == 0 ? "/k" : "k");

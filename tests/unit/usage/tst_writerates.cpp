@@ -102,7 +102,7 @@ private slots:
     void countsAreExactOrSayTheirError()
     {
         QFETCH(const int, names);
-        QRandomGenerator random(37);
+        QRandomGenerator random(testSeed(37));
         std::map<QByteArray, qint64> writes; // of the last hour
         m_now += 30 * 60'000;
         const qint64 counted = start + 41 * 60'000; // the oldest minute at the end

@@ -86,7 +86,7 @@ def explanation(kind, text, problems):
 
 
 def check_syntax(program):
-    rng = random.Random(1)
+    rng = random.Random(1 + int(os.environ.get("ETCDSCOPE_SEED", 0)))
     unexplained = 0
     for kind, seed in SEEDS.items():
         texts = [mutate(seed, rng) for _ in range(int(os.environ.get("ETCDSCOPE_FUZZ_RUNS", 1000)))]
@@ -107,7 +107,7 @@ def check_syntax(program):
 
 def debian_files():
     """Returns the path and the text of valid configuration files: at most 8 for each package and extension."""
-    rng = random.Random(1)
+    rng = random.Random(1 + int(os.environ.get("ETCDSCOPE_SEED", 0)))
     found = collections.defaultdict(list)
     for listing in sorted(glob.glob("/var/lib/dpkg/info/*.list")):
         taken = collections.Counter()
@@ -147,7 +147,7 @@ def valid_edit(text, rng):
 
 
 def check_debian(program):
-    rng = random.Random(1)
+    rng = random.Random(1 + int(os.environ.get("ETCDSCOPE_SEED", 0)))
     files = debian_files()
     results = validate(program, [(path, text, valid_edit(text, rng)) for path, text in files])
     interrupted = shown = 0

@@ -93,6 +93,7 @@ def slip(text, rng):
 
 
 def plant(name, text, seed):
+    seed += int(os.environ.get("ETCDSCOPE_SEED", 0)) * 1_000_003
     rng = random.Random(f"{seed} {name}")
     for _ in range(1000):
         what, broken = slip(text, rng)

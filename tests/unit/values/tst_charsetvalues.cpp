@@ -77,7 +77,7 @@ private slots:
             if (decodeValue(value).encoding.format != "binary" || value.contains("PNG"))
                 QVERIFY2(decodeValue(value, western).encoding == decodeValue(value).encoding, hex);
         }
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         int proposed = 0;
         for (int run = 0; run < 2'000; ++run) {
             QByteArray id(16 << run % 3, '\0'); // UUIDs and hashes
@@ -178,7 +178,7 @@ private slots:
         QByteArrayList all = kept;
         for (const char32_t character : QString(others + QStringLiteral("ab\\\r\n")).toUcs4())
             all += stored(QString::fromUcs4(&character, 1).toUtf8(), charset);
-        QRandomGenerator random(35);
+        QRandomGenerator random(testSeed(35));
         for (int run = 0; run < 150; ++run) {
             const QByteArray mark = run % 2 == 0 && all.last().size() == 2 ? stored("\ufeff", charset) : "";
             const bool isBeyondComparison = run == 0;

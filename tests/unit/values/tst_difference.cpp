@@ -115,7 +115,7 @@ private slots:
 
     void isTheShortest()
     {
-        QRandomGenerator random(11);
+        QRandomGenerator random(testSeed(11));
         for (int i = 0; i < 1000; ++i) {
             const QByteArray left = randomLines(random, 4);
             const QByteArray right = randomLines(random, 4);
@@ -134,7 +134,7 @@ private slots:
 
     void aboveTheLimitsItIsStillTrue()
     {
-        QRandomGenerator random(12);
+        QRandomGenerator random(testSeed(12));
         for (int i = 0; i < 1000; ++i) {
             const QByteArray left = randomLines(random, 30);
             const QByteArray right = randomLines(random, 30);

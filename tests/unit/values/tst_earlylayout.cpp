@@ -41,7 +41,7 @@ private slots:
     void theTextIsThatOfTheWholeTree()
     {
         QFETCH(const QByteArray, format);
-        QRandomGenerator random(65);
+        QRandomGenerator random(testSeed(65));
         QByteArray text = "{1: [7";
         while (text.size() < 1'600'000)
             text += ',' + someItem(random, 4, false);

@@ -105,7 +105,7 @@ private slots:
             QSKIP("this system lacks the code page of GB 18030");
 #endif
         QVERIFY(!seed.isEmpty() && !decodeValue(seed, encoding).error);
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         QByteArrayList valid(64, seed);
         const DecodingLimits limits{.bytes = 100'000, .items = 5'000};
         for (int run = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS")); run > 0; --run) {

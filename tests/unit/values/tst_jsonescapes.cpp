@@ -83,7 +83,7 @@ private slots:
         const QByteArrayList pieces{
             "a",  "%u0061", "/",      "%/", "%u002F",       "é",      "%u00e9", "%u00E9",
             "%%", "%'",     "%u0022", "%n", "%ud83d%uDE00", "%u202e", "😀",      "%ud83d"};
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (int run = 0; run < 1'000 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++run) {
             QByteArray pattern = "[ 1.50";
             for (int string = 0; string < 3; ++string) {

@@ -128,7 +128,7 @@ private slots:
 
     void minifyingUndoesFormatting()
     {
-        QRandomGenerator random(20241);
+        QRandomGenerator random(testSeed(20241));
         for (int i = 0; i < 2000; ++i) {
             const QByteArray text = randomSpace(random) + randomValue(random, 0) + randomSpace(random);
             const JsonText minified = rewriteJson(text, JsonLayout::Minified);
@@ -143,7 +143,7 @@ private slots:
 
     void anyBytesEndInATextOrAnError()
     {
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (int i = 0; i < 2000; ++i) {
             QByteArray text = randomValue(random, 0);
             for (int edits = 1 + random.bounded(3); edits > 0 && !text.isEmpty(); --edits)
@@ -161,7 +161,7 @@ private slots:
 
     void stepsGiveTheSameText()
     {
-        QRandomGenerator random(5);
+        QRandomGenerator random(testSeed(5));
         const QByteArray text = "[" + randomValue(random, 0) + ",{\"x\":" + randomValue(random, 0) + "}]";
         for (const qsizetype budget : {1, 3, 64}) {
             JsonRewriter rewriter(text, JsonLayout::Indented);

@@ -282,7 +282,7 @@ private slots:
 
     void realObjectsDecodeToWhatWasTyped()
     {
-        QRandomGenerator random(1);
+        QRandomGenerator random(testSeed(1));
         for (const QFileInfo &entry : QDir(dataPath(u"kubernetes/objects"_s)).entryInfoList({u"*.bin"_s})) {
             QFile file(entry.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));

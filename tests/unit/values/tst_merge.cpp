@@ -105,7 +105,7 @@ private slots:
 
     void whatOneSideAloneChangedIsTheResult()
     {
-        QRandomGenerator random(21);
+        QRandomGenerator random(testSeed(21));
         for (int i = 0; i < 1000; ++i) {
             const QByteArray base = randomLines(random);
             const QByteArray changed = randomLines(random);
@@ -120,7 +120,7 @@ private slots:
 
     void theSidesCanBeExchanged()
     {
-        QRandomGenerator random(22);
+        QRandomGenerator random(testSeed(22));
         for (int i = 0; i < 500; ++i) {
             const QByteArray base = randomLines(random);
             const QByteArray mine = randomLines(random);

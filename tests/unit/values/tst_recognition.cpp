@@ -56,7 +56,7 @@ private slots:
         QFETCH(const QByteArray, format);
         QFETCH(const QByteArray, listOfTwo);
         QFETCH(const int, validHeads);
-        QRandomGenerator random(65);
+        QRandomGenerator random(testSeed(65));
         int heads = 0;
         int ruledOut = 0;
         for (int head = 0; head < 256; ++head) {
@@ -77,7 +77,7 @@ private slots:
 
     void eightBytesAreANumber()
     {
-        QRandomGenerator random(80);
+        QRandomGenerator random(testSeed(80));
         int detected = 0;
         for (int round = 0; round < 10'000; ++round) {
             const quint64 nanoseconds =
@@ -108,7 +108,7 @@ private slots:
 
     void mostTokensAreChanceAndThoseAreText()
     {
-        QRandomGenerator random(66);
+        QRandomGenerator random(testSeed(66));
         constexpr int rounds = 30'000;
         int chances = 0;
         for (int round = 0; round < rounds; ++round) {

@@ -79,7 +79,7 @@ private slots:
 
     void conflictsFollowRandomEditsAroundThem()
     {
-        QRandomGenerator random(56);
+        QRandomGenerator random(testSeed(56));
         const QByteArray base = "1\n2\n?a\n3\n?b\n4\n";
         const Resolution start(
             mergeOf(base, QByteArray(base).replace('?', "M"), QByteArray(base).replace('?', "T")));

@@ -85,7 +85,7 @@ private slots:
         QFETCH(const QByteArray, text);
         const QByteArray expected = with(text, secretMask);
         const QByteArrayView alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_+!*%";
-        QRandomGenerator random(7);
+        QRandomGenerator random(testSeed(7));
         for (int run = 0; run < 50; ++run) {
             QByteArray secret = "Zq";
             for (int length = random.bounded(4, 400); length > 0; --length)

@@ -106,7 +106,7 @@ private slots:
 
     void whatIsExactComesBackByteForByte()
     {
-        QRandomGenerator random(99);
+        QRandomGenerator random(testSeed(99));
         int exact = 0;
         for (int i = 0; i < 20'000; ++i) {
             const QByteArray bytes = randomBytes(random);
@@ -122,7 +122,7 @@ private slots:
 
     void findsTheFirstInvalidByteAsQtSeesIt()
     {
-        QRandomGenerator random(3);
+        QRandomGenerator random(testSeed(3));
         for (int i = 0; i < 20'000; ++i) {
             QByteArray bytes("a\xc3\xa9\xe4\xb8\xad\xf0\x9f\x98\x80z");
             bytes[random.bounded(int(bytes.size()))] = char(random.bounded(256));
