@@ -35,10 +35,13 @@ jobs:
   macos:
     uses: ./.github/workflows/macos.yml
 
+  slow:
+    uses: ./.github/workflows/slow.yml
+
   draft:
-    needs: [linux, windows, macos]
+    needs: [linux, windows, macos, slow]
     # It waits for macOS, but does without it.
-    if: ${{ !cancelled() && needs.linux.result == 'success' && needs.windows.result == 'success' }}
+    if: ${{ !cancelled() && needs.linux.result == 'success' && needs.windows.result == 'success' && needs.slow.result == 'success' }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -1,3 +1,3 @@
-# ./dev test judges the skips and second tries of a run with the script in this folder.
+# ./dev test runs ctest, and judges its skips and failures, with the scripts in this folder.
 add_test(NAME verdict COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_judge" "${CMAKE_CTEST_COMMAND}")
 set_tests_properties(verdict PROPERTIES LABELS unit TIMEOUT 120)

@@ -13,13 +13,16 @@ from database import Batch
 from files import BUILD, ROOT, LintError
 
 FORMATTER = "clang-format-14"  # other versions break some lines differently
+# Debian 12's default, clang-tidy 14, cannot parse the project. Every supported system packages 19.
+PACKAGED_NAMES = {"clang-tidy": "clang-tidy-19"}
 DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(warning|error|fatal error): ", re.M)
 
 
 def run(tool: str, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
     """Runs the system's own `tool`, since PATH may lead to another Python. CLANG_TIDY, MYPY etc. name another one."""
     chosen = os.environ.get(tool.upper().replace("-", "_"))
-    program = shutil.which(chosen) if chosen else shutil.which(tool, path="/usr/bin") or shutil.which(tool)
+    packaged = shutil.which(PACKAGED_NAMES.get(tool, tool), path="/usr/bin")
+    program = shutil.which(chosen) if chosen else packaged or shutil.which(tool)
     if not program:
         raise LintError(f"{chosen or tool} is not installed")
     return subprocess.run([program, *arguments], cwd=ROOT, env=os.environ | variables, stdin=subprocess.DEVNULL,

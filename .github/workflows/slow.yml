@@ -1,0 +1,66 @@
+name: Slow tests
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+env:
+  LANG: C.UTF-8 # the images set no locale
+
+jobs:
+  seeded:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow parsers servers walk keyboard
+
+  faults:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow faults-1 faults-2 recovery
+
+  sanitized:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow libfuzzer asan
+
+  gcc:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow gcc-build gcc lint
