@@ -138,6 +138,9 @@ void TestMeasurement::aPlainConnectionDoesNotStartTls()
     QProcess process;
     QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
     variables.insert(QStringLiteral("QT_DEBUG_PLUGINS"), QStringLiteral("1"));
+    // With these, a worker reads the CAs at the start, so that the first TLS connection does not stall.
+    variables.remove(QStringLiteral("SSL_CERT_FILE"));
+    variables.remove(QStringLiteral("SSL_CERT_DIR"));
     process.setProcessEnvironment(variables);
     for (const char *transport : {"grpc", "gateway"}) {
         process.start(QStringLiteral(ETCDSCOPE_PROGRAM),
