@@ -530,6 +530,50 @@
         <source>The route has no upstream and no plugin, also not through a service.</source>
         <translation>Die Route hat weder Upstream noch Plugin, auch nicht über einen Service.</translation>
     </message>
+    <message>
+        <source>Proto</source>
+        <translation>Proto-Datei</translation>
+    </message>
+    <message>
+        <source>Stream route</source>
+        <translation>Stream-Route</translation>
+    </message>
+    <message>
+        <source>APISIX answers 401 to requests without credentials.</source>
+        <translation>APISIX antwortet auf Anfragen ohne Zugangsdaten mit 401.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 502 for the routes of this upstream.</source>
+        <translation>APISIX antwortet für die Routen dieses Upstreams mit 502.</translation>
+    </message>
+    <message>
+        <source>APISIX does not transcode the requests.</source>
+        <translation>APISIX transkodiert die Anfragen nicht.</translation>
+    </message>
+    <message>
+        <source>APISIX fails the requests that this rule of traffic-split matches.</source>
+        <translation>APISIX lässt die Anfragen scheitern, auf die diese Regel von traffic-split zutrifft.</translation>
+    </message>
+    <message>
+        <source>Patroni ignores bootstrap in this key.</source>
+        <translation>Patroni ignoriert bootstrap in diesem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Move the settings below bootstrap.dcs to the top of this value.</source>
+        <translation>Verschieben Sie die Einstellungen unter bootstrap.dcs auf die oberste Ebene dieses Werts.</translation>
+    </message>
+    <message>
+        <source>Patroni ignores scope, namespace, name, restapi, ctl, etcd, etcd3, watchdog and tags in this key.</source>
+        <translation>Patroni ignoriert scope, namespace, name, restapi, ctl, etcd, etcd3, watchdog und tags in diesem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Patroni ignores listen, connect_address, proxy_address, data_dir, config_dir, pgpass and authentication below postgresql in this key.</source>
+        <translation>Patroni ignoriert listen, connect_address, proxy_address, data_dir, config_dir, pgpass und authentication unter postgresql in diesem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Set them in each member&apos;s configuration file.</source>
+        <translation>Setzen Sie sie in der Konfigurationsdatei jedes Mitglieds.</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>

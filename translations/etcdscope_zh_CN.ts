@@ -530,6 +530,50 @@
         <source>The route has no upstream and no plugin, also not through a service.</source>
         <translation>该路由没有上游和插件，也未通过服务获得。</translation>
     </message>
+    <message>
+        <source>Proto</source>
+        <translation>Proto 文件</translation>
+    </message>
+    <message>
+        <source>Stream route</source>
+        <translation>流路由</translation>
+    </message>
+    <message>
+        <source>APISIX answers 401 to requests without credentials.</source>
+        <translation>APISIX 对没有凭据的请求返回 401。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 502 for the routes of this upstream.</source>
+        <translation>APISIX 对此上游的路由返回 502。</translation>
+    </message>
+    <message>
+        <source>APISIX does not transcode the requests.</source>
+        <translation>APISIX 不会转码这些请求。</translation>
+    </message>
+    <message>
+        <source>APISIX fails the requests that this rule of traffic-split matches.</source>
+        <translation>匹配 traffic-split 这条规则的请求在 APISIX 中会失败。</translation>
+    </message>
+    <message>
+        <source>Patroni ignores bootstrap in this key.</source>
+        <translation>Patroni 会忽略此键中的 bootstrap。</translation>
+    </message>
+    <message>
+        <source>Move the settings below bootstrap.dcs to the top of this value.</source>
+        <translation>请将 bootstrap.dcs 下的设置移到此值的顶层。</translation>
+    </message>
+    <message>
+        <source>Patroni ignores scope, namespace, name, restapi, ctl, etcd, etcd3, watchdog and tags in this key.</source>
+        <translation>Patroni 会忽略此键中的 scope、namespace、name、restapi、ctl、etcd、etcd3、watchdog 和 tags。</translation>
+    </message>
+    <message>
+        <source>Patroni ignores listen, connect_address, proxy_address, data_dir, config_dir, pgpass and authentication below postgresql in this key.</source>
+        <translation>Patroni 会忽略此键中 postgresql 下的 listen、connect_address、proxy_address、data_dir、config_dir、pgpass 和 authentication。</translation>
+    </message>
+    <message>
+        <source>Set them in each member&apos;s configuration file.</source>
+        <translation>请在每个成员的配置文件中设置它们。</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>
