@@ -42,8 +42,8 @@ void writeImportChoice(QDataStream &out, const ImportChoice &choice)
     out << qint32(choice.format ? int(*choice.format) : -1)
         << (choice.charset ? charsetName(*choice.charset) : QString()) << choice.splitsNested
         << qint8(choice.joiner) << qint8(choice.separator) << choice.headerRow << qint32(choice.keyColumn)
-        << qint32(choice.valueColumn) << choice.removesGuards.value_or(false) << choice.emptiesKeys
-        << choice.unescapes << choice.isLiteral;
+        << qint32(choice.valueColumn) << qint8(choice.removesGuards ? int(*choice.removesGuards) : -1)
+        << choice.emptiesKeys << choice.unescapes << choice.isLiteral;
 }
 
 bool readImportChoice(QDataStream &in, ImportChoice &choice)
@@ -52,11 +52,13 @@ bool readImportChoice(QDataStream &in, ImportChoice &choice)
     QString charset;
     qint8 joiner = 0;
     qint8 separator = 0;
+    qint8 removesGuards = 0;
     in >> format >> charset >> choice.splitsNested >> joiner >> separator >> choice.headerRow >>
-        choice.keyColumn >> choice.valueColumn >> choice.removesGuards.emplace() >> choice.emptiesKeys >>
-        choice.unescapes >> choice.isLiteral;
+        choice.keyColumn >> choice.valueColumn >> removesGuards >> choice.emptiesKeys >> choice.unescapes >>
+        choice.isLiteral;
     choice.format = format < 0 ? std::nullopt : std::optional(ImportFormat(format));
     choice.charset = charsetNamed(charset);
+    choice.removesGuards = removesGuards < 0 ? std::nullopt : std::optional(removesGuards > 0);
     choice.joiner = char(joiner);
     choice.separator = char(separator);
     return format <= int(ImportFormat::Apisix) && (choice.charset || charset.isEmpty());
