@@ -32,6 +32,5 @@ etcdscope_tests(
   etcdscope_proto
   PkgConfig::Nghttp2
   Qt6::Network)
-set_target_properties(test_slowlink PROPERTIES UNITY_BUILD OFF)
 etcdscope_test_classes(slowlink CLASSES slowtransport lagging pausedlocks roundtrips slowbulk LABELS integration TIMEOUT 300)
 etcdscope_test_classes(slowlink CLASSES kine proxynamespace LABELS integration TIMEOUT 300)
