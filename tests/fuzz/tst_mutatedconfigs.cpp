@@ -42,7 +42,7 @@ private slots:
         row("properties", "# c\na.b = \\u00e9\\\n  x\n#---\nc\\ d:1\n");
         row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\nD='a\\'b'\nE=`a\nb`\nF\nG: 1\n");
         QTest::newRow("shell") << QByteArray("env")
-                               << QByteArray("A=\"$(cat \"${B:-a}\")\"\nC=(a\\\nb)\nD=\"1\";E=`f`\n");
+                               << QByteArray("A=$(cat \"${B:-a}\")\nC=(a b)\\\nset=\"1;\"\nE=`f`\n");
     }
 
     void ignoredPartsSpliceIntoTheirOwnValue_data() { placesStayInsideTheText_data(); }

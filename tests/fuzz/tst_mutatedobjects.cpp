@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/wire.h"
 #include "core/values/kubernetesobject.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
@@ -9,12 +10,34 @@
 #include <QObject>
 #include <QTest>
 
+#include <algorithm>
+#include <optional>
+
 using namespace etcdscope;
 
 /// Mutations of stored Kubernetes objects, and of their YAML.
 class TestMutatedObjects : public QObject
 {
     Q_OBJECT
+
+    /// Whether a field of the envelope begins at `offset`, and a later one has the same number.
+    static bool isInRepeatedField(const QByteArray &bytes, qsizetype offset)
+    {
+        std::optional<quint32> number;
+        wire::Head field;
+        for (const char *at = bytes.cbegin() + 4; at < bytes.cend();) {
+            const bool isAtOffset = at - bytes.cbegin() == offset;
+            if (wire::readHead(at, bytes.cend(), field) != wire::Outcome::Ok)
+                return false;
+            if (number == field.field)
+                return true;
+            if (isAtOffset)
+                number = field.field;
+            if (field.type == wire::Type::Length)
+                at += std::min<quint64>(field.value, bytes.cend() - at);
+        }
+        return false;
+    }
 
     static void compareWithTheDecoder(const QByteArray &bytes, const ObjectHead &head)
     {
@@ -30,7 +53,10 @@ class TestMutatedObjects : public QObject
         QVERIFY(head.defect || !shown.value.error);
         if (head.defect && !shown.value.error) {
             // The decoder does not look into values, and it cuts a tag or a number that has too many bits.
+            // Of a field that the envelope has twice, it reads only the last.
             const DecodingProblem problem = head.defect->error.problem;
+            if (problem == DecodingProblem::WrongType && isInRepeatedField(bytes, head.defect->error.offset))
+                return;
             QVERIFY(problem == DecodingProblem::InvalidQuantity || problem == DecodingProblem::MissingKind ||
                     problem == DecodingProblem::Malformed || head.defect->field.endsWith("fieldsV1"));
         }
@@ -47,6 +73,17 @@ private slots:
             compareWithTheDecoder(bytes, head);
             return !head.defect;
         });
+    }
+
+    /// An API server refuses a field of the wrong type, even if the field comes again with the right one.
+    void aWrongTypeIsADefectAlthoughTheFieldComesAgain()
+    {
+        const QByteArray envelope = QByteArray::fromHex("6b3873000a090a0276311203506f6412070a050a03776562");
+        QVERIFY(!examineObject(envelope + QByteArray::fromHex("2200")).defect);
+        const QByteArray bytes = envelope + QByteArray::fromHex("20012200");
+        const ObjectHead head = examineObject(bytes);
+        QVERIFY(head.defect && head.defect->error.problem == DecodingProblem::WrongType);
+        compareWithTheDecoder(bytes, head);
     }
 
     void anAcceptedEditIsReadable_data() { addStorageRows(samplePodJson); }

@@ -47,8 +47,7 @@ int main(int argc, char **argv)
     const auto chosen = argc > 1 ? tests.find(argv[1]) : tests.end();
     if (chosen != tests.end()) {
         QCoreApplication::setApplicationName(QString::fromUtf8(chosen->first));
-        std::printf("ETCDSCOPE_SEED=%u\n", etcdscope::runSeed());
-        std::fflush(stdout);
+        std::fprintf(stderr, "ETCDSCOPE_SEED=%u\n", etcdscope::runSeed()); // some tests parse standard output
         argv[1] = argv[0]; // newer versions of Qt find the program's file through it
         const int status = chosen->second(argc - 1, argv + 1);
 #ifdef Q_OS_WIN
