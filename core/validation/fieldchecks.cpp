@@ -97,6 +97,8 @@ private:
             const Datum &value = map.items[i + 1];
             if (!name.isScalar()) {
                 m_hasPlaceholder = m_hasPlaceholder || m_document.tokenOf(map).startsWith("{{");
+                if (m_document.syntax == TextSyntax::Yaml && name.hasTag("alias"))
+                    checkAlias(name);
                 continue;
             }
             if (i > 0 && m_document.syntax == TextSyntax::Properties &&
