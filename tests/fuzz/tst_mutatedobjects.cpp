@@ -20,19 +20,16 @@ class TestMutatedObjects : public QObject
 {
     Q_OBJECT
 
-    /// Whether a field of the envelope begins at `offset`, and a later one has the same number.
+    /// Whether one of the fields that follow the field at `offset` has the same number.
     static bool isInRepeatedField(const QByteArray &bytes, qsizetype offset)
     {
         std::optional<quint32> number;
         wire::Head field;
-        for (const char *at = bytes.cbegin() + 4; at < bytes.cend();) {
-            const bool isAtOffset = at - bytes.cbegin() == offset;
-            if (wire::readHead(at, bytes.cend(), field) != wire::Outcome::Ok)
-                return false;
+        for (const char *at = bytes.cbegin() + offset;
+             wire::readHead(at, bytes.cend(), field) == wire::Outcome::Ok;) {
             if (number == field.field)
                 return true;
-            if (isAtOffset)
-                number = field.field;
+            number = number.value_or(field.field);
             if (field.type == wire::Type::Length)
                 at += std::min<quint64>(field.value, bytes.cend() - at);
         }
@@ -53,7 +50,7 @@ class TestMutatedObjects : public QObject
         QVERIFY(head.defect || !shown.value.error);
         if (head.defect && !shown.value.error) {
             // The decoder does not look into values, and it cuts a tag or a number that has too many bits.
-            // Of a field that the envelope has twice, it reads only the last.
+            // Of a field that a message has twice, it reads only the last.
             const DecodingProblem problem = head.defect->error.problem;
             if (problem == DecodingProblem::WrongType && isInRepeatedField(bytes, head.defect->error.offset))
                 return;

@@ -110,6 +110,8 @@ def read_tests(build: Path, tree: Tree) -> list[Test]:
     tests = []
     for file in sorted(build.glob("tests/**/CTestTestfile.cmake")):
         folder, text = file.parent.relative_to(build).as_posix(), file.read_text()
+        if folder == "tests/seeds":  # replays of other tests, which are left to the suite
+            continue
         for name, cost in re.findall(r'^\s*set_tests_properties\(\W*(\w+).* COST "(\d+)"', text, re.MULTILINE):
             costs.setdefault(name, (int(cost), int(cost)))
         for name, command in re.findall(r"^\s*add_test\(\W*(\w+)\S* (.*)\)$", text, re.MULTILINE):

@@ -399,7 +399,7 @@ class TestRandomWalk : public QObject, walk::WalkSelection
     void selectRows(const QByteArray &key)
     {
         const QByteArrayList names = keysToSelect();
-        const QByteArray late = names[dice.bounded(names.size())];
+        const QByteArray &late = names[dice.bounded(names.size())];
         for (const QByteArray &name : names) {
             if (name != late && !stored.contains(name))
                 putAsOther(name, "1", false);

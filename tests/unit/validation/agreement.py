@@ -78,6 +78,8 @@ def explanation(kind, text, problems):
         return "libyaml refuses a colon before a bracket or comma in a flow collection; PyYAML does not"
     if kind == "yaml" and not problems and re.search(r"[&*]\w+[./]", text):
         return "YAML allows a dot or a slash in an anchor, so the text is not checked; PyYAML does not"
+    if kind == "toml" and not problems and re.search(r"\{[^}]*\n[^}]*\}|, *\}", text):
+        return "TOML 1.1 allows line breaks and a last comma in an inline table, so the text is not checked; tomllib reads 1.0"
     if kind == "ini" and problems:
         return "Python takes any line for a switch; we refuse an unclosed section, and words without a ="
     if kind == "ini" and not problems:

@@ -1,0 +1,17 @@
+# The seeds that have failed once. The suite replays them beside its own sample.
+
+# etcdscope_replay_seed(name seed label command...)
+#
+# Adds the test <name>_seed_<seed>. Name a single function in the command, so that the replay stays short.
+function(etcdscope_replay_seed name seed label)
+  add_test(NAME ${name}_seed_${seed} COMMAND ${ARGN})
+  set_tests_properties(${name}_seed_${seed} PROPERTIES LABELS ${label} TIMEOUT 300 SKIP_RETURN_CODE 77 ENVIRONMENT
+                       "ETCDSCOPE_SEED=${seed};QT_QPA_PLATFORM=offscreen;LANGUAGE=en;ASAN_OPTIONS=malloc_context_size=0")
+endfunction()
+
+# A nested field comes twice, first with a wrong type.
+etcdscope_replay_seed(sanitized_mutatedobjects 616471 sanitized test_sanitized tst_mutatedobjects
+                      examiningAgreesWithDecoding:protobuf)
+# An alias without an anchor is a name, and an inline table has a line break.
+etcdscope_replay_seed(syntax_agreement 616471 unit /usr/bin/python3 -B
+                      "${CMAKE_SOURCE_DIR}/tests/unit/validation/agreement.py" $<TARGET_FILE:validate_cases>)
