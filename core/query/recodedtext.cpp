@@ -33,6 +33,13 @@ bool isLikelyText(const QByteArray &bytes)
     return bytes.size() > RecodedText::maxIdBytes || 5 * beyondAscii <= 2 * bytes.size();
 }
 
+/// Words in Latin-1 hardly ever have four accented letters in a row.
+bool hasLongRunBeyondAscii(const QByteArray &bytes)
+{
+    const auto isBeyondAscii = [](uchar c, uchar least) { return c >= least; };
+    return std::search_n(bytes.cbegin(), bytes.cend(), 4, uchar(0x80), isBeyondAscii) != bytes.cend();
+}
+
 } // namespace
 
 std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
@@ -52,7 +59,12 @@ std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
         return RecodedText{textInCharset(bytes, charsetOf(*proposed)).bytes};
     if (hasControl || !isLikelyText(bytes))
         return std::nullopt;
-    return RecodedText{QString::fromLatin1(bytes).toUtf8()}; // has a character for every byte
+    QString text = QString::fromLatin1(bytes); // has a character for every byte
+    // In another script, a byte of a character would be found as a letter such as "é".
+    if (hasLongRunBeyondAscii(bytes))
+        std::ranges::replace_if(
+            text, [](QChar c) { return c.unicode() >= 0x80; }, QChar(QChar::ReplacementCharacter));
+    return RecodedText{text.toUtf8()};
 }
 
 bool isAsciiText(QByteArrayView text)

@@ -66,6 +66,8 @@ private slots:
         row("Latin-1", "/k.properties", everyday(u"latin1.properties"_s),
             "münchen; port = 80; greeting ~ Grüße", "port != 80; Berlin", "Köln; greeting !~ Köln");
         row("Latin-1 JSON", "/k", "{\"city\":\"M\xfcnchen\",\"n\":1}", "München; n = 1", "n = 2", "Köln");
+        row("an unknown script", "/k", "The title is \x81\xe9\x8f\xff\xe9\x90, and the port is 7",
+            "port is 7", "port is 8", "é");
         row("a Latin-1 word", "/k", "Gr\xf6\xdf\x65", "Größe; @value = Größe; @value = 4772f6df65", "a = ä",
             "Köln");
         row("a declared character set", "/k", everyday(u"latin1.xml"_s), "Grüße; name = Grüße; name != Köln",
