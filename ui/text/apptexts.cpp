@@ -9,6 +9,7 @@
 namespace etcdscope {
 
 /// The texts of resources/apps, for lupdate. ProblemText::appText() translates them.
+// NOLINTBEGIN(bugprone-suspicious-missing-comma): a few sentences are longer than a line
 [[maybe_unused]] static const char *const builtInAppTexts[] = {
     QT_TRANSLATE_NOOP("AppText", "Address"),
     QT_TRANSLATE_NOOP("AppText", "Certificate"),
@@ -132,6 +133,7 @@ namespace etcdscope {
     QT_TRANSLATE_NOOP("AppText", "Traefik has no setting with this name."),
     QT_TRANSLATE_NOOP("AppText", "Traefik rejects the whole configuration."),
     QT_TRANSLATE_NOOP("AppText", "ttl must be at least loop_wait + 2 × retry_timeout.")};
+// NOLINTEND(bugprone-suspicious-missing-comma)
 
 QString skippedDefinitionText(const DefinitionError &error)
 {
