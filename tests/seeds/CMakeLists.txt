@@ -12,6 +12,9 @@ endfunction()
 # A nested field comes twice, first with a wrong type.
 etcdscope_replay_seed(sanitized_mutatedobjects 616471 sanitized test_sanitized tst_mutatedobjects
                       examiningAgreesWithDecoding:protobuf)
+# A Shift+click in the tree comes before the edit of a cell.
+etcdscope_replay_seed(tst_randomwalk 616471 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=8,50 $<TARGET_FILE:test_ui_walk>
+                      tst_randomwalk nothingIsLostOrWrittenUnseen:v3)
 # An alias without an anchor is a name, and an inline table has a line break.
 etcdscope_replay_seed(syntax_agreement 616471 unit /usr/bin/python3 -B
                       "${CMAKE_SOURCE_DIR}/tests/unit/validation/agreement.py" $<TARGET_FILE:validate_cases>)

@@ -34,6 +34,9 @@ inline void clickLine(KeyTreeView &tree, int line, Qt::KeyboardModifiers modifie
     tree.scrollTo(tree.indexOnLine(line));
     QTest::mouseClick(tree.viewport(), Qt::LeftButton, modifiers,
                       tree.visualRect(tree.indexOnLine(line)).center());
+    // Otherwise Qt believes that the key is still down, and extends the next selection that a test sets.
+    if (modifiers != Qt::NoModifier)
+        QTest::keyRelease(&tree, modifiers & Qt::ShiftModifier ? Qt::Key_Shift : Qt::Key_Control);
 }
 
 /// Clicks the arrow that opens and closes the folder on this line.
