@@ -234,13 +234,20 @@ private slots:
         QVERIFY(job->source.import == ImportChoice());
 
         // Version 2 has the ImportChoice before the ranges. A job without a query is still written so.
-        QByteArray body = bytesOf(storedPath(u"1e44c42/copy.job"_s)).mid(17 + 32);
-        body.insert(body.size() - 24, QByteArray::fromHex("ffffffff ffffffff 01 2f 00 ffffffffffffffff "
-                                                          "ffffffff ffffffff 00 00 00 00"));
-        const QByteArray second =
-            "etcdscope copy 2\n" + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
-        QCOMPARE(job->toBytes(), second);
-        QCOMPARE(CopyJob::fromBytes(second).value_or(CopyJob()).toBytes(), second);
+        const auto ofVersion2 = [](const QByteArray &removesGuards) {
+            QByteArray body = bytesOf(storedPath(u"1e44c42/copy.job"_s)).mid(17 + 32);
+            body.insert(body.size() - 24, QByteArray::fromHex("ffffffff ffffffff 01 2f 00 ffffffffffffffff "
+                                                              "ffffffff ffffffff " +
+                                                              removesGuards + " 00 00 00"));
+            return "etcdscope copy 2\n" + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+        };
+        QCOMPARE(job->toBytes(), ofVersion2("ff")); // the file decides about its apostrophes
+        for (const QByteArray &removesGuards : {"ff"_ba, "00"_ba, "01"_ba}) {
+            const QByteArray second = ofVersion2(removesGuards);
+            QCOMPARE(CopyJob::fromBytes(second).value_or(CopyJob()).toBytes(), second);
+        }
+        // A job that a release began goes on as it began.
+        QVERIFY(CopyJob::fromBytes(ofVersion2("00"))->source.import.removesGuards == false);
     }
 
     void exportedKeys_data() { laterReleases(); }
