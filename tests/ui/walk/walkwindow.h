@@ -71,6 +71,14 @@ protected:
                });
     }
 
+    [[nodiscard]] QByteArray textOf(const char *name) const
+    {
+        QByteArray text;
+        for (const QWidget *const part : visibleParts(visible<QWidget>(name)))
+            text += part->property("text").toString().toUtf8() + ' ';
+        return text.simplified();
+    }
+
     [[nodiscard]] KeySpaceView &view() const { return *w->view->findChild<KeySpaceView *>(); }
     [[nodiscard]] bool shows(const char *name) const { return visible<QWidget>(name) != nullptr; }
     [[nodiscard]] bool isOn(const char *name) const
@@ -102,6 +110,17 @@ protected:
         return text;
     }
 
+    /// Whether the tree knows of a change or a deletion that the page of the key is yet to read.
+    [[nodiscard]] bool isOpenKeyBehind() const
+    {
+        const OpenKey &open = view().current();
+        if (!open.current() || !view().panel().isVisible() || !shows("keyPage"))
+            return false;
+        if (const auto row = keys().index().find(open.key()))
+            return keys().index().row(*row).modRevision > open.current()->modRevision;
+        return keys().feed().isComplete() && keys().feed().position() > open.readAt();
+    }
+
     /// Waits until nothing is under way but what waits for the user. Returns the server's position.
     qint64 settle()
     {
@@ -116,13 +135,9 @@ protected:
             });
             soon([&] { return isAnswered; });
             const OpenKey &open = view().current();
-            const auto row = keys().index().find(open.key());
-            const bool isBehind = row && !keys().index().row(*row).isGoing && open.current() &&
-                                  view().panel().isVisible() && shows("keyPage") &&
-                                  keys().index().row(*row).modRevision > open.current()->modRevision;
             const bool isBusy =
                 position == 0 || keys().isBeingWritten() || keys().writer().writesUnderWay() > 0 ||
-                keys().apply().isActive() || open.state() == OpenKey::State::Reading || isBehind ||
+                keys().apply().isActive() || open.state() == OpenKey::State::Reading || isOpenKeyBehind() ||
                 (keys().feed().state() == LiveFeed::State::Live && keys().feed().position().value < position);
             calm = !isBusy || shows("writeQuestion") ? calm + 1 : 0;
         }
@@ -225,14 +240,27 @@ private:
         for (const auto &[key, one] : stored) {
             if (!now.contains(key))
                 authors[key] = author;
-            if (!now.contains(key) && one.expires && keys().pending().hasValue(key))
+            if (!now.contains(key) && one.expires && isEditOfExpiringKey(key))
                 owedLeases += key;
         }
         for (const auto &[key, one] : now) {
             if (!stored.contains(key) || stored[key].revision != one.revision)
                 authors[key] = author;
+            if (one.expires)
+                m_expiringRevisions += one.revision;
         }
         stored = now;
+    }
+
+    /// An edit of an older version that had no lease owes none, even if the key got one meanwhile.
+    [[nodiscard]] bool isEditOfExpiringKey(const QByteArray &key) const
+    {
+        const Draft *const draft = keys().drafts().find(key);
+        const SharedChange change = keys().stage().find(key);
+        const bool isStaged =
+            change && change->write.wanted == Write::Wanted::Value && change->write.expected;
+        return (draft && m_expiringRevisions.contains(draft->base.modRevision)) ||
+               (isStaged && m_expiringRevisions.contains(change->write.expected->modRevision));
     }
 
     void judgeServer(const ServerState &now)
@@ -270,7 +298,7 @@ private:
         for (const char *const name : {"keyMessage", "resolveCause", "saveCause"}) {
             if (authors.contains(key) && ((says(name, "Another client") && authors[key] != Author::Other) ||
                                           (says(name, "You changed") && authors[key] != Author::You)))
-                fail("the wrong author is named", key);
+                fail("the wrong author is named", key + ": " + textOf(name));
         }
         if (says("applyText", "conflict") && says("reviewAlert", "does not conflict"))
             fail("a conflict is denied");
@@ -308,6 +336,7 @@ private:
     }
 
     qint64 m_position = 0;
+    QSet<qint64> m_expiringRevisions; // at which a key had a lease or a TTL
 };
 
 } // namespace etcdscope::walk
