@@ -51,14 +51,18 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
         if (!isWitness(witness))
             continue;
         for (const auto &[to, now] : witness.metrics.back().second.roundTripTo) {
-            const Histogram before = valueOfPeer(witness.metrics.front().second.roundTripTo, to);
+            const auto &[since, earlier] = witness.metrics.front();
+            const Histogram before = valueOfPeer(earlier.roundTripTo, to);
             const double p99 = percentile99(before, now);
-            const bool isSlow =
-                p99 > alertLimits::peerRoundTrip &&
-                countNearOrAbove(before, now, alertLimits::peerRoundTrip) >= samplesOfOneRound;
-            if (const MemberState *const peer = state.find(to);
-                !qIsNaN(p99) && peer && peer->reach != MemberState::Reach::Down)
-                links.push_back({witness.member.id, to, p99, isSlow});
+            const MemberState *const peer = state.find(to);
+            if (qIsNaN(p99) || !peer || peer->reach == MemberState::Reach::Down)
+                continue;
+            // A starved member answers some probes at once. Its late answers to us stand for the second
+            // sample.
+            const double samplesNeeded = peer->lateAt > since ? 1 : samplesOfOneRound;
+            const bool isSlow = p99 > alertLimits::peerRoundTrip &&
+                                countNearOrAbove(before, now, alertLimits::peerRoundTrip) >= samplesNeeded;
+            links.push_back({witness.member.id, to, p99, isSlow});
         }
     }
     return links;

@@ -81,6 +81,17 @@ private slots:
         }
     }
 
+    void oneSlowSampleCountsOnlyIfTheMemberAlsoAnswersLate()
+    {
+        measure(1, {3});
+        member(1).metrics.back().second.roundTripTo[3][0.1024] = 1;
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+        member(3).lateAt = 500; // before the samples
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+        member(3).lateAt = 30'000;
+        QCOMPARE(blamedFor(SlowPeers), Ids{3});
+    }
+
     void aWitnessThatFindsAllSlowIsBlamedItself()
     {
         measure(1, {2, 3});
