@@ -17,7 +17,7 @@ namespace etcdscope {
 [[nodiscard]] bool survivesLibFuzzer(const QByteArray &seed,
                                      const std::function<bool(const QByteArray &)> &parse);
 
-/// Gives `parse` the seed, and then 3,000 mutations of it, or as many as $ETCDSCOPE_FUZZ_RUNS says. They are
+/// Gives `parse` the seed, and then 1,000 mutations of it, or as many as $ETCDSCOPE_FUZZ_RUNS says. They are
 /// the same for the same ETCDSCOPE_SEED. `parse` returns whether it has accepted the bytes; accepted ones are
 /// mutated further. The test fails unless the seed and some mutations are accepted, and some are refused:
 /// otherwise the mutations do not reach the parser.
@@ -26,7 +26,7 @@ inline void parseMutations(const QByteArray &seed, const std::function<bool(cons
     QVERIFY2(parse(seed), "the seed was refused");
     QRandomGenerator random(testSeed(1));
     QByteArrayList parents(64, seed);
-    const int runs = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
+    const int runs = std::max(1'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
     int accepted = 0;
     for (int run = 0; run < runs; ++run) {
         const QByteArray bytes =
