@@ -132,11 +132,7 @@ void PendingChanges::followStage(const StagedChanges &before)
                                                             draft->base.modRevision;
         Draft next = hasOtherBase ? draft->rebased(now->write.expected) : *draft;
         const QByteArray from = stagedValueOf(was).value_or(draft->base.value);
-        const bool losesTyped = was && was->write.isTyped && stagesValue(was, draft->value);
-        next.value =
-            losesTyped
-                ? draft->value
-                : merged(key, from, draft->value, stagedValueOf(now).value_or(draft->base.value)).value;
+        next.value = merged(key, from, draft->value, stagedValueOf(now).value_or(draft->base.value)).value;
         if (next.value != draft->value || next.base != draft->base)
             m_drafts.replace(next);
     }

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/journal.h"
+#include "core/edit/pendingchanges.h"
+#include "core/preferences/preferences.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+#include <optional>
+
+using namespace etcdscope;
+
+/// The unsaved edit of a key contains its staged change, also if the two had the same text.
+class TestPendingChanges : public QObject
+{
+    Q_OBJECT
+
+    [[nodiscard]] QByteArray editedValue() { return m_pending->drafts().find(m_stored.key)->value; }
+
+    const Entry m_stored{.key = "/a", .value = "x: 0\ny: 0\n", .modRevision = 5};
+    const QByteArray m_typed = "x: 1\ny: 0\n";
+    const QByteArray m_both = "x: 1\ny: 2\n";
+    Journal m_journal;
+    Preferences m_preferences;
+    std::optional<PendingChanges> m_pending;
+
+private slots:
+    void init()
+    {
+        m_pending.emplace(m_journal, m_preferences);
+        const Draft draft{.key = m_stored.key, .base = m_stored, .value = m_typed};
+        m_pending->drafts().put(draft);
+        QVERIFY(m_pending->stageEdits({draft.key}).isEmpty());
+        m_pending->drafts().put(draft); // as after typing a character and deleting it
+    }
+
+    void theEditGetsALaterChangeOfTheStagedValue()
+    {
+        const auto put = m_pending->put({Write::save(m_stored, m_both)}, m_pending->stage().changes());
+        QVERIFY(put.blockedKey.isEmpty());
+        QCOMPARE(editedValue(), m_both);
+    }
+
+    void theEditGetsTheResolutionOfAStagedConflict()
+    {
+        const SharedChange staged = m_pending->stage().find(m_stored.key);
+        QVERIFY(m_pending->settle(staged, m_both));
+        QCOMPARE(editedValue(), m_both);
+    }
+
+    void undoKeepsTheTypedTextInTheEdit()
+    {
+        m_pending->undoStaging();
+        QVERIFY(m_pending->stage().changes().isEmpty());
+        QCOMPARE(editedValue(), m_typed);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestPendingChanges, QCoreApplication)
+#include "tst_pendingchanges.moc"
