@@ -76,6 +76,8 @@ StartList::StartList(Connections &connections, QSettings &settings, const QStrin
 
 void StartList::fill(ConnectionsPage &page)
 {
+    if (m_page)
+        m_page->removeEventFilter(this);
     m_page = &page;
     m_look.stop();
     page.installEventFilter(this);
@@ -92,11 +94,12 @@ void StartList::fill(ConnectionsPage &page)
     present();
 }
 
-bool StartList::eventFilter(QObject *watched, QEvent *event)
+/// It must not use m_page, because that is also hidden while it is being destroyed.
+bool StartList::eventFilter(QObject *, QEvent *event)
 {
-    if (watched == m_page && event->type() == QEvent::Hide) {
+    if (event->type() == QEvent::Hide) {
         m_look.stop();
-    } else if (watched == m_page && event->type() == QEvent::Show) {
+    } else if (event->type() == QEvent::Show) {
         m_look.start();
         QTimer::singleShot(presentingPause, this, &StartList::look); // after the window was painted
     }

@@ -51,10 +51,14 @@ void FilterField::showFindShortcut()
     m_hint = new KeyHint(
         QKeySequence(QKeyCombination(Qt::CTRL, Qt::Key_F)).toString(QKeySequence::NativeText), this);
     m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
-    connect(qApp, &QApplication::focusChanged, this, [this] {
-        if (isVisible())
-            arrange();
-    });
+    // Queued, because the focus also leaves a field that is half destroyed.
+    connect(
+        qApp, &QApplication::focusChanged, this,
+        [this] {
+            if (isVisible())
+                arrange();
+        },
+        Qt::QueuedConnection);
     arrange();
 }
 
