@@ -194,14 +194,15 @@ private slots:
 
     void theFindHintShowsOnlyWhereItIsTrue()
     {
-        QVERIFY(goTo("/shop/") && topOf("tableRows") > 0 && hintsAtFind());
+        QVERIFY(goTo("/shop/") && topOf("tableRows") > 0);
+        ETCDSCOPE_SOON(hintsAtFind());
         w->part("tableRows")->setFocus();
-        QVERIFY(!hintsAtFind());
+        ETCDSCOPE_SOON(!hintsAtFind());
         QVERIFY(goTo("/shop/limits"));
         ETCDSCOPE_SOON(w->part("valueText") && w->window.focusWidget() == w->part("valueText"));
-        QVERIFY(!hintsAtFind());
+        ETCDSCOPE_SOON(!hintsAtFind());
         press(Qt::Key_Escape); // as the quick start says
-        QVERIFY(hintsAtFind());
+        ETCDSCOPE_SOON(hintsAtFind());
         press(Qt::Key_F, Qt::ControlModifier);
         QTest::keyClicks(w->window.focusWidget(), u"refundDays > 10"_s);
         press(Qt::Key_Return);
