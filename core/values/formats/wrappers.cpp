@@ -5,7 +5,9 @@
 #include <QByteArrayList>
 #include <QByteArrayView>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <functional>
 #include <memory>
 #include <span>
@@ -171,8 +173,14 @@ ValueDecoder::Guess recogniseSnappy(const QByteArray &bytes)
 {
     if (bytes.startsWith(snappyMagic))
         return surelyIf(true);
-    return maybeIf(bytes.size() > 3 && (bytes.size() > longestWalkedValue ||
-                                        snappy::IsValidCompressedBuffer(bytes.constData(), bytes.size())));
+    if (bytes.size() <= 3 || bytes.size() > longestWalkedValue)
+        return maybeIf(bytes.size() > 3);
+    // A hash or a token can be a valid block by chance.
+    const auto isOfToken = [](char c) {
+        return QByteArrayView("+/-_=").contains(c) || (uchar(c) < 0x80 && std::isalnum(c) != 0);
+    };
+    return maybeIf(snappy::IsValidCompressedBuffer(bytes.constData(), bytes.size()) &&
+                   !std::ranges::all_of(bytes, isOfToken));
 }
 
 QByteArray unwrapSnappy(Coding &coding)

@@ -106,6 +106,11 @@ private slots:
         QVERIFY(!isBase64ByChance(QByteArray::fromHex("fffe6800650079002100").toBase64())); // UTF-16
     }
 
+    void aHashThatIsValidSnappyIsText()
+    {
+        QVERIFY(isPlainText("4dff0202440101024d07844f7b0102e11e01e7000002634602283f0e"));
+    }
+
     void mostTokensAreChanceAndThoseAreText()
     {
         QRandomGenerator random(testSeed(66));
@@ -117,7 +122,9 @@ private slots:
                                     : round % 3 == 1 ? bytes.toBase64()
                                                      : bytes.toBase64(QByteArray::Base64UrlEncoding);
             if (isBase64ByChance(line)) {
-                QVERIFY2(isPlainText(line), line.constData());
+                const Encoding found = decodeValue(line).encoding;
+                QVERIFY2(found.isBare("text"),
+                         QByteArray(line + ": " + found.wrappers.join(' ') + ' ' + found.format).constData());
                 ++chances;
             }
         }
