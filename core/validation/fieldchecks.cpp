@@ -180,6 +180,17 @@ private:
                    : nullptr;
     }
 
+    /// False when in doubt, which is after a quote in the line.
+    static bool isInYamlComment(const QByteArray &text, qsizetype place)
+    {
+        const qsizetype start = text.lastIndexOf('\n', place) + 1;
+        for (qsizetype at = start; at < place && text[at] != '"' && text[at] != '\''; ++at) {
+            if (text[at] == '#' && (at == start || text[at - 1] == ' ' || text[at - 1] == '\t'))
+                return true;
+        }
+        return false;
+    }
+
     void checkAlias(const Datum &alias)
     {
         const QByteArray &text = m_document.text;
@@ -187,7 +198,8 @@ private:
         for (qsizetype at = 0;
              !m_anchors.contains(anchor) && (at = text.indexOf(anchor, at)) >= 0 && at < alias.begin;) {
             at += anchor.size();
-            if (std::isalnum(uchar(text[at])) == 0 && text[at] != '-' && text[at] != '_')
+            const bool isWhole = std::isalnum(uchar(text[at])) == 0 && text[at] != '-' && text[at] != '_';
+            if (isWhole && !isInYamlComment(text, at - 1))
                 m_anchors += anchor;
         }
         if (!m_anchors.contains(anchor))

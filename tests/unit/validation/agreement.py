@@ -78,6 +78,16 @@ def explanation(kind, text, problems):
         return "libyaml refuses a colon before a bracket or comma in a flow collection; PyYAML does not"
     if kind == "yaml" and not problems and re.search(r"[&*]\w+[./]", text):
         return "YAML allows a dot or a slash in an anchor, so the text is not checked; PyYAML does not"
+    if kind == "yaml" and not problems and re.search(r"[{\[ ]:\S", text):
+        return "YAML allows a plain text that begins with a colon in a flow collection; PyYAML does not"
+    if kind == "yaml" and problems and re.search(r"\|\n +\t", text):
+        return "libyaml refuses a tab at the start of a block's first line; PyYAML does not"
+    if kind == "yaml" and not problems and text.count("&b") > 1:
+        return "YAML allows an anchor to be set again; PyYAML does not"
+    if kind == "yaml" and not problems and "|#" in text:
+        return "libyaml takes a comment right after the sign of a block; PyYAML does not"
+    if kind == "toml" and not problems and re.search(r"T\d\d:\d\d[^:\d]", text):
+        return "TOML 1.1 allows a time without seconds, so the text is not checked; tomllib reads 1.0"
     if kind == "toml" and not problems and re.search(r"\{[^}]*\n[^}]*\}|, *\}", text):
         return "TOML 1.1 allows line breaks and a last comma in an inline table, so the text is not checked; tomllib reads 1.0"
     if kind == "ini" and problems:

@@ -57,6 +57,8 @@ const EditCase slips[] = {
     {"/k", "a: 1\nb: 2\n", "a: 1\n b: 2\n", "syntax: invalid YAML in line 2"},
     {"/k.yml", nullptr, "a: [1\n", "syntax: invalid YAML in line 2"},
     {"/k.xml", nullptr, "<a b}='1'/>", "syntax: invalid XML in line 1"},
+    {"/k.yaml", nullptr, "# b: &gone 1\na: *gone\n", "syntax: invalid YAML in line 2"},
+    {"/k.yaml", nullptr, "b: [\"x #y\", &here 1]\na: *here\n"},
     {"/k.yaml", nullptr, "b: &nothing2 1\na: *nothing\n", "syntax: invalid YAML in line 2"},
     {"/k", "[db]\nhost = 'a'\n", "[db]\nhost = 'a\n", "syntax: invalid TOML in line 2"},
     {"/k", "<a><b>1</b></a>", "<a>\n<b>1</c></a>", "syntax: invalid XML in line 2"},
