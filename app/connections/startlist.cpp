@@ -94,7 +94,8 @@ void StartList::fill(ConnectionsPage &page)
     present();
 }
 
-/// It must not use m_page, because that is also hidden while it is being destroyed.
+/// Only the present page is watched. Do not use m_page here: a Hide event also arrives while the page is
+/// half destroyed.
 bool StartList::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::Hide) {

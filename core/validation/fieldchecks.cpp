@@ -180,7 +180,7 @@ private:
                    : nullptr;
     }
 
-    /// False when in doubt, which is after a quote in the line.
+    /// A # after a quote may be part of a string, so it does not count: a false error is worse than none.
     static bool isInYamlComment(const QByteArray &text, qsizetype place)
     {
         const qsizetype start = text.lastIndexOf('\n', place) + 1;
