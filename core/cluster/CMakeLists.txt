@@ -5,13 +5,15 @@ etcdscope_room(
   causes.h
   checkup.cpp
   checkup.h
+  clusteranswers.cpp
+  clusteranswers.h
   clustermonitor.cpp
   clustermonitor.h
-  clustermonitorchecks.cpp
-  clustermonitorrequests.cpp
-  clustermonitorstate.cpp
+  clustersources.h
   clusterstate.cpp
   clusterstate.h
+  conclusions.cpp
+  conclusions.h
   differingkeys.cpp
   differingkeys.h
   endpointview.cpp
@@ -23,19 +25,29 @@ etcdscope_room(
   findings.h
   forecast.cpp
   forecast.h
+  foreignclusters.cpp
+  foreignclusters.h
   handshakechecks.cpp
   handshakechecks.h
+  hashcomparison.cpp
+  hashcomparison.h
   health.cpp
   health.h
   memberdiff.cpp
   memberdiff.h
+  memberlocation.cpp
+  memberlocation.h
   metrics.cpp
   metrics.h
+  metricspoller.cpp
+  metricspoller.h
   peerview.cpp
   peerview.h
   releasedata.cpp
   releases.cpp
   releases.h
+  statuspoller.cpp
+  statuspoller.h
   storepulse.cpp
   storepulse.h
   USES

@@ -1,23 +1,57 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clustermonitor.h"
 
+#include "core/base/chained.h"
+#include "core/base/diagnosticlog.h"
 #include "core/base/steadytime.h"
-#include "core/cluster/peerview.h"
-
-#include <QElapsedTimer>
+#include "core/cluster/checkup.h"
+#include "core/cluster/conclusions.h"
+#include "core/cluster/forecast.h"
+#include "core/cluster/foreignclusters.h"
+#include "core/cluster/memberlocation.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace etcdscope {
 
+namespace {
+
+bool hasHappened(const MemberChange &change, const std::vector<Member> &members)
+{
+    const auto hasUrls = [&change](const Member &one) {
+        return std::ranges::is_permutation(one.peerUrls, change.peerUrls);
+    };
+    if (change.adds())
+        return std::ranges::any_of(members, hasUrls);
+    const auto member = std::ranges::find(members, change.id, &Member::id);
+    if (member == members.end())
+        return change.kind == MemberChange::Kind::Remove;
+    return (change.kind == MemberChange::Kind::Promote && !member->isLearner) ||
+           (change.kind == MemberChange::Kind::Update && hasUrls(*member));
+}
+
+} // namespace
+
 ClusterMonitor::ClusterMonitor(ClusterSources sources)
     : m_sources(std::move(sources))
+    , m_status(m_sources, m_state, m_answers)
+    , m_metrics(m_sources, m_state, m_answers)
     , m_handshakes(m_sources.handshake)
+    , m_hashes(m_sources.maintenance, m_state)
 {
-    connect(&m_handshakes, &HandshakeChecks::checked, this, &ClusterMonitor::concludeSoon);
     m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
-    m_tick.setInterval(tickInterval);
+    connect(&m_status, &StatusPoller::newsArrived, this, &ClusterMonitor::concludeSoon);
+    connect(&m_status, &StatusPoller::memberLost, this, &ClusterMonitor::list);
+    connect(&m_metrics, &MetricsPoller::scraped, this, [this] {
+        if (m_ticks <= 1 || !m_isWatched) // otherwise the round ends soon anyway
+            concludeSoon();
+    });
+    connect(&m_handshakes, &HandshakeChecks::checked, this, &ClusterMonitor::concludeSoon);
+    connect(&m_hashes, &HashComparison::memberAnswered, this, &ClusterMonitor::concludeSoon);
+    connect(&m_hashes, &HashComparison::finished, this, &ClusterMonitor::hashesCompared);
+    m_tick.setInterval(pollTimes::tick);
     connect(&m_tick, &QTimer::timeout, this, &ClusterMonitor::tick);
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &ClusterMonitor::conclude);
@@ -34,6 +68,7 @@ void ClusterMonitor::setActive(bool isActive)
 void ClusterMonitor::setWatched(bool isWatched)
 {
     m_isWatched = isWatched;
+    m_status.setWatched(isWatched);
     if (isWatched && m_tick.isActive())
         refresh();
 }
@@ -43,19 +78,19 @@ void ClusterMonitor::refresh()
     m_authenticationAskedAt.reset();
     m_handshakes.expire();
     list();
-    askAll();
+    m_status.askAll();
 }
 
 void ClusterMonitor::confirm()
 {
     refresh();
-    QTimer::singleShot(timeToAnswer, this, &ClusterMonitor::conclude);
+    QTimer::singleShot(pollTimes::answer, this, &ClusterMonitor::conclude);
 }
 
 void ClusterMonitor::listAlarms()
 {
     if (lacksAlarms())
-        takeAlarms(m_sources.maintenance.alarms());
+        awaitAlarms(m_sources.maintenance.alarms());
 }
 
 /// The status of etcd 3.3 has no alarms.
@@ -70,29 +105,31 @@ void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
     constexpr qint64 extraRound = 2; // a rate needs two answers
-    const bool records = number % (readingInterval / tickInterval) == 0 || number == extraRound;
+    const bool records = number % (readingInterval / pollTimes::tick) == 0 || number == extraRound;
     if (m_isWatched) {
         if (number % 2 == 0)
             list();
-        askAll();
+        m_status.askAll();
     } else if (records || isInDoubt()) {
         askSparingly();
     } else {
-        askNew();
-        if (std::ranges::none_of(m_probes, [](const auto &one) { return one.second.call.isActive(); }))
+        m_status.askNew();
+        if (std::ranges::none_of(m_answers.probes, [](const auto &one) { return one.second.isAsking; }))
             return;
     }
-    if (records || (!m_isWatched && isInDoubt()))
-        scrapeAll();
+    if (m_isWatched && records)
+        m_metrics.scrapeAll();
+    else if (!m_isWatched && (records || isInDoubt()))
+        m_metrics.scrapeOld(m_ticks * pollTimes::tick < 2 * readingInterval);
 
-    if (!needsHealth() && (!m_isWatched || !lacksAlarms())) {
-        m_askedAlarms.clear();
+    if (!m_state.isStatusRefused() && (!m_isWatched || !lacksAlarms())) {
+        m_answers.alarms.clear();
         m_state.alarmsAskedAt = 0;
-    } else if (records && m_isWatched && needsHealth()) {
-        takeAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
+    } else if (records && m_isWatched && m_state.isStatusRefused()) {
+        awaitAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
     }
 
-    QTimer::singleShot(timeToAnswer, this, [this, records] {
+    QTimer::singleShot(pollTimes::answer, this, [this, records] {
         conclude();
         if (records)
             recordWhenAnswered(2);
@@ -104,19 +141,19 @@ void ClusterMonitor::askSparingly()
 {
     const bool isListStale = m_state.listError ? m_state.listError->mayPass()
                                                : !m_state.isListed || membershipMark() != m_listedMark;
-    askAll();
+    m_status.askAll();
     if (!m_state.isProxy && (isListStale || isInDoubt()))
         list();
-    if (needsHealth())
-        takeAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
+    if (m_state.isStatusRefused())
+        awaitAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
 }
 
 bool ClusterMonitor::isInDoubt() const
 {
     return std::ranges::any_of(m_state.members,
                                [](const MemberState &one) { return one.evidence.isInDoubt(); }) ||
-           std::ranges::any_of(m_probes, [](const auto &one) {
-               const Probe &probe = one.second;
+           std::ranges::any_of(m_answers.probes, [](const auto &one) {
+               const EndpointProbe &probe = one.second;
                return probe.unlisted.isSuspected() || probe.twin.isSuspected() ||
                       (probe.excuse && !probe.error);
            });
@@ -133,11 +170,11 @@ bool ClusterMonitor::isSettled() const
                (one.isKnownToRun() && one.metrics.size() < 2 && !withoutMetrics.contains(one.endpoint));
     };
     const auto isScrapeAwaited = [this](const auto &one) {
-        const auto probe = m_probes.find(one.first);
-        return one.second.call.isActive() && (probe == m_probes.end() || !probe->second.isLate);
+        const auto probe = m_answers.probes.find(one.first);
+        return one.second.isAsking && (probe == m_answers.probes.end() || !probe->second.isLate);
     };
     return !m_state.isCheckingEndpoints && !isInDoubt() && !m_handshakes.isWaiting() &&
-           std::ranges::none_of(m_scrapes, isScrapeAwaited) &&
+           std::ranges::none_of(m_answers.scrapes, isScrapeAwaited) &&
            std::ranges::none_of(m_state.members, isAwaited);
 }
 
@@ -157,17 +194,11 @@ double ClusterMonitor::membershipMark() const
     return mark;
 }
 
-/// etcd 3.6 tells its status, and so its alarms, only to root.
-bool ClusterMonitor::needsHealth() const
-{
-    return m_state.isEndpointRefusing && std::ranges::none_of(m_state.members, &MemberState::answers);
-}
-
-void ClusterMonitor::takeAlarms(Call<std::vector<Alarm>> call)
+void ClusterMonitor::awaitAlarms(Call<std::vector<Alarm>> call)
 {
     m_alarming = std::move(call).then(this, [this](const Result<std::vector<Alarm>> &alarms) {
         m_state.alarmsAskedAt = alarms ? steadyNow() : 0;
-        if (alarms && std::exchange(m_askedAlarms, *alarms) != *alarms)
+        if (alarms && std::exchange(m_answers.alarms, *alarms) != *alarms)
             concludeSoon();
     });
 }
@@ -184,295 +215,186 @@ void ClusterMonitor::list()
                         if (!members)
                             return;
                         m_state.listedAt = sentAt;
-                        takeList(std::move(*members));
+                        applyList(std::move(*members));
                     });
 }
 
-void ClusterMonitor::takeList(std::vector<Member> members)
+void ClusterMonitor::applyList(std::vector<Member> members)
 {
     m_state.isProxy = std::ranges::count(members, quint64(0), &Member::id) > 0;
     if (m_state.isProxy)
         return concludeSoon();
-    members.resize(std::min(members.size(), maxMembers));
-    std::ranges::sort(members, {},
-                      [](const Member &one) { return std::tuple(one.name.isEmpty(), one.name, one.id); });
-    if (std::exchange(m_state.isListed, true) &&
-        std::ranges::equal(members, m_state.members, {}, {}, &MemberState::member))
+    if (!setListedMembers(m_state, std::move(members)))
         return;
-    std::vector<MemberState> rows;
-    for (Member &member : members) {
-        MemberState *const known = m_state.find(member.id);
-        rows.push_back(known ? std::exchange(*known, {}) : MemberState());
-        rows.back().member = std::move(member);
-    }
-    m_state.members = std::move(rows);
-    // Metrics that came before their member was listed have been dropped.
-    std::erase_if(m_scrapes,
-                  [this](const auto &one) { return one.second.error && m_state.find(one.second.memberId); });
-    for (MemberState &one : m_state.members)
-        locate(one);
-    askNew();
+    m_metrics.forgetDropped();
+    locateMembers(m_state, m_answers, m_sources.routes(), steadyNow());
+    m_status.askNew();
     conclude();
-}
-
-/// While nobody looks, a member that runs is asked at one address only, unless the user has given several.
-/// Behind a load balancer, and without a leader, it matters whether its own address works.
-bool ClusterMonitor::isNeeded(const QUrl &address) const
-{
-    if (m_sources.configured.contains(address) || m_state.isLeaderless())
-        return true;
-    const auto isLocated = [](const MemberState &one) { return one.isKnownToRun() && !one.isBalanced; };
-    const auto probe = m_probes.find(address);
-    const bool works = probe != m_probes.end() && (!probe->second.error || probe->second.isRefused());
-    if (const MemberState *owner = works ? m_state.find(probe->second.memberId) : nullptr;
-        owner && isLocated(*owner))
-        return owner->endpoint == address;
-    const auto leadsThere = [&](const QString &url) { return m_sources.addressOf(url) == address; };
-    return m_sources.endpoints().contains(address) ||
-           std::ranges::any_of(m_state.members, [&](const MemberState &one) {
-               return isLocated(one) ? one.endpoint == address
-                                     : std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls), leadsThere);
-           });
-}
-
-/// Asks the addresses that were not needed so far.
-void ClusterMonitor::askNew()
-{
-    askAll([this](const QUrl &address) {
-        const auto probe = m_probes.find(address);
-        return probe == m_probes.end() || probe->second.isIdle;
-    });
-}
-
-void ClusterMonitor::askAll(const std::function<bool(const QUrl &)> &isDue)
-{
-    QList<QUrl> addresses = m_sources.endpoints() + m_sources.configured;
-    for (const MemberState &one : m_state.members) {
-        for (const QString &url : one.member.clientUrls.mid(0, maxUrls))
-            addresses += m_sources.addressOf(url);
-    }
-    addresses.removeAll(QUrl());
-    std::erase_if(m_probes, [&addresses](const auto &one) { return !addresses.contains(one.first); });
-    for (const QUrl &address : std::as_const(addresses)) {
-        if (m_isWatched || isNeeded(address)) {
-            if (!isDue || isDue(address))
-                ask(address);
-        } else if (const auto probe = m_probes.find(address); probe != m_probes.end()) {
-            probe->second.isIdle = true;
-        }
-    }
-}
-
-void ClusterMonitor::ask(const QUrl &address)
-{
-    Probe &probe = m_probes[address];
-    if (probe.call.isActive())
-        return;
-    QElapsedTimer clock;
-    clock.start();
-    probe.sentAt = steadyNow();
-    probe.call = m_sources.maintenance.probe(address).then(
-        this, [this, &probe, address, clock](Result<MemberStatus> status) {
-            const bool wasIdle = std::exchange(probe.isIdle, false);
-            const bool isNews = status ? wasIdle || probe.error || !probe.status ||
-                                             probe.status->leaderId != status->leaderId ||
-                                             probe.status->alarms != status->alarms ||
-                                             probe.status->databaseSize > status->databaseSize
-                                       : wasIdle || !probe.error || probe.error->kind != status.error().kind;
-            probe.error = status ? std::nullopt : std::optional(status.error());
-            if (status || probe.isRefused()) {
-                probe.askedAt = probe.sentAt;
-                probe.answeredAt = steadyNow();
-                probe.isRetried = probe.isBlamed = false;
-                probe.excuse.reset();
-            } else {
-                probe.unansweredAt = probe.sentAt;
-                // A connection without a watch is never pinged, so nothing else would replace it.
-                if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
-                    m_sources.reconnect(address);
-                if (isNews && probe.memberId != 0)
-                    list(); // the member may have been removed
-            }
-            if (status) {
-                if (probe.status && status->raftIndex < probe.status->raftIndex &&
-                    status->memberId == probe.memberId)
-                    m_lastLeader = 0; // it was restored
-                if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
-                    probe.isListDue = true;
-                noteMemberAt(address, probe.memberId, status->memberId);
-                probe.memberId = status->memberId;
-                probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
-                probe.status = std::move(*status);
-            }
-            checkReads(address, probe);
-            checkList(address, probe);
-            if (!isNews)
-                return;
-            if (const auto scrape = m_scrapes.find(address); scrape != m_scrapes.end())
-                scrape->second.sentAt = 0;
-            if (!probe.members || !probe.listing.isActive()) // else the list shows whose member has come back
-                concludeSoon();
-        });
 }
 
 void ClusterMonitor::setMetricsAddresses(const QList<QUrl> &addresses)
 {
-    m_metricsAddresses = addresses;
+    m_answers.metricsAddresses = addresses;
     if (m_isWatched)
-        scrapeAll();
-}
-
-void ClusterMonitor::noteMemberAt(const QUrl &address, quint64 former, quint64 now)
-{
-    if (former != now && m_state.find(former) && m_state.find(now))
-        m_balanced += address;
-}
-
-/// Whether the address leads to several members. Its silence then says nothing about any of them.
-bool ClusterMonitor::isShared(const QUrl &address) const
-{
-    const auto advertisers = std::ranges::count_if(m_state.members, [&](const MemberState &one) {
-        return std::ranges::any_of(one.member.clientUrls.mid(0, maxUrls),
-                                   [&](const QString &url) { return m_sources.addressOf(url) == address; });
-    });
-    return advertisers > 1 || (advertisers == 0 && m_balanced.contains(address));
-}
-
-/// The metrics of an endpoint that refuses its status say which member it is. Those of one that keeps its
-/// status waiting say whether it is being defragmented.
-QList<QUrl> ClusterMonitor::scrapedAddresses() const
-{
-    QList<QUrl> addresses = m_metricsAddresses;
-    for (const MemberState &one : m_state.members) {
-        const auto probe = m_probes.find(one.endpoint);
-        if (one.isKnownToRun() || (probe != m_probes.end() && probe->second.isLate))
-            addresses += one.directEndpoint();
-    }
-    for (const QUrl &address : m_sources.endpoints()) {
-        const auto probe = m_probes.find(address);
-        if (probe == m_probes.end() || !probe->second.error)
-            continue;
-        // A server that is handed the token of a cluster with a longer log waits instead of refusing it.
-        const bool mayWaitForToken = m_state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
-        // With --listen-client-http-urls, an endpoint may have the metrics and nothing else.
-        const ErrorKind kind = probe->second.error->kind;
-        const bool mayBeHttpPort =
-            !probe->second.status &&
-            (kind == ErrorKind::Protocol || kind == ErrorKind::Network || kind == ErrorKind::Unsupported);
-        if (mayWaitForToken || mayBeHttpPort ||
-            (probe->second.isRefused() && !m_state.find(probe->second.memberId)))
-            addresses += address;
-    }
-    return addresses;
-}
-
-/// How often a hidden page reads metrics, in milliseconds. Without new raft entries there are no fsyncs, so
-/// little is to be learned.
-qint64 ClusterMonitor::metricsInterval(const MemberState *one) const
-{
-    const qint64 busy = DiskTrend::window() / 4;
-    const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
-    if (any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
-        return 0;
-    if (!one || one->metrics.empty())
-        return readingInterval;
-    if (one->metrics.size() < 2 || m_ticks * tickInterval < 2 * readingInterval)
-        return 0;
-    const Metrics &last = one->metrics.back().second;
-    if (one->disk.isLatestSlow || (one->restartedAt != 0 && steadyNow() - one->restartedAt < busy) ||
-        one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
-        last.failedCalls > one->metrics.front().second.failedCalls)
-        return readingInterval;
-    // The metrics of one member tell whether it is connected to those that cannot be reached from here.
-    if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
-        any([](const MemberState &other) {
-            return !other.isKnownToRun() || other.evidence.otherLeader.isConfirmed;
-        }))
-        return 2 * readingInterval;
-    const bool hasNewEntries = any([&last](const MemberState &other) {
-        return other.answers() && double(other.status->raftIndex) != last.committed;
-    });
-    const bool isAnyLate = any([](const MemberState &other) {
-        return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::window();
-    });
-    return hasNewEntries || isAnyLate || needsHealth() ? busy : DiskTrend::window();
-}
-
-void ClusterMonitor::scrapeAll()
-{
-    const QList<QUrl> addresses = scrapedAddresses();
-    std::erase_if(m_scrapes, [&addresses](const auto &one) { return !addresses.contains(one.first); });
-    QSet<quint64> asked; // members
-    for (const QUrl &address : addresses) {
-        const auto atEndpoint = std::ranges::find(m_state.members, address, &MemberState::endpoint);
-        const quint64 id =
-            atEndpoint == m_state.members.end() ? m_scrapes[address].memberId : atEndpoint->member.id;
-        const MemberState *const one = m_state.find(id);
-        const qint64 age = steadyNow() - m_scrapes[address].sentAt + tickInterval / 2;
-        constexpr int hopeless = 3;
-        const bool hasNone = m_scrapes[address].failures >= hopeless;
-        const bool isDue =
-            age >= (hasNone             ? DiskTrend::window()
-                    : isShared(address) ? 2 * readingInterval
-                                        : metricsInterval(one && one->isKnownToRun() ? one : nullptr));
-        if (m_isWatched || (isDue && (id == 0 || !asked.contains(id))))
-            scrape(address);
-        if (!hasNone)
-            asked.insert(id);
-    }
-}
-
-void ClusterMonitor::scrape(const QUrl &address)
-{
-    Scrape &scrape = m_scrapes[address];
-    if (scrape.call.isActive())
-        return;
-    scrape.sentAt = steadyNow();
-    scrape.call =
-        m_sources.fetchMetrics(address).then(this, [this, &scrape, address](Result<Metrics> metrics) {
-            const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
-            MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
-            scrape.memberId = metrics ? metrics->memberId : 0;
-            scrape.failures = metrics ? 0 : scrape.failures + 1;
-            if (scrape.memberId != 0) {
-                const auto probe = m_probes.find(address);
-                if (probe != m_probes.end()) // status and metrics use different connections
-                    noteMemberAt(address, probe->second.memberId, scrape.memberId);
-                if (probe != m_probes.end() && probe->second.error) {
-                    probe->second.peerCount = metrics->activePeers.size();
-                    probe->second.memberId = scrape.memberId;
-                    if (m_state.listError || metrics->hasLeader == 0)
-                        addUnlisted(scrape.memberId, metrics->isLearner > 0);
-                }
-                owner = m_state.find(scrape.memberId);
-            }
-            scrape.error.reset();
-            if (!metrics) {
-                scrape.error = metrics.error();
-            } else if (!owner) {
-                scrape.error =
-                    Error{.kind = ErrorKind::Protocol,
-                          .detail = QStringLiteral("the metrics are of no member of this cluster")};
-            } else {
-                owner->takeMetrics(std::move(*metrics), steadyNow());
-                notePeerLosses(m_state, *owner);
-            }
-            if (m_ticks <= 1 || !m_isWatched)
-                concludeSoon();
-        });
+        m_metrics.scrapeAll();
 }
 
 std::map<QUrl, Error> ClusterMonitor::metricsErrors() const
 {
-    std::map<QUrl, Error> errors;
-    for (const auto &[address, scrape] : m_scrapes) {
-        const auto owner = std::ranges::find(m_state.members, address, &MemberState::endpoint);
-        if (scrape.error &&
-            (owner == m_state.members.end() ? m_metricsAddresses.contains(address)
-                                            : owner->metrics.empty() && owner->isKnownToRun()))
-            errors.emplace(address, *scrape.error);
+    return m_metrics.errors();
+}
+
+void ClusterMonitor::concludeSoon()
+{
+    if (!m_soon.isActive())
+        m_soon.start(10);
+}
+
+void ClusterMonitor::conclude()
+{
+    const auto overview = [this] {
+        return std::tuple(m_state.members.size(), m_state.runningVoters().size(), m_state.leaderId,
+                          m_state.alarms.size());
+    };
+    const auto before = overview();
+    m_state.hasLogin = m_sources.hasLogin();
+    m_state.isTunnelDown = m_sources.isTunnelDown();
+    m_status.checkDeadlines();
+    m_answers.handshakes = m_handshakes.results();
+
+    const SessionRoutes routes = m_sources.routes();
+    const QUrl listSource = markForeignEndpoints(m_state, m_answers, routes, m_sources.splitOff, steadyNow());
+    if (std::exchange(m_listSource, listSource) != listSource) {
+        m_listing.cancel();
+        list();
     }
-    return errors;
+    drawConclusions(m_state, m_answers, routes, steadyNow());
+
+    m_handshakes.check(handshakeAddresses(m_state, m_answers, routes));
+    m_metrics.scrapeMarked();
+    askAuthentication();
+    const MemberState *const leader = m_state.find(m_state.leaderId);
+    if (overview() != before)
+        logState(LogCategory::Monitor, this,
+                 {m_state.runningVoters().size(), "voters of", m_state.members.size(), "members up, term",
+                  leader && leader->status ? leader->status->term : 0, "alarms", m_state.alarms.size()});
+    emit changed();
+}
+
+/// Asks once, and again each minute while somebody looks.
+void ClusterMonitor::askAuthentication()
+{
+    using enum AuthenticationState;
+    constexpr qint64 interval = 60'000; // milliseconds
+    const QString endpoint = m_sources.endpointText();
+    const bool hasMoved = std::exchange(m_state.endpoint, endpoint) != endpoint;
+    m_state.showsCertificate = m_sources.showsCertificate();
+    const bool isDue = hasMoved || !m_authenticationAskedAt ||
+                       (m_isWatched && steadyNow() - *m_authenticationAskedAt > interval);
+    if (!isDue || m_askingAuthentication.isActive() || !dependsOnAuthentication(m_state))
+        return;
+    m_authenticationAskedAt = steadyNow();
+    if (m_state.authentication == Unknown)
+        m_state.authentication = Asking;
+    m_askingAuthentication =
+        m_sources.isAuthenticationRequired().then(this, [this](const Result<bool> &isRequired) {
+            m_state.authentication = !isRequired ? Unknown : *isRequired ? On : Off;
+            concludeSoon();
+        });
+}
+
+/// Metrics that are a little late must not leave a gap.
+void ClusterMonitor::recordWhenAnswered(int waitsLeft)
+{
+    if (waitsLeft > 0 && m_metrics.isAsking())
+        QTimer::singleShot(pollTimes::answer, this, [this, waitsLeft] { recordWhenAnswered(waitsLeft - 1); });
+    else
+        record();
+}
+
+void ClusterMonitor::record()
+{
+    const qint64 now = steadyNow();
+    for (MemberState &one : m_state.members) {
+        const auto probe = m_answers.probes.find(one.endpoint);
+        one.record(now, probe != m_answers.probes.end() && probe->second.isAsking);
+        if (m_answers.hasSparseMetrics)
+            one.fillMetricsInterval();
+        while (one.history.front().time < now - historySpan)
+            one.history.pop_front();
+    }
+    m_answers.hasSparseMetrics = !m_isWatched;
+    m_state.quotaWarning = quotaWarning(m_state, now);
+    emit recorded();
+}
+
+void ClusterMonitor::trust(const QUrl &address)
+{
+    m_trusted.insert(address);
+    m_sources.maintenance.trust(address);
+}
+
+bool ClusterMonitor::isTrusted(const QUrl &address) const
+{
+    return m_trusted.contains(address) || m_sources.endpoints().contains(address);
+}
+
+void ClusterMonitor::compareHashes(bool skipsStuck)
+{
+    m_hashes.start(skipsStuck);
+}
+
+QUrl ClusterMonitor::endpointFor(const MemberChange &change) const
+{
+    const MemberState *const leader = m_state.find(m_state.leaderId);
+    const bool isForLeader =
+        change.kind == MemberChange::Kind::Promote || change.kind == MemberChange::Kind::MoveLeader;
+    return isForLeader && leader && (leader->answers() || leader->reach == MemberState::Reach::Refuses)
+               ? leader->endpoint
+               : QUrl();
+}
+
+Call<void> ClusterMonitor::apply(const MemberChange &change)
+{
+    emit changeSent(change);
+    return chained<void>(m_sources.members.change(change, endpointFor(change)), this,
+                         [this, change](const Result<void> &result) {
+                             if (!result && !result.error().mayHaveHappened())
+                                 emit requestRefused();
+                             refresh();
+                             return result || !result.error().mayHaveHappened()
+                                        ? answered<void>(result)
+                                        : settle(change, result.error(), 4);
+                         });
+}
+
+Call<void> ClusterMonitor::setAlarm(const Alarm &alarm, bool isRaised)
+{
+    emit alarmSent(alarm, isRaised);
+    return chained<void>(m_sources.maintenance.setAlarm(alarm, isRaised), this,
+                         [this](const Result<void> &result) {
+                             if (!result && !result.error().mayHaveHappened())
+                                 emit requestRefused();
+                             else
+                                 listAlarms();
+                             return answered<void>(result);
+                         });
+}
+
+Call<void> ClusterMonitor::settle(const MemberChange &change, const Error &error, int attempts)
+{
+    const Promise<bool> pause;
+    QTimer::singleShot(pollTimes::tick, this, [pause] { pause.finish(true); });
+    auto listing = chained<std::vector<Member>>(
+        pause.call(), this, [this](const Result<bool> &) { return m_sources.members.list(); });
+    return chained<void>(
+        std::move(listing), this,
+        [this, change, error, attempts](const Result<std::vector<Member>> &members) {
+            if (change.kind == MemberChange::Kind::MoveLeader ? m_state.leaderId == change.id
+                                                              : members && hasHappened(change, *members))
+                return answered<void>({});
+            return attempts > 1 ? settle(change, error, attempts - 1) : answered<void>(error);
+        });
 }
 
 } // namespace etcdscope

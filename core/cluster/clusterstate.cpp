@@ -253,6 +253,11 @@ qsizetype ClusterState::advertisersOf(const QString &clientUrl) const
         members, [&clientUrl](const MemberState &one) { return one.member.clientUrls.contains(clientUrl); });
 }
 
+bool ClusterState::isStatusRefused() const
+{
+    return isEndpointRefusing && std::ranges::none_of(members, &MemberState::answers);
+}
+
 bool ClusterState::isLeaderless() const
 {
     if (std::ranges::any_of(members, &MemberState::answers))

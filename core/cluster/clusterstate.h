@@ -261,6 +261,8 @@ struct ClusterState
     [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
     /// Every member that advertises this URL.
     [[nodiscard]] qsizetype advertisersOf(const QString &clientUrl) const;
+    /// No member tells this user its status. etcd 3.6 tells it, and so its alarms, only to root.
+    [[nodiscard]] bool isStatusRefused() const;
     /// Members say that they have no leader, in their status or else in their metrics.
     [[nodiscard]] bool isLeaderless() const;
     [[nodiscard]] Quorum quorum() const;

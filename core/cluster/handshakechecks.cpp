@@ -37,10 +37,14 @@ void HandshakeChecks::expire()
         one.dueAt = 0;
 }
 
-const Handshake *HandshakeChecks::resultAt(const QUrl &address) const
+std::map<QUrl, Handshake> HandshakeChecks::results() const
 {
-    const auto found = m_checks.find(address);
-    return found != m_checks.end() && found->second.result ? &*found->second.result : nullptr;
+    std::map<QUrl, Handshake> results;
+    for (const auto &[address, one] : m_checks) {
+        if (one.result)
+            results.emplace(address, *one.result);
+    }
+    return results;
 }
 
 bool HandshakeChecks::isWaiting() const

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/cluster/clusterstate.h"
+#include "core/cluster/clusteranswers.h"
 
 #include <QObject>
 #include <QSet>
@@ -11,17 +11,8 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <vector>
 
 namespace etcdscope {
-
-/// What a client sees that opens a new TLS connection.
-struct Handshake
-{
-    std::optional<Error> error = {};                ///< only if isCertificateFault()
-    std::vector<CertificateDate> certificates = {}; ///< the server's chain, its own first
-    std::vector<CertificateDate> clientCertificates = {};
-};
 
 /// Makes a new TLS connection to each address once a minute, and sooner after a failure. etcd reads its
 /// certificate files for each new connection, so an open one shows neither a bad rotation nor a renewal.
@@ -40,8 +31,8 @@ public:
     void check(const QSet<QUrl> &addresses);
     /// Makes all due.
     void expire();
-    /// Null until there is a result.
-    [[nodiscard]] const Handshake *resultAt(const QUrl &address) const;
+    /// An address is missing until it has a result.
+    [[nodiscard]] std::map<QUrl, Handshake> results() const;
     [[nodiscard]] bool isWaiting() const;
 
 signals:

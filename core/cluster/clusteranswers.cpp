@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clusteranswers.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+bool SessionRoutes::advertises(const Member &member, const QUrl &address) const
+{
+    return std::ranges::any_of(member.clientUrls.mid(0, maxMemberUrls),
+                               [&](const QString &url) { return addressOf(url) == address; });
+}
+
+const EndpointProbe *ClusterAnswers::probeAt(const QUrl &address) const
+{
+    const auto found = probes.find(address);
+    return found == probes.end() ? nullptr : &found->second;
+}
+
+void ClusterAnswers::compareMembersAt(const QUrl &address, quint64 former, quint64 now,
+                                      const ClusterState &state)
+{
+    if (former != now && state.find(former) && state.find(now))
+        balanced += address;
+}
+
+bool ClusterAnswers::isShared(const QUrl &address, const ClusterState &state,
+                              const SessionRoutes &routes) const
+{
+    const auto advertisers = std::ranges::count_if(
+        state.members, [&](const MemberState &one) { return routes.advertises(one.member, address); });
+    return advertisers > 1 || (advertisers == 0 && balanced.contains(address));
+}
+
+/// The metrics of an endpoint that refuses its status say which member it is. Those of one that keeps its
+/// status waiting say whether it is being defragmented.
+QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const SessionRoutes &routes) const
+{
+    QList<QUrl> addresses = metricsAddresses;
+    for (const MemberState &one : state.members) {
+        const auto probe = probes.find(one.endpoint);
+        if (one.isKnownToRun() || (probe != probes.end() && probe->second.isLate))
+            addresses += one.directEndpoint();
+    }
+    for (const QUrl &address : routes.endpoints) {
+        const auto probe = probes.find(address);
+        if (probe == probes.end() || !probe->second.error)
+            continue;
+        // A server that is handed the token of a cluster with a longer log waits instead of refusing it.
+        const bool mayWaitForToken = state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
+        // With --listen-client-http-urls, an endpoint may have the metrics and nothing else.
+        const ErrorKind kind = probe->second.error->kind;
+        const bool mayBeHttpPort =
+            !probe->second.status &&
+            (kind == ErrorKind::Protocol || kind == ErrorKind::Network || kind == ErrorKind::Unsupported);
+        if (mayWaitForToken || mayBeHttpPort ||
+            (probe->second.isRefused() && !state.find(probe->second.memberId)))
+            addresses += address;
+    }
+    return addresses;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/conclusions.h"
+
+#include "core/cluster/foreignclusters.h"
+#include "core/cluster/memberlocation.h"
+#include "core/cluster/peerview.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Adds the members that answer while there is no list, and finds out whether the session's login is refused.
+void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    state.isEndpointRefusing = state.needsLogin = false;
+    // The list may never come. One member that is cut off must not stand for all then.
+    const bool addsAll =
+        state.listError || !state.members.empty() || std::ranges::any_of(answers.probes, [](const auto &one) {
+            return one.second.status && one.second.status->leaderId == 0;
+        });
+    for (const auto &[address, probe] : answers.probes) {
+        if (probe.isForeign)
+            continue;
+        if (addsAll && (probe.status || probe.memberId != 0))
+            addUnlistedMember(state, answers, probe.memberId, probe.status && probe.status->isLearner);
+        state.isEndpointRefusing |= probe.isRefused() && routes.endpoints.contains(address);
+        state.needsLogin |= probe.wantsLogin && probe.isHeard() && !state.hasLogin;
+    }
+}
+
+/// A member that is cut off may still name a former leader, or may count terms without one.
+void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
+{
+    quint64 term = 0;
+    state.leaderId = 0;
+    for (const MemberState &one : state.members) {
+        // A learner never campaigns, so it does not notice that its leader is gone.
+        const bool counts =
+            one.answers() && one.status->leaderId != 0 && (!one.member.isLearner || !state.isListed);
+        if (counts && one.status->term >= term) {
+            term = one.status->term;
+            state.leaderId = one.status->leaderId;
+        }
+    }
+    if (!state.find(
+            answers.lastLeaderId)) { // the changes were those of another cluster, or of a removed member
+        answers.lastLeaderId = 0;
+        state.leaderChanges.clear();
+    }
+    if (state.leaderId != 0 && state.leaderId != answers.lastLeaderId) {
+        if (const quint64 former = std::exchange(answers.lastLeaderId, state.leaderId); former != 0)
+            state.leaderChanges.push_back({now, former});
+    }
+    // A leader that restarts has to be replaced. Whether it does so too often is a finding of its own.
+    std::erase_if(state.leaderChanges, [&](const LeaderChange &change) {
+        const MemberState *const former = state.find(change.formerLeader);
+        return change.time < now - 15 * 60'000 ||
+               (former && std::ranges::any_of(former->outages, [&change](qint64 noticed) {
+                    return noticed > change.time - 2 * pollTimes::reading && noticed < change.time + 120'000;
+                }));
+    });
+}
+
+void findSubstitute(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    const bool isLost = std::ranges::all_of(routes.endpoints, [&](const QUrl &address) {
+        const auto probe = answers.probes.find(address);
+        return probe != answers.probes.end() && (probe->second.isSilent() || probe->second.isForeign);
+    });
+    const auto other = std::ranges::find_if(state.members, [](const MemberState &one) {
+        return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
+    });
+    const bool isBusy = std::ranges::count(state.members, MemberState::Reach::Busy, &MemberState::reach) > 0;
+    state.substituteId = isLost && !isBusy && other != state.members.end() ? other->member.id : 0;
+}
+
+void classifyUnreached(MemberState &one, const ClusterState &state, const ClusterAnswers &answers,
+                       const SessionRoutes &routes)
+{
+    using enum MemberState::Reach;
+    if (state.isListed && one.member.name.isEmpty()) {
+        one.reach = NeverStarted;
+        return;
+    }
+    // The peers of a frozen member stay connected to it. So silence counts where the network is no excuse: at
+    // an endpoint that the user has given, or on the host of one.
+    const auto shouldAnswer = [&one](const QUrl &given) {
+        return given == one.endpoint ||
+               (one.error->kind == ErrorKind::Timeout && given.host() == one.endpoint.host());
+    };
+    if (one.error && one.error->isOfEndpoint() && !one.tlsError &&
+        !answers.isShared(one.endpoint, state, routes) &&
+        std::ranges::any_of(routes.configured, shouldAnswer)) {
+        one.reach = Down;
+        return;
+    }
+    if (one.peers == MemberState::Peers::Lost)
+        one.reach = Down;
+    else if (one.peers == MemberState::Peers::Connected || one.member.id == state.leaderId)
+        one.reach = Hidden;
+}
+
+/// What the peers said before a member fell silent says nothing about that silence.
+void applyPeerViews(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes,
+                    qint64 now)
+{
+    using enum MemberState::Reach;
+    const qint64 recent = now - 3 * pollTimes::reading;
+    for (MemberState &one : state.members) {
+        const auto probe = answers.probes.find(one.endpoint);
+        const bool wasExpected =
+            probe != answers.probes.end() && (one.reach == Down || routes.configured.contains(one.endpoint));
+        one.peers = peerViewOf(state, one, std::max(recent, wasExpected ? probe->second.silentSince : 0));
+    }
+    for (MemberState &one : state.members) {
+        if (one.reach == Unknown)
+            classifyUnreached(one, state, answers, routes);
+    }
+}
+
+void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, qint64 now)
+{
+    const MemberState *const leader = state.find(state.leaderId);
+    state.alarms = answers.alarms;
+    const qint64 metricsLife = 2 * pollTimes::reading + (answers.hasSparseMetrics ? DiskTrend::window() : 0);
+    constexpr double muchSlower = 0.1; // seconds
+    double fastest = qInf();
+    for (const MemberState &one : state.members)
+        fastest = one.answers() ? std::min(fastest, one.now[Figure::RoundTrip]) : fastest;
+    for (MemberState &one : state.members) {
+        if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
+            one.metrics.back().first < now - metricsLife)
+            one.forgetMetrics();
+        const auto scrape = answers.scrapes.find(one.directEndpoint());
+        one.lacksMetrics = one.isKnownToRun() && one.metrics.empty() && scrape != answers.scrapes.end() &&
+                           scrape->second.failures > 0;
+        std::erase_if(one.outages, [now](qint64 moment) { return moment < now - MemberState::outageSpan; });
+        if (one.reach == MemberState::Reach::Down)
+            one.forgetActivity();
+        if (!one.answers()) {
+            one.now[Figure::Behind] = qQNaN();
+            continue;
+        }
+        if (one.now[Figure::RoundTrip] > fastest + muchSlower)
+            one.lateAt = one.answeredAt;
+        // An answer that was long on its way has an old index.
+        if (!leader || !leader->answers() || one.appliedIndex() <= 0 ||
+            (one.now[Figure::RoundTrip] - leader->now[Figure::RoundTrip]) * 1'000 > pollTimes::answer)
+            one.now[Figure::Behind] = qQNaN();
+        else if (std::abs(leader->answeredAt - one.answeredAt) < pollTimes::answer)
+            one.now[Figure::Behind] =
+                double(std::max<qint64>(leader->appliedIndex() - one.appliedIndex(), 0));
+        for (const Alarm &alarm : one.status->alarms) {
+            if (std::ranges::count(state.alarms, alarm) == 0 && state.alarms.size() < maxListedMembers)
+                state.alarms.push_back(alarm);
+        }
+    }
+}
+
+void copyHandshakes(ClusterState &state, const ClusterAnswers &answers)
+{
+    for (MemberState &one : state.members) {
+        const auto found = answers.handshakes.find(one.directEndpoint());
+        if (!one.isKnownToRun() || found == answers.handshakes.end())
+            continue;
+        const Handshake &seen = found->second;
+        if (!seen.error) {
+            one.certificates = seen.certificates;
+            state.clientCertificates = seen.clientCertificates;
+        } else if (one.directEndpoint() == one.ownEndpoint) {
+            one.tlsError = seen.error;
+            one.certificates.clear();
+        }
+    }
+}
+
+} // namespace
+
+void drawConclusions(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes, qint64 now)
+{
+    state.link = answers.link;
+    findReplacement(state, answers, routes);
+    readOwnProbes(state, answers, routes);
+    locateMembers(state, answers, routes, now);
+    for (MemberState &one : state.members) {
+        if (state.listHidesLearners && !one.metrics.empty())
+            one.member.isLearner = one.metrics.back().second.isLearner > 0;
+    }
+    findLeader(state, answers, now);
+    findSubstitute(state, answers, routes);
+    applyPeerViews(state, answers, routes, now);
+    updateFiguresAndAlarms(state, answers, now);
+    const QSet<QUrl> checked = handshakeAddresses(state, answers, routes);
+    std::erase_if(answers.handshakes, [&checked](const auto &one) { return !checked.contains(one.first); });
+    copyHandshakes(state, answers);
+    findStrays(state, answers, routes);
+    compareMembers(state);
+}
+
+void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
+                       Result<Metrics> metrics, qint64 now)
+{
+    MetricsScrape &scrape = answers.scrapes[address];
+    const auto asked = std::ranges::find(state.members, address, &MemberState::endpoint);
+    MemberState *owner = asked == state.members.end() ? nullptr : &*asked;
+    scrape.memberId = metrics ? metrics->memberId : 0;
+    scrape.failures = metrics ? 0 : scrape.failures + 1;
+    if (scrape.memberId != 0) {
+        const auto probe = answers.probes.find(address);
+        if (probe != answers.probes.end()) // status and metrics use different connections
+            answers.compareMembersAt(address, probe->second.memberId, scrape.memberId, state);
+        if (probe != answers.probes.end() && probe->second.error) {
+            probe->second.peerCount = metrics->activePeers.size();
+            probe->second.memberId = scrape.memberId;
+            if (state.listError || metrics->hasLeader == 0)
+                addUnlistedMember(state, answers, scrape.memberId, metrics->isLearner > 0);
+        }
+        owner = state.find(scrape.memberId);
+    }
+    scrape.error.reset();
+    if (!metrics) {
+        scrape.error = metrics.error();
+    } else if (!owner) {
+        scrape.error = Error{.kind = ErrorKind::Protocol,
+                             .detail = QStringLiteral("the metrics are of no member of this cluster")};
+    } else {
+        owner->takeMetrics(std::move(*metrics), now);
+        notePeerLosses(state, *owner);
+    }
+}
+
+QSet<QUrl> handshakeAddresses(const ClusterState &state, const ClusterAnswers &answers,
+                              const SessionRoutes &routes)
+{
+    QSet<QUrl> addresses;
+    for (const auto &[address, probe] : answers.probes) {
+        if (probe.isHeard() && !probe.isForeign && routes.configured.contains(address))
+            addresses += address;
+    }
+    for (const MemberState &one : state.members) {
+        if (one.isKnownToRun())
+            addresses += one.directEndpoint();
+    }
+    return addresses;
+}
+
+} // namespace etcdscope

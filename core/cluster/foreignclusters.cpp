@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/foreignclusters.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace etcdscope {
+
+namespace {
+
+/// Separate servers with the same flags have the same IDs. Only their logs tell them apart.
+void findTwins(ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    for (auto &entry : answers.probes) {
+        EndpointProbe &probe = entry.second;
+        if (probe.status && probe.status->raftIndex >= probe.twinIndex) {
+            probe.twin = {};
+            probe.twinIndex = 0;
+        }
+        if (!probe.answers() || !routes.configured.contains(entry.first)) {
+            probe.twin = {};
+            continue;
+        }
+        qint64 highest = 0;
+        for (const auto &[address, other] : answers.probes) {
+            if (other.answers() && other.memberId == probe.memberId && routes.configured.contains(address))
+                highest = std::max(highest, other.status->raftIndex);
+        }
+        probe.twinIndex = probe.twin.since != 0 ? std::min(probe.twinIndex, highest) : highest;
+        probe.twin.note(probe.status->raftIndex < probe.twinIndex, probe.answeredAt);
+    }
+}
+
+/// A larger cluster that refuses this session's login cannot be shown. But its metrics tell that the listed
+/// members are the ones that have split off.
+void blameSmallerSide(ClusterState &state, const ClusterAnswers &answers)
+{
+    const auto isOfLarger = [&](const StrayEndpoint &stray) {
+        return stray.isForeign && !stray.status &&
+               answers.probes.at(stray.endpoint).peerCount >= state.members.size();
+    };
+    if (state.runningVoters().empty() || std::erase_if(state.strays, isOfLarger) == 0)
+        return;
+    for (const MemberState *one : state.runningVoters())
+        state.strays.push_back({one->endpoint, one->member.id, true, one->status, {}, one->answeredAt});
+}
+
+} // namespace
+
+QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes,
+                          QSet<QUrl> &splitOff, qint64 now)
+{
+    findTwins(answers, routes);
+    const quint64 ownId = routes.clusterId;
+    const QUrl inUse = routes.endpoints.value(0);
+    const auto mayBeTwins = [](const EndpointProbe &one, const EndpointProbe &other) {
+        return one.memberId == other.memberId && one.status && other.status &&
+               one.status->raftIndex != other.status->raftIndex;
+    };
+    const auto differ = [&mayBeTwins](const EndpointProbe &one, const EndpointProbe &other) {
+        return (mayBeTwins(one, other) && (one.twin.isConfirmed || other.twin.isConfirmed)) ||
+               areDifferentClusters(one.view(), other.view());
+    };
+    const auto hasOwnId = [&](const auto &entry) {
+        const EndpointProbe &probe = entry.second;
+        return probe.answers() && !splitOff.contains(entry.first) &&
+               (ownId == 0 || probe.status->clusterId == 0 || probe.status->clusterId == ownId);
+    };
+    const bool doesOwnAnswer = std::ranges::any_of(answers.probes, hasOwnId);
+
+    QUrl best;
+    std::tuple<qsizetype, size_t, bool> bestRank;
+    for (const auto &entry : answers.probes) {
+        const auto &[address, probe] = entry;
+        if (!hasOwnId(entry) && !(doesOwnAnswer && probe.answers() && routes.configured.contains(address)))
+            continue;
+        QSet<quint64> agreeing;
+        for (const auto &other : answers.probes) {
+            if (other.second.answers() && !differ(probe, other.second))
+                agreeing += other.second.memberId;
+        }
+        const std::tuple rank(agreeing.size(), probe.members ? probe.members->size() : 0, address == inUse);
+        if (rank > bestRank) {
+            best = address;
+            bestRank = rank;
+        }
+    }
+
+    const auto used = answers.probes.find(inUse);
+    const bool isUsable = used != answers.probes.end() && hasOwnId(*used);
+    for (auto &[address, probe] : answers.probes) {
+        const auto scrape = answers.scrapes.find(address);
+        const bool hasMetrics = scrape != answers.scrapes.end() &&
+                                scrape->second.memberId == probe.memberId && probe.error &&
+                                probe.error->kind == ErrorKind::Timeout;
+        const bool isThere = probe.answers() || probe.isRefused() || hasMetrics;
+        probe.unlisted.note(isThere && state.isListed && probe.memberId != 0 && !state.find(probe.memberId),
+                            hasMetrics ? now : probe.answeredAt);
+        // A member that starts anew with the same peer URL gets the same ID. Then only the login shows it.
+        const bool isOtherAtLogin = probe.isRefused() && routes.foreignId(address) != 0;
+        probe.isForeign = probe.answers() ? best.isEmpty() || differ(answers.probes[best], probe)
+                                          : probe.unlisted.isConfirmed || isOtherAtLogin;
+        if (!probe.answers() || !probe.members || !isUsable)
+            continue;
+        if (probe.view().status.clusterId == ownId && differ(used->second, probe))
+            splitOff += address;
+        else if (!mayBeTwins(used->second, probe))
+            splitOff -= address;
+    }
+
+    return used != answers.probes.end() && used->second.isForeign ? best : QUrl();
+}
+
+void findReplacement(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    QSet<quint64> ids;
+    bool isOwnThere = false;
+    bool isAtEndpoint = false;
+    bool isLeaderless = false;
+    for (const auto &[address, probe] : answers.probes) {
+        if (!probe.isHeard())
+            continue;
+        isOwnThere |= !probe.isForeign;
+        isAtEndpoint |= routes.endpoints.contains(address);
+        isLeaderless |= probe.answers() && probe.status->leaderId == 0;
+        ids += probe.answers() ? probe.status->clusterId : routes.foreignId(address);
+    }
+    ids -= 0;
+    const bool isReplaced = !isOwnThere && isAtEndpoint && ids.size() == 1 && !ids.contains(routes.clusterId);
+    state.replacementId = isReplaced ? *ids.cbegin() : 0;
+    state.isRestoreFinished = isReplaced && !isLeaderless && routes.isExpected(state.replacementId);
+}
+
+void findStrays(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    using enum MemberState::Reach;
+    state.strays.clear();
+    state.isCheckingEndpoints = false;
+    const QList<QUrl> scraped = answers.scrapedAddresses(state, routes);
+    // A silent endpoint may be another name for a member that is known to be down.
+    const bool isAnyMissing = std::ranges::any_of(state.members, [&](const MemberState &one) {
+        return one.reach == Down && !routes.configured.contains(one.endpoint);
+    });
+    for (const auto &[address, probe] : answers.probes) {
+        const bool isConfigured = routes.configured.contains(address);
+        StrayEndpoint stray{.endpoint = address,
+                            .isForeign = probe.isForeign,
+                            .status = probe.answers() ? probe.status : std::nullopt,
+                            .error = probe.error,
+                            .time = std::max(probe.answeredAt, probe.unansweredAt)};
+        // Without a status, the metrics have to say whose address it is.
+        const auto scrape = answers.scrapes.find(address);
+        const bool awaitsMetrics = probe.error && probe.memberId == 0 && !probe.isLate &&
+                                   scraped.contains(address) &&
+                                   (scrape == answers.scrapes.end() || scrape->second.sentAt == 0 ||
+                                    (scrape->second.isAsking && scrape->second.failures == 0));
+        const bool isAskedAgain = probe.isIdle && !state.find(probe.memberId);
+        state.isCheckingEndpoints |= isConfigured && (stray.time == 0 || awaitsMetrics || isAskedAgain ||
+                                                      (probe.unlisted.isSuspected() && !probe.isForeign));
+        const auto owner = std::ranges::find(state.members, address, &MemberState::endpoint);
+        // Where it is not certain whose certificate it is, the address is blamed.
+        const bool isOfMember = std::ranges::count(state.members, address, &MemberState::ownEndpoint) > 0;
+        if (const auto seen = answers.handshakes.find(address);
+            seen != answers.handshakes.end() && seen->second.error && !isOfMember) {
+            state.strays.push_back({.endpoint = address, .error = seen->second.error, .time = stray.time});
+            continue;
+        }
+        if (owner == state.members.end()) {
+            const bool isDead = probe.isSilent() && !state.members.empty() && !state.find(probe.memberId) &&
+                                !isAnyMissing && !awaitsMetrics;
+            if (isConfigured &&
+                (probe.isForeign || probe.unlisted.isConfirmed || isDead || isCertificateFault(probe.error)))
+                state.strays.push_back(stray);
+            continue;
+        }
+        // An advertised address such as localhost:2379 can lead to an unrelated server from here.
+        const bool isOwnAddress = isConfigured || owner->reach == Down || probe.memberId == owner->member.id;
+        if (probe.isForeign && isOwnAddress) {
+            owner->reach = Down;
+            owner->forgetActivity();
+            stray.memberId = owner->member.id;
+            state.strays.push_back(stray);
+        }
+    }
+    blameSmallerSide(state, answers);
+}
+
+} // namespace etcdscope

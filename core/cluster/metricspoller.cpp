@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/metricspoller.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/conclusions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+MetricsPoller::MetricsPoller(const ClusterSources &sources, ClusterState &state, ClusterAnswers &answers)
+    : m_sources(sources)
+    , m_state(state)
+    , m_answers(answers)
+{
+}
+
+/// Returns the addresses that are worth reading, and forgets all others.
+QList<QUrl> MetricsPoller::updateAddresses()
+{
+    QList<QUrl> addresses = m_answers.scrapedAddresses(m_state, m_sources.routes());
+    const auto isGone = [&addresses](const auto &one) { return !addresses.contains(one.first); };
+    std::erase_if(m_calls, isGone);
+    std::erase_if(m_answers.scrapes, isGone);
+    return addresses;
+}
+
+void MetricsPoller::scrapeAll()
+{
+    for (const QUrl &address : updateAddresses())
+        scrape(address);
+}
+
+/// How often a hidden page reads metrics, in milliseconds. Without new raft entries there are no fsyncs, so
+/// little is to be learned.
+qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) const
+{
+    const qint64 busy = DiskTrend::window() / 4;
+    const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
+    if (any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
+        return 0;
+    if (!one || one->metrics.empty())
+        return pollTimes::reading;
+    if (one->metrics.size() < 2 || isStarting)
+        return 0;
+    const Metrics &last = one->metrics.back().second;
+    if (one->disk.isLatestSlow || (one->restartedAt != 0 && steadyNow() - one->restartedAt < busy) ||
+        one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
+        last.failedCalls > one->metrics.front().second.failedCalls)
+        return pollTimes::reading;
+    // The metrics of one member tell whether it is connected to those that cannot be reached from here.
+    if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
+        any([](const MemberState &other) {
+            return !other.isKnownToRun() || other.evidence.otherLeader.isConfirmed;
+        }))
+        return 2 * pollTimes::reading;
+    const bool hasNewEntries = any([&last](const MemberState &other) {
+        return other.answers() && double(other.status->raftIndex) != last.committed;
+    });
+    const bool isAnyLate = any([](const MemberState &other) {
+        return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::window();
+    });
+    return hasNewEntries || isAnyLate || m_state.isStatusRefused() ? busy : DiskTrend::window();
+}
+
+void MetricsPoller::scrapeOld(bool isStarting)
+{
+    const SessionRoutes routes = m_sources.routes();
+    QSet<quint64> asked; // members
+    for (const QUrl &address : updateAddresses()) {
+        const auto atEndpoint = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        const quint64 id =
+            atEndpoint == m_state.members.end() ? m_answers.scrapes[address].memberId : atEndpoint->member.id;
+        const MemberState *const one = m_state.find(id);
+        const qint64 age = steadyNow() - m_answers.scrapes[address].sentAt + pollTimes::tick / 2;
+        constexpr int hopeless = 3;
+        const bool hasNone = m_answers.scrapes[address].failures >= hopeless;
+        const bool isDue =
+            age >= (hasNone ? DiskTrend::window()
+                    : m_answers.isShared(address, m_state, routes)
+                        ? 2 * pollTimes::reading
+                        : metricsInterval(one && one->isKnownToRun() ? one : nullptr, isStarting));
+        if (isDue && (id == 0 || !asked.contains(id)))
+            scrape(address);
+        if (!hasNone)
+            asked.insert(id);
+    }
+}
+
+void MetricsPoller::scrapeMarked()
+{
+    for (const QUrl &address : m_answers.scrapedAddresses(m_state, m_sources.routes())) {
+        if (m_answers.scrapes[address].sentAt == 0)
+            scrape(address);
+    }
+}
+
+void MetricsPoller::forgetDropped()
+{
+    std::erase_if(m_answers.scrapes,
+                  [this](const auto &one) { return one.second.error && m_state.find(one.second.memberId); });
+    std::erase_if(m_calls, [this](const auto &one) { return !m_answers.scrapes.contains(one.first); });
+}
+
+void MetricsPoller::scrape(const QUrl &address)
+{
+    MetricsScrape &scrape = m_answers.scrapes[address];
+    if (std::exchange(scrape.isAsking, true))
+        return;
+    scrape.sentAt = steadyNow();
+    m_calls[address] = m_sources.fetchMetrics(address).then(this, [this, address](Result<Metrics> metrics) {
+        m_answers.scrapes[address].isAsking = false;
+        addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
+        emit scraped();
+    });
+}
+
+bool MetricsPoller::isAsking() const
+{
+    return std::ranges::any_of(m_answers.scrapes, [](const auto &one) { return one.second.isAsking; });
+}
+
+std::map<QUrl, Error> MetricsPoller::errors() const
+{
+    std::map<QUrl, Error> errors;
+    for (const auto &[address, scrape] : m_answers.scrapes) {
+        const auto owner = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        if (scrape.error &&
+            (owner == m_state.members.end() ? m_answers.metricsAddresses.contains(address)
+                                            : owner->metrics.empty() && owner->isKnownToRun()))
+            errors.emplace(address, *scrape.error);
+    }
+    return errors;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustersources.h"
+
+#include <QObject>
+#include <QUrl>
+
+#include <map>
+
+namespace etcdscope {
+
+/// Reads /metrics from the members of a cluster. Metrics are large, so a hidden page reads them only as often
+/// as there is something to learn. The arguments of the constructor are borrowed.
+class MetricsPoller final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(MetricsPoller)
+
+public:
+    MetricsPoller(const ClusterSources &sources, ClusterState &state, ClusterAnswers &answers);
+
+    /// Reads the metrics of all members, whatever their age.
+    void scrapeAll();
+    /// Reads those that are too old for a hidden page. `isStarting`: the first rates are still missing.
+    void scrapeOld(bool isStarting);
+    /// Reads those that were never read, and those that were marked as due.
+    void scrapeMarked();
+    /// Metrics that came before their member was listed have been dropped. This makes them due again.
+    void forgetDropped();
+    [[nodiscard]] bool isAsking() const;
+    /// The addresses whose metrics are missing, and why.
+    [[nodiscard]] std::map<QUrl, Error> errors() const;
+
+signals:
+    void scraped();
+
+private:
+    [[nodiscard]] QList<QUrl> updateAddresses();
+    [[nodiscard]] qint64 metricsInterval(const MemberState *one, bool isStarting) const;
+    void scrape(const QUrl &address);
+
+    const ClusterSources &m_sources;
+    ClusterState &m_state;
+    ClusterAnswers &m_answers;
+    std::map<QUrl, Call<Metrics>> m_calls;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/statuspoller.h"
+
+#include "core/base/steadytime.h"
+
+#include <QElapsedTimer>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+StatusPoller::StatusPoller(const ClusterSources &sources, const ClusterState &state, ClusterAnswers &answers)
+    : m_sources(sources)
+    , m_state(state)
+    , m_answers(answers)
+{
+}
+
+/// While nobody looks, a member that runs is asked at one address only, unless the user has given several.
+/// Behind a load balancer, and without a leader, it matters whether its own address works.
+bool StatusPoller::isNeeded(const QUrl &address) const
+{
+    if (m_sources.configured.contains(address) || m_state.isLeaderless())
+        return true;
+    const auto isLocated = [](const MemberState &one) { return one.isKnownToRun() && !one.isBalanced; };
+    const auto probe = m_answers.probes.find(address);
+    const bool works = probe != m_answers.probes.end() && (!probe->second.error || probe->second.isRefused());
+    if (const MemberState *owner = works ? m_state.find(probe->second.memberId) : nullptr;
+        owner && isLocated(*owner))
+        return owner->endpoint == address;
+    const auto leadsThere = [&](const QString &url) { return m_sources.addressOf(url) == address; };
+    return m_sources.endpoints().contains(address) ||
+           std::ranges::any_of(m_state.members, [&](const MemberState &one) {
+               return isLocated(one)
+                          ? one.endpoint == address
+                          : std::ranges::any_of(one.member.clientUrls.mid(0, maxMemberUrls), leadsThere);
+           });
+}
+
+void StatusPoller::askNew()
+{
+    askAll([this](const QUrl &address) {
+        const auto probe = m_answers.probes.find(address);
+        return probe == m_answers.probes.end() || probe->second.isIdle;
+    });
+}
+
+void StatusPoller::askAll(const std::function<bool(const QUrl &)> &isDue)
+{
+    QList<QUrl> addresses = m_sources.endpoints() + m_sources.configured;
+    for (const MemberState &one : m_state.members) {
+        for (const QString &url : one.member.clientUrls.mid(0, maxMemberUrls))
+            addresses += m_sources.addressOf(url);
+    }
+    addresses.removeAll(QUrl());
+    const auto isGone = [&addresses](const auto &one) { return !addresses.contains(one.first); };
+    std::erase_if(m_calls, isGone);
+    std::erase_if(m_answers.probes, isGone);
+    for (const QUrl &address : std::as_const(addresses)) {
+        if (m_isWatched || isNeeded(address)) {
+            if (!isDue || isDue(address))
+                ask(address);
+        } else if (const auto probe = m_answers.probes.find(address); probe != m_answers.probes.end()) {
+            probe->second.isIdle = true;
+        }
+    }
+}
+
+void StatusPoller::ask(const QUrl &address)
+{
+    EndpointProbe &probe = m_answers.probes[address];
+    if (std::exchange(probe.isAsking, true))
+        return;
+    QElapsedTimer clock;
+    clock.start();
+    probe.sentAt = steadyNow();
+    m_calls[address].status =
+        m_sources.maintenance.probe(address).then(this, [this, address, clock](Result<MemberStatus> status) {
+            storeStatus(address, std::move(status), double(clock.nsecsElapsed()) / 1e9);
+        });
+}
+
+void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status, double roundTrip)
+{
+    EndpointProbe &probe = m_answers.probes[address];
+    probe.isAsking = false;
+    const bool wasIdle = std::exchange(probe.isIdle, false);
+    const bool isNews = status ? wasIdle || probe.error || !probe.status ||
+                                     probe.status->leaderId != status->leaderId ||
+                                     probe.status->alarms != status->alarms ||
+                                     probe.status->databaseSize > status->databaseSize
+                               : wasIdle || !probe.error || probe.error->kind != status.error().kind;
+    probe.error = status ? std::nullopt : std::optional(status.error());
+    if (status || probe.isRefused()) {
+        probe.askedAt = probe.sentAt;
+        probe.answeredAt = steadyNow();
+        probe.isRetried = probe.isBlamed = false;
+        probe.excuse.reset();
+    } else {
+        probe.unansweredAt = probe.sentAt;
+        // A connection without a watch is never pinged, so nothing else would replace it.
+        if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
+            m_sources.reconnect(address);
+        if (isNews && probe.memberId != 0)
+            emit memberLost();
+    }
+    if (status) {
+        if (probe.status && status->raftIndex < probe.status->raftIndex && status->memberId == probe.memberId)
+            m_answers.lastLeaderId = 0; // it was restored
+        if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
+            probe.isListDue = true;
+        m_answers.compareMembersAt(address, probe.memberId, status->memberId, m_state);
+        probe.memberId = status->memberId;
+        probe.roundTrip = roundTrip;
+        probe.status = std::move(*status);
+    }
+    checkReads(address, probe);
+    checkList(address, probe);
+    if (!isNews)
+        return;
+    if (const auto scrape = m_answers.scrapes.find(address); scrape != m_answers.scrapes.end())
+        scrape->second.sentAt = 0;
+    if (!probe.members ||
+        !m_calls[address].listing.isActive()) // else the list shows whose member has come back
+        emit newsArrived();
+}
+
+/// Follows each status. A read counts as failed only when much later status requests have overtaken it, so a
+/// slow link cannot fail it.
+void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
+{
+    const MemberState *const one = m_state.find(probe.memberId);
+    // Without a leader, a read would only make the reads of others wait longer for their error.
+    const bool lacksLeader = probe.status && !probe.error && probe.status->leaderId == 0;
+    if (probe.isSilent() || probe.isForeign || lacksLeader || (one && one->member.isLearner)) {
+        m_calls[address].read.cancel();
+        probe.failingReads = {};
+        probe.readAt = 0;
+        return;
+    }
+    if (probe.failingReads.since == 0 &&
+        probe.sentAt - probe.readAt < pollTimes::reading - pollTimes::tick / 2)
+        return;
+    // The status may have been long on its way, and the first read leaves only now.
+    probe.failingReads.note(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
+    if (m_calls[address].read.isActive())
+        return;
+    probe.readAt = probe.sentAt;
+    m_calls[address].read =
+        m_sources.maintenance.probeRead(address).then(this, [this, &probe](const Result<void> &read) {
+            // The v3 API waits for the read index before it checks the login, so its refusal is proof too.
+            const bool wantsLogin = !read && read.error().kind == ErrorKind::Unauthenticated;
+            const bool isDenied = wantsLogin || (!read && read.error().kind == ErrorKind::PermissionDenied);
+            const bool isProof = read || (isDenied && read.error().grpcCode >= 0);
+            probe.areReadsRefused = !isProof && (!read.error().mayPass() || read.error().isOfLearner());
+            if (isProof || probe.areReadsRefused)
+                probe.failingReads.note(false, isProof ? steadyNow() : 0);
+            probe.hasServedReads |= bool(read);
+            probe.wantsLogin = wantsLogin && probe.hasServedReads && !m_state.isV2;
+            emit newsArrived();
+        });
+}
+
+/// Follows each status. The list at an address is read again only while it differs from the cluster's.
+void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
+{
+    if (!probe.answers()) {
+        m_calls[address].listing.cancel();
+        probe.otherList = {};
+        return;
+    }
+    const auto compare = [this, &probe] {
+        const auto idOf = [](const MemberState &one) { return one.member.id; };
+        const bool isSame =
+            probe.members &&
+            (probe.members->empty() || !m_state.isListed || m_state.listError ||
+             std::ranges::is_permutation(*probe.members, m_state.members, {}, &Member::id, idOf));
+        probe.otherList.note(!isSame, probe.answeredAt);
+        probe.otherList.isConfirmed &= probe.members.has_value();
+        return isSame;
+    };
+    if ((compare() && !probe.isListDue) || m_calls[address].listing.isActive())
+        return;
+    probe.isListDue = false;
+    m_calls[address].listing = m_sources.members.list(address).then(
+        this, [this, &probe, compare](Result<std::vector<Member>> members) {
+            // A learner cannot list the members, and some servers list them only for root.
+            probe.members =
+                members && members->size() <= maxListedMembers ? std::move(*members) : std::vector<Member>();
+            compare();
+            emit newsArrived();
+        });
+}
+
+void StatusPoller::checkDeadlines()
+{
+    findSilent();
+    findLate();
+}
+
+void StatusPoller::findSilent()
+{
+    const LinkSpeed link = m_sources.link();
+    // While the link is down, the session can fail over to an endpoint that was never measured.
+    const auto inUse = m_answers.probes.find(m_sources.endpoints().value(0));
+    if (link.roundTrip > 0 || (inUse != m_answers.probes.end() && inUse->second.isHeard()))
+        m_answers.link = link;
+    m_answers.link.isBusy = link.isBusy;
+
+    const qint64 overdue =
+        steadyNow() - (m_isWatched ? longestSilence : longestUnwatchedSilence) - linkAllowance();
+    for (auto &[address, probe] : m_answers.probes) {
+        if (probe.isAsking && probe.sentAt < overdue) {
+            probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
+            probe.unansweredAt = probe.sentAt;
+        }
+        if (!m_answers.link.isRemote && probe.error && probe.error->kind == ErrorKind::Timeout &&
+            m_sources.isBusy(address)) {
+            probe.error.reset();
+            probe.isIdle = true;
+        }
+    }
+    m_answers.link.isRemote ? excuseSilent() : retrySilent();
+}
+
+/// How long a remote link may delay the first answer on a new connection, in milliseconds. The fastest member
+/// shows how long its queues are now.
+qint64 StatusPoller::linkAllowance() const
+{
+    constexpr qint64 roundTrips = 4; // TCP, TLS 1.2 and the call
+    if (!m_answers.link.isRemote)
+        return 0;
+    double fastest = 0;
+    for (const auto &[address, probe] : m_answers.probes) {
+        if (probe.answers() && (fastest == 0 || probe.roundTrip < fastest))
+            fastest = probe.roundTrip;
+    }
+    return roundTrips * std::max<qint64>(m_answers.link.roundTrip, qint64(fastest * 1'000));
+}
+
+/// Gives up the open request and its connection. The next request opens a new one.
+void StatusPoller::reconnect(const QUrl &address, EndpointProbe &probe)
+{
+    m_sources.reconnect(address);
+    m_calls[address].status.cancel();
+    probe.isAsking = false;
+}
+
+/// A remote link that is full, down or new silences the members one after the other. So a silence is shown
+/// only when all are silent, which blames none of them, or when testExcuse() has ruled out the link.
+void StatusPoller::excuseSilent()
+{
+    bool isCutOff = !m_answers.link.isBusy;
+    for (auto &[address, probe] : m_answers.probes) {
+        if (probe.error && probe.error->kind != ErrorKind::Timeout &&
+            probe.error->kind != ErrorKind::Network) {
+            probe.excuse.reset();
+        } else if (probe.error && !probe.isBlamed) {
+            if (!probe.excuse)
+                probe.excusedSince = probe.unansweredAt;
+            checkReads(address, probe);
+            probe.excuse = std::exchange(probe.error, std::nullopt);
+            probe.isIdle = true;
+        }
+        const bool isAwaited = probe.isAsking && !probe.error && !probe.excuse;
+        isCutOff &= !probe.isHeard() && !isAwaited;
+    }
+    for (auto &[address, probe] : m_answers.probes) {
+        if (!probe.excuse)
+            continue;
+        if (isCutOff || m_sources.isBusy(address)) {
+            probe.excusedSince = steadyNow();
+            probe.isRetried = false;
+        }
+        if (isCutOff) {
+            probe.error = probe.excuse;
+            probe.isIdle = false;
+        } else {
+            testExcuse(address, probe);
+        }
+    }
+}
+
+/// When another address answers a later question, this one gets a new connection. If that is overtaken too,
+/// the member is at fault. A queue cannot cause that, because it keeps the order.
+void StatusPoller::testExcuse(const QUrl &address, EndpointProbe &probe)
+{
+    const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : pollTimes::tick / 2;
+    const auto witness = std::ranges::find_if(m_answers.probes, [&probe, lead](const auto &other) {
+        return other.second.isHeard() && other.second.askedAt > probe.excusedSince + lead;
+    });
+    if (witness == m_answers.probes.end())
+        return;
+    if (probe.isRetried && witness->second.unansweredAt < probe.excusedSince) {
+        probe.error = std::exchange(probe.excuse, std::nullopt);
+        probe.isIdle = false;
+        probe.isBlamed = true;
+        return;
+    }
+    reconnect(address, probe);
+    probe.isRetried = true;
+    probe.excusedSince = steadyNow();
+    ask(address);
+}
+
+/// When several members fall silent together, this computer's connections are the likelier cause. So they
+/// count as down only if a new connection fails too, while another member answers.
+void StatusPoller::retrySilent()
+{
+    QList<QUrl> silent;
+    bool doesAnyAnswer = false;
+    for (const auto &[address, probe] : m_answers.probes) {
+        doesAnyAnswer |= probe.isHeard();
+        if (probe.isSilent() && probe.memberId != 0)
+            silent += address;
+    }
+    const bool isBack = std::exchange(m_wasCutOff, !doesAnyAnswer) && doesAnyAnswer;
+    if (!isBack && silent.size() < 2)
+        return;
+    for (const QUrl &address : std::as_const(silent)) {
+        EndpointProbe &probe = m_answers.probes[address];
+        // The connection in use may carry a write, so it is kept until another one proves to work better.
+        if (!doesAnyAnswer && address == m_sources.endpoints().value(0))
+            continue;
+        if (std::exchange(probe.isRetried, true) && !isBack)
+            continue;
+        reconnect(address, probe);
+        checkReads(address, probe);
+        if (doesAnyAnswer) {
+            probe.error.reset();
+            probe.isIdle = true;
+        }
+        ask(address);
+    }
+}
+
+/// When a member is late, its own metrics may say why. When it is silent, those of its peers may.
+void StatusPoller::findLate()
+{
+    const qint64 now = steadyNow();
+    for (auto &[address, probe] : m_answers.probes) {
+        const bool isLate = probe.error
+                                ? probe.error->kind == ErrorKind::Timeout
+                                : probe.isAsking &&
+                                      now - probe.sentAt > pollTimes::answer * 3 / 4 + linkAllowance() &&
+                                      !m_answers.link.isBusy;
+        if (std::exchange(probe.isLate, isLate) != isLate && isLate && m_answers.scrapes.contains(address))
+            m_answers.scrapes[address].sentAt = 0;
+        if (!probe.isSilent()) {
+            probe.silentSince = 0;
+        } else if (probe.silentSince == 0) {
+            probe.silentSince = now;
+            if (probe.memberId != 0 || m_sources.configured.contains(address)) {
+                for (auto &[other, scrape] : m_answers.scrapes)
+                    scrape.sentAt = 0;
+            }
+        }
+    }
+}
+
+} // namespace etcdscope

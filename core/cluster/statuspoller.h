@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustersources.h"
+
+#include <QObject>
+#include <QUrl>
+
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace etcdscope {
+
+/// Asks each address of a cluster for its status, a linearizable read and its member list, and writes the
+/// answers to ClusterAnswers::probes. Each address is asked on its own, so a silent member delays nobody.
+///
+/// On a remote link, a silent address counts as being asked until the link is ruled out as the cause. The
+/// arguments of the constructor are borrowed.
+class StatusPoller final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StatusPoller)
+
+public:
+    StatusPoller(const ClusterSources &sources, const ClusterState &state, ClusterAnswers &answers);
+
+    /// While nobody watches, fewer addresses are asked, and they get more time.
+    void setWatched(bool isWatched) { m_isWatched = isWatched; }
+    /// Asks the addresses that are needed and that `isDue` accepts.
+    void askAll(const std::function<bool(const QUrl &)> &isDue = {});
+    /// Asks the addresses that were not needed so far.
+    void askNew();
+    /// Marks the requests that are late or overdue, and tries silent addresses again on new connections.
+    void checkDeadlines();
+
+signals:
+    /// An answer differs from the former one in a way that may change the verdict.
+    void newsArrived();
+    /// An address of a known member has stopped answering. The member may have been removed.
+    void memberLost();
+
+private:
+    struct Calls
+    {
+        Call<MemberStatus> status;
+        Call<void> read;
+        Call<std::vector<Member>> listing;
+    };
+
+    // In milliseconds.
+    static constexpr int longestSilence = 1'400;
+    static constexpr int longestUnwatchedSilence = 3'000; // a slow line must not put a mark on the tab
+
+    [[nodiscard]] bool isNeeded(const QUrl &address) const;
+    void ask(const QUrl &address);
+    void storeStatus(const QUrl &address, Result<MemberStatus> status, double roundTrip);
+    void checkReads(const QUrl &address, EndpointProbe &probe);
+    void checkList(const QUrl &address, EndpointProbe &probe);
+    void findSilent();
+    [[nodiscard]] qint64 linkAllowance() const;
+    void reconnect(const QUrl &address, EndpointProbe &probe);
+    void retrySilent();
+    void excuseSilent();
+    void testExcuse(const QUrl &address, EndpointProbe &probe);
+    void findLate();
+
+    const ClusterSources &m_sources;
+    const ClusterState &m_state;
+    ClusterAnswers &m_answers;
+    std::map<QUrl, Calls> m_calls; // they refer to the probes, so both are erased together
+    bool m_isWatched = false;
+    bool m_wasCutOff = false; // no address has answered
+};
+
+} // namespace etcdscope
