@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Real members with etcd's own defaults for elections and for changes of membership, and a relay on every link."""
+import contextlib
+import http.client
+import json
+import subprocess
+import tempfile
+import time
+import urllib.request
+from pathlib import Path
+
+from cluster import memory_folder, reserve_port
+from graphs_relay import PeerRelay, Relay
+from processes import SetupError, start, wait_until
+
+DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class Member:
+    """The test talks to `endpoint`. The member advertises `address`, which leads nowhere unless it is put in view."""
+
+    def __init__(self, cluster, name):
+        self.cluster, self.name = cluster, name
+        self.port, self.advertised_port, peer_port, relay_port = (reserve_port(cluster.cleanup) for _ in range(4))
+        self.endpoint, self.address, self.peer_url = (f"http://127.0.0.1:{port}"
+                                                      for port in (self.port, self.advertised_port, relay_port))
+        self.process = self.id = None
+        self.log = cluster.folder / f"{name}.log"
+        self.relay = PeerRelay(relay_port, peer_port, cluster, name)
+        cluster.cleanup.callback(self.relay.close)
+
+    def start(self, *flags):
+        cluster = self.cluster
+        command = [cluster.etcd, f"--name={self.name}", f"--data-dir={cluster.folder / self.name}",
+                   f"--listen-peer-urls=http://127.0.0.1:{self.relay.target}", f"--initial-advertise-peer-urls={self.peer_url}",
+                   f"--listen-client-urls={self.endpoint}", f"--advertise-client-urls={self.address}",
+                   "--initial-cluster=" + ",".join(f"{member.name}={member.peer_url}" for member in cluster.members.values()),
+                   *cluster.flags, *flags]
+        with self.log.open("a") as log:
+            self.process = start(cluster.cleanup, command, stdout=log, stderr=log)
+        cluster.last_start = time.monotonic()
+
+    def runs(self):
+        return self.process.poll() is None
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+
+    def call(self, method):
+        """Empty if the member does not answer."""
+        try:
+            with DIRECT.open(f"{self.endpoint}/v3/{method}", b"{}", timeout=2) as answer:
+                return json.load(answer)
+        except (OSError, http.client.HTTPException):
+            return {}
+
+    def status(self):
+        return self.call("maintenance/status")
+
+    def has_dropped(self, other):
+        listed = self.call("cluster/member/list").get("members")
+        return bool(listed) and str(other.id) not in [entry["ID"] for entry in listed]
+
+    def leads(self):
+        return self.status().get("leader") == str(self.id)
+
+    def wait_until_ready(self):
+        def ready():
+            if not self.runs():
+                raise SetupError(f"{self.name} has exited:\n{self.log.read_text()[-2000:]}")
+            status = self.status()
+            return "leader" in status and status
+
+        self.id = int(wait_until(ready, f"{self.name} does not start")["header"]["member_id"])
+
+    def start_etcdctl(self, *words, seconds):
+        command = [self.cluster.etcdctl, f"--endpoints={self.endpoint}", f"--dial-timeout={seconds}s",
+                   f"--command-timeout={seconds}s", *words]
+        return subprocess.Popen(command, env={"ETCDCTL_API": "3"}, text=True, stdin=subprocess.DEVNULL,
+                                stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+
+    def etcdctl(self, *words, seconds=5):
+        """Returns the error, or nothing."""
+        process = self.start_etcdctl(*words, seconds=seconds)
+        errors = process.communicate()[1].strip() or "no message"
+        return errors.splitlines()[-1].removeprefix("Error: ") if process.returncode else ""
+
+
+class Cluster:
+    """It lasts until the ExitStack `cleanup` closes. The first member leads at the start."""
+
+    def __init__(self, cleanup, names, etcd, etcdctl, flags=(), hanging=False):
+        self.cleanup, self.etcd, self.etcdctl, self.flags, self.hanging = cleanup, etcd, etcdctl, flags, hanging
+        self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="graphs-", dir=memory_folder())))
+        self.cut, self.members, self.last_start = frozenset(), {}, 0
+        for name in names:
+            self.members[name] = Member(self, name)
+        for member in self.members.values():
+            member.start()
+        for member in self.members.values():
+            member.wait_until_ready()
+        wait_until(lambda: self.hand_over(self.members[names[0]]), "the leadership does not move")
+
+    def hand_over(self, member):
+        leader = self.leader()
+        if leader and leader is not member:
+            leader.etcdctl("move-leader", f"{member.id:x}")
+        return leader is member
+
+    def running(self):
+        return [member for member in self.members.values() if member.runs()]
+
+    def leader(self):
+        return next((member for member in self.running() if member.leads()), None)
+
+    def leadership(self):
+        """The name and the term of the leader."""
+        leader = self.leader()
+        return (leader.name, leader.status().get("raftTerm")) if leader else (None, None)
+
+    def cut_links(self, links):
+        self.cut = frozenset(map(frozenset, links))
+        if not self.hanging:
+            for member in self.members.values():
+                member.relay.close_cut_connections()
+
+    @contextlib.contextmanager
+    def all_in_view(self):
+        with contextlib.ExitStack() as relays:
+            for member in self.running():
+                relays.callback(Relay(member.advertised_port, member.port).close)
+            yield
