@@ -7,6 +7,8 @@ etcdscope_room(
   checkup.h
   clusteranswers.cpp
   clusteranswers.h
+  clustergraph.cpp
+  clustergraph.h
   clustermonitor.cpp
   clustermonitor.h
   clustersources.h
@@ -41,8 +43,14 @@ etcdscope_room(
   metrics.h
   metricspoller.cpp
   metricspoller.h
+  observations.cpp
+  observations.h
+  peerconnection.cpp
+  peerconnection.h
   peerview.cpp
   peerview.h
+  quorum.cpp
+  quorum.h
   releasedata.cpp
   releases.cpp
   releases.h

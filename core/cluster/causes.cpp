@@ -18,7 +18,8 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
         return std::ranges::count(kinds, cause.kind) > 0;
     };
     const bool isLeaderless = is({NoSignIn, NoQuorum, NoLeader});
-    const bool isOutage = isLeaderless || is({Split, CrashLoop, MemberDown, CutOff, ReadsFail, Stalled});
+    const bool isOutage =
+        isLeaderless || is({Split, CrashLoop, MemberDown, CutOff, PeerUrlUnreachable, ReadsFail, Stalled});
     const bool isOfSameMember = cause.memberId == effect.memberId;
     switch (effect.kind) {
     case NothingAnswers:
@@ -31,7 +32,10 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     case EndpointStrays:
         return isLeaderless || is({effect.kind});
     case QuorumAtRisk:
-        return is({Split, CrashLoop, MemberDown, NeverStarted}) && cause.memberId != 0;
+        return is({Split, CrashLoop, MemberDown, CutOff, NeverStarted}) && cause.memberId != 0;
+    case LinkDown:
+        return isLeaderless || is({LinkDown}) ||
+               (isOutage && (cause.memberId == effect.link.first || cause.memberId == effect.link.second));
     case HashesDiffer:
     case Diverged:
         return is({Corrupt, HashesDiffer, Diverged});

@@ -74,7 +74,7 @@ std::optional<Severity> severityOfFault(const ReleaseFault &fault, const Cluster
     case Nothing:
         break;
     case OneVoter:
-        if (state.quorum().voters > 1)
+        if (state.voterCount() > 1)
             return std::nullopt;
         isCertain = state.isListed;
         break;

@@ -117,7 +117,7 @@ void ClusterMonitor::tick()
         if (std::ranges::none_of(m_answers.probes, [](const auto &one) { return one.second.isAsking; }))
             return;
     }
-    if (m_isWatched && records)
+    if (m_isWatched && (records || m_state.isLinkInDoubt()))
         m_metrics.scrapeAll();
     else if (!m_isWatched && (records || isInDoubt()))
         m_metrics.scrapeOld(m_ticks * pollTimes::tick < 2 * readingInterval);
@@ -150,7 +150,8 @@ void ClusterMonitor::askSparingly()
 
 bool ClusterMonitor::isInDoubt() const
 {
-    return std::ranges::any_of(m_state.members,
+    return m_state.isLinkInDoubt() ||
+           std::ranges::any_of(m_state.members,
                                [](const MemberState &one) { return one.evidence.isInDoubt(); }) ||
            std::ranges::any_of(m_answers.probes, [](const auto &one) {
                const EndpointProbe &probe = one.second;
@@ -188,7 +189,7 @@ double ClusterMonitor::membershipMark() const
             mark += double(one.status->raftIndex) - double(one.status->position.value);
         else if (one.isKnownToRun() && !one.metrics.empty())
             mark += one.metrics.back().second.committed;
-        else if (one.reach == MemberState::Reach::Down || one.reach == MemberState::Reach::NeverStarted)
+        else if (one.isUnreachable() || one.reach == MemberState::Reach::NeverStarted)
             return qQNaN(); // differs from every mark
     }
     return mark;

@@ -2,6 +2,7 @@
 #include "core/cluster/clusterstate.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/observations.h"
 
 #include <QByteArrayView>
 #include <QVersionNumber>
@@ -55,7 +56,7 @@ bool CallRate::mayWrite() const
 
 std::vector<CallRate> MemberState::callsByKind() const
 {
-    if (metrics.size() < 2 || reach == Reach::Down)
+    if (metrics.size() < 2 || isUnreachable())
         return {};
     const double seconds = double(metrics.back().first - metrics.front().first) / 1'000;
     std::map<QByteArray, double> rates;
@@ -124,7 +125,7 @@ void MemberState::record(qint64 time, bool isStatusPending)
     using enum Figure;
     const auto isNew = [this](qint64 moment) { return history.empty() || moment > history.back().time; };
     const bool hasStatus = answers() && (!isStatusPending || isNew(answeredAt));
-    const bool hasMetrics = reach != Reach::Down && !metrics.empty() && isNew(metrics.back().first);
+    const bool hasMetrics = !isUnreachable() && !metrics.empty() && isNew(metrics.back().first);
     Reading reading = now;
     reading.time = time;
     if (!hasMetrics)
@@ -235,13 +236,11 @@ std::vector<const MemberState *> ClusterState::runningVoters() const
 
 std::vector<const MemberState *> ClusterState::missingVoters() const
 {
-    using enum MemberState::Reach;
+    const ClusterGraph current = graph();
     std::vector<const MemberState *> voters;
     for (const MemberState &one : members) {
-        // The peers of a frozen member can stay connected to it.
-        const bool runs =
-            one.peers == MemberState::Peers::Connected && one.error && one.error->kind != ErrorKind::Timeout;
-        if (((one.reach == Down && !runs) || one.reach == NeverStarted) && !one.member.isLearner)
+        const bool isAway = one.isUnreachable() || one.reach == MemberState::Reach::NeverStarted;
+        if (isAway && !one.member.isLearner && current.stateOf(one.member.id) != ClusterGraph::State::Up)
             voters.push_back(&one);
     }
     return voters;
@@ -271,27 +270,30 @@ bool ClusterState::isLeaderless() const
     return isTold;
 }
 
-Quorum ClusterState::quorum() const
+ClusterGraph ClusterState::graph() const
 {
-    return quorumAfter({.kind = MemberChange::Kind::AddLearner}); // which changes nothing
+    std::vector<ClusterGraph::Node> nodes;
+    nodes.reserve(members.size());
+    for (const MemberState &one : members)
+        nodes.push_back({.id = one.member.id, .votes = !one.member.isLearner});
+    return {std::move(nodes), observationsOf(*this), observedLeaderOf(*this), isListed && !isProxy};
 }
 
-Quorum ClusterState::quorumAfter(const MemberChange &change) const
+int ClusterState::voterCount() const
 {
-    using enum MemberChange::Kind;
-    Quorum quorum{.voters = change.kind == AddVoter};
-    for (const MemberState &one : members) {
-        const auto is = [&](MemberChange::Kind kind) {
-            return change.kind == kind && one.member.id == change.id;
-        };
-        const bool votes = (!one.member.isLearner || is(Promote)) && !is(Remove);
-        quorum.voters += votes;
-        quorum.running +=
-            votes &&
-            (one.isKnownToRun() || (one.reach == MemberState::Reach::Hidden && one.member.id == leaderId)) &&
-            !(is(Update) && members.size() > 1);
-    }
-    return quorum;
+    return int(std::ranges::count_if(members, [](const MemberState &one) { return !one.member.isLearner; }));
+}
+
+bool ClusterState::hasQuorumInReach() const
+{
+    return int(runningVoters().size()) > voterCount() / 2;
+}
+
+bool ClusterState::isLinkInDoubt() const
+{
+    return awaitsLinkTraffic || std::ranges::any_of(brokenLinks, [](const auto &link) {
+               return link.second.symptom.isSuspected();
+           });
 }
 
 std::optional<double> ClusterState::progressOf(const MemberState &member) const

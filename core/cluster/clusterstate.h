@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/linkspeed.h"
+#include "core/cluster/clustergraph.h"
 #include "core/cluster/evidence.h"
 #include "core/cluster/metrics.h"
 #include "core/store/maintenance.h"
@@ -92,6 +93,7 @@ enum class AuthenticationState { Unknown, Asking, Off, On };
 /// One row of the board. Moments are as steadyNow().
 struct MemberState
 {
+    /// How it is reached from here. Whether it counts towards the quorum is in ClusterState::graph().
     enum class Reach {
         Asking,
         Answers,
@@ -99,15 +101,13 @@ struct MemberState
         Busy,    ///< it does not answer, and its metrics say that it is being defragmented
         Hidden, ///< never reached from here, but connected to other members; a frozen process can be that too
         Unknown, ///< never reached from here, and nothing tells whether it runs
-        Down,    ///< it has stopped answering, or the other members do not see it either
+        Lost,    ///< never reached from here, and the members in view are not connected to it
+        Down,    ///< it should answer from here, but does not
         NeverStarted,
     };
-    /// What the other members say of one that does not answer here.
-    enum class Peers { Unknown, Connected, Lost };
 
     Member member;
     Reach reach = Reach::Asking;
-    Peers peers = Peers::Unknown;
     bool isBalanced = false;     ///< `endpoint` leads to other members too
     bool lacksMetrics = false;   ///< it runs, and they were asked for in vain
     QUrl ownEndpoint;            ///< an address that it alone advertises, if that is known to work from here
@@ -116,6 +116,7 @@ struct MemberState
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
     qint64 unansweredAt = 0;       ///< when the last question was sent that got no answer
+    qint64 silentSince = 0;        ///< 0 = its endpoint is not silent
     std::optional<Error> error;    ///< why it does not answer
     std::optional<Error> tlsError; ///< why a new client cannot connect to it
     qint64 lateAt = 0;             ///< when it last answered much slower than another member
@@ -144,6 +145,7 @@ struct MemberState
     void noteOutage(qint64 after, qint64 time);
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
+    [[nodiscard]] bool isUnreachable() const { return reach == Reach::Down || reach == Reach::Lost; }
     /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// Adds an answer of /metrics, and works out the figures that come from it.
@@ -176,14 +178,11 @@ struct LeaderChange
     quint64 formerLeader = 0;
 };
 
-/// How many members vote, and how many of them are known to run.
-struct Quorum
+/// A link between two running members that a witness reports as lost.
+struct BrokenLink
 {
-    int voters = 0;
-    int running = 0;
-
-    [[nodiscard]] int needed() const { return voters / 2 + 1; }
-    [[nodiscard]] int spare() const { return running - needed(); } ///< how many more may fail
+    ClusterGraph::Link link = {};
+    Symptom symptom = {};
 };
 
 /// The hashes of the members' keys at one revision.
@@ -245,6 +244,8 @@ struct ClusterState
     bool showsCertificate = false; ///< the session has a client certificate for that endpoint
     AuthenticationState authentication = AuthenticationState::Unknown; ///< asked only if a finding needs it
     std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning
+    std::map<ClusterGraph::Ends, BrokenLink> brokenLinks;
+    bool awaitsLinkTraffic = false; ///< the next metrics will show whether an unknown link works
 
     [[nodiscard]] const MemberState *find(quint64 id) const;
     [[nodiscard]] MemberState *find(quint64 id)
@@ -257,7 +258,7 @@ struct ClusterState
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// The voters that answer from here, if only with a refusal.
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
-    /// The voters that are down or were never started. One that only refuses connections from here is not.
+    /// The voters that are unreachable or were never started, unless the graph shows that they are up.
     [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
     /// Every member that advertises this URL.
     [[nodiscard]] qsizetype advertisersOf(const QString &clientUrl) const;
@@ -265,10 +266,13 @@ struct ClusterState
     [[nodiscard]] bool isStatusRefused() const;
     /// Members say that they have no leader, in their status or else in their metrics.
     [[nodiscard]] bool isLeaderless() const;
-    [[nodiscard]] Quorum quorum() const;
-    /// A new voter does not run yet. A member with another address counts as cut off, because the address may
-    /// be wrong.
-    [[nodiscard]] Quorum quorumAfter(const MemberChange &change) const;
+    /// The members and their links as they are now. quorum.h tells what follows from it.
+    [[nodiscard]] ClusterGraph graph() const;
+    [[nodiscard]] int voterCount() const;
+    /// Whether the voters that answer from here are a majority by themselves.
+    [[nodiscard]] bool hasQuorumInReach() const;
+    /// Whether more metrics will soon settle the state of a link.
+    [[nodiscard]] bool isLinkInDoubt() const;
     /// The share of the leader's log that a member has, from 0 to 1; empty = not known. A promotion needs
     /// 0.9.
     [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;

@@ -3,6 +3,7 @@
 
 #include "core/cluster/foreignclusters.h"
 #include "core/cluster/memberlocation.h"
+#include "core/cluster/observations.h"
 #include "core/cluster/peerview.h"
 
 #include <algorithm>
@@ -77,47 +78,39 @@ void findSubstitute(ClusterState &state, const ClusterAnswers &answers, const Se
     state.substituteId = isLost && !isBusy && other != state.members.end() ? other->member.id : 0;
 }
 
-void classifyUnreached(MemberState &one, const ClusterState &state, const ClusterAnswers &answers,
-                       const SessionRoutes &routes)
+/// The peers of a frozen member stay connected to it. So silence counts where the network is no excuse: at an
+/// endpoint that the user has given, or on the host of one.
+bool shouldHaveAnswered(const MemberState &one, const ClusterState &state, const ClusterAnswers &answers,
+                        const SessionRoutes &routes)
 {
-    using enum MemberState::Reach;
-    if (state.isListed && one.member.name.isEmpty()) {
-        one.reach = NeverStarted;
-        return;
-    }
-    // The peers of a frozen member stay connected to it. So silence counts where the network is no excuse: at
-    // an endpoint that the user has given, or on the host of one.
-    const auto shouldAnswer = [&one](const QUrl &given) {
+    if (!one.error || !one.error->isOfEndpoint() || one.tlsError ||
+        answers.isShared(one.endpoint, state, routes))
+        return false;
+    return std::ranges::any_of(routes.configured, [&one](const QUrl &given) {
         return given == one.endpoint ||
                (one.error->kind == ErrorKind::Timeout && given.host() == one.endpoint.host());
-    };
-    if (one.error && one.error->isOfEndpoint() && !one.tlsError &&
-        !answers.isShared(one.endpoint, state, routes) &&
-        std::ranges::any_of(routes.configured, shouldAnswer)) {
-        one.reach = Down;
-        return;
-    }
-    if (one.peers == MemberState::Peers::Lost)
-        one.reach = Down;
-    else if (one.peers == MemberState::Peers::Connected || one.member.id == state.leaderId)
-        one.reach = Hidden;
+    });
 }
 
-/// What the peers said before a member fell silent says nothing about that silence.
-void applyPeerViews(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes,
-                    qint64 now)
+/// Decides what is known of the members that have never answered from here.
+void classifyUnreached(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
 {
     using enum MemberState::Reach;
-    const qint64 recent = now - 3 * pollTimes::reading;
     for (MemberState &one : state.members) {
-        const auto probe = answers.probes.find(one.endpoint);
-        const bool wasExpected =
-            probe != answers.probes.end() && (one.reach == Down || routes.configured.contains(one.endpoint));
-        one.peers = peerViewOf(state, one, std::max(recent, wasExpected ? probe->second.silentSince : 0));
+        if (one.reach == Unknown && state.isListed && one.member.name.isEmpty())
+            one.reach = NeverStarted;
+        else if (one.reach == Unknown && shouldHaveAnswered(one, state, answers, routes))
+            one.reach = Down;
     }
+    const ClusterGraph graph = state.graph();
     for (MemberState &one : state.members) {
-        if (one.reach == Unknown)
-            classifyUnreached(one, state, answers, routes);
+        const quint64 id = one.member.id;
+        if (one.reach != Unknown)
+            continue;
+        if (id != state.leaderId && isLostByPeers(state, graph, id))
+            one.reach = Lost;
+        else if (id == state.leaderId || graph.isConnected(id))
+            one.reach = Hidden;
     }
 }
 
@@ -131,14 +124,13 @@ void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, 
     for (const MemberState &one : state.members)
         fastest = one.answers() ? std::min(fastest, one.now[Figure::RoundTrip]) : fastest;
     for (MemberState &one : state.members) {
-        if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
-            one.metrics.back().first < now - metricsLife)
+        if (!one.isUnreachable() && !one.metrics.empty() && one.metrics.back().first < now - metricsLife)
             one.forgetMetrics();
         const auto scrape = answers.scrapes.find(one.directEndpoint());
         one.lacksMetrics = one.isKnownToRun() && one.metrics.empty() && scrape != answers.scrapes.end() &&
                            scrape->second.failures > 0;
         std::erase_if(one.outages, [now](qint64 moment) { return moment < now - MemberState::outageSpan; });
-        if (one.reach == MemberState::Reach::Down)
+        if (one.isUnreachable())
             one.forgetActivity();
         if (!one.answers()) {
             one.now[Figure::Behind] = qQNaN();
@@ -191,13 +183,14 @@ void drawConclusions(ClusterState &state, ClusterAnswers &answers, const Session
     }
     findLeader(state, answers, now);
     findSubstitute(state, answers, routes);
-    applyPeerViews(state, answers, routes, now);
+    classifyUnreached(state, answers, routes);
     updateFiguresAndAlarms(state, answers, now);
     const QSet<QUrl> checked = handshakeAddresses(state, answers, routes);
     std::erase_if(answers.handshakes, [&checked](const auto &one) { return !checked.contains(one.first); });
     copyHandshakes(state, answers);
     findStrays(state, answers, routes);
     compareMembers(state);
+    confirmBrokenLinks(state, now);
 }
 
 void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
@@ -206,6 +199,10 @@ void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl 
     MetricsScrape &scrape = answers.scrapes[address];
     const auto asked = std::ranges::find(state.members, address, &MemberState::endpoint);
     MemberState *owner = asked == state.members.end() ? nullptr : &*asked;
+    // A member that is seen only through its metrics must not go on witnessing after they have stopped.
+    if (MemberState *const former = state.find(scrape.memberId);
+        former && !metrics && former->reach == MemberState::Reach::Hidden)
+        former->forgetMetrics();
     scrape.memberId = metrics ? metrics->memberId : 0;
     scrape.failures = metrics ? 0 : scrape.failures + 1;
     if (scrape.memberId != 0) {
@@ -213,7 +210,7 @@ void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl 
         if (probe != answers.probes.end()) // status and metrics use different connections
             answers.compareMembersAt(address, probe->second.memberId, scrape.memberId, state);
         if (probe != answers.probes.end() && probe->second.error) {
-            probe->second.peerCount = metrics->activePeers.size();
+            probe->second.peerCount = metrics->activePeerCount();
             probe->second.memberId = scrape.memberId;
             if (state.listError || metrics->hasLeader == 0)
                 addUnlistedMember(state, answers, scrape.memberId, metrics->isLearner > 0);

@@ -107,7 +107,7 @@ bool followsLeader(const ClusterState &state, const MemberState &one)
         return false;
     const MemberState *const leader = state.find(state.leaderId);
     return !leader || leader == &one || !leader->isKnownToRun() || leader->metrics.empty() ||
-           leader->metrics.back().second.activePeers.contains(one.member.id);
+           leader->metrics.back().second.peer(one.member.id).active > 0;
 }
 
 } // namespace

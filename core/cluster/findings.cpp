@@ -3,6 +3,7 @@
 
 #include "core/cluster/checkup.h"
 #include "core/cluster/peerview.h"
+#include "core/cluster/quorum.h"
 
 #include <QHash>
 #include <QStringList>
@@ -43,6 +44,7 @@ class Examination final
 public:
     Examination(const ClusterState &state, const QDateTime &now)
         : m_state(state)
+        , m_graph(state.graph())
         , m_now(now)
     {
     }
@@ -63,6 +65,7 @@ public:
             return m_found;
         }
         quorum();
+        links();
         cluster();
         settings();
         for (const MemberState &one : m_state.members) {
@@ -137,7 +140,7 @@ private:
 
     void quorum()
     {
-        const Quorum now = m_state.quorum();
+        const Quorum now = quorumOf(m_graph);
         const int missing = int(m_state.missingVoters().size());
         const bool isLeaderless = m_state.isLeaderless();
         // The members are listed with the login, so a list shows that the session is still signed in.
@@ -154,10 +157,40 @@ private:
         add(m_state.mayHideLearners(), HiddenLearners);
         if (!m_state.isListed)
             return;
-        add(!isLeaderless && missing > 0 && now.voters - missing <= now.needed(), QuorumAtRisk);
+        // A link between two followers has a finding of its own, which names the risk.
+        const bool isAnyCutOff = std::ranges::any_of(m_state.members, [](const MemberState &one) {
+            return !one.member.isLearner && one.evidence.otherLeader.isConfirmed;
+        });
+        if (!isLeaderless && (missing > 0 || isAnyCutOff))
+            add((missing > 0 && now.writes != Prediction::Yes) ||
+                    !votersWhoseStopGives(m_graph, Prediction::No).empty(),
+                QuorumAtRisk);
         add(now.voters == 1, SingleVoter);
         if (now.voters % 2 == 0 && missing == 0 && !m_state.mayHideLearners())
             add(true, now.voters == 2 ? TwoVoters : EvenVoters);
+    }
+
+    void links()
+    {
+        std::set<quint64> unreachable;
+        for (const auto &[ends, broken] : m_state.brokenLinks) {
+            const ClusterGraph::Link &link = broken.link;
+            if (!broken.symptom.isConfirmed)
+                continue;
+            if (link.unreachable != 0)
+                add(unreachable.insert(link.unreachable).second, PeerUrlUnreachable, link.unreachable);
+            else if (link.state == ClusterGraph::State::Down && !isCutOffFromLeader(link))
+                add(true, {.kind = LinkDown, .link = ends});
+        }
+    }
+
+    /// The finding CutOff already tells of this link.
+    [[nodiscard]] bool isCutOffFromLeader(const ClusterGraph::Link &link) const
+    {
+        return link.touches(m_state.leaderId) &&
+               std::ranges::any_of(m_state.members, [&link](const MemberState &one) {
+                   return link.touches(one.member.id) && one.evidence.otherLeader.isConfirmed;
+               });
     }
 
     void cluster()
@@ -225,7 +258,7 @@ private:
             return;
         add(one.outages.size() >= alertLimits::outages, CrashLoop, id, double(one.outages.size()));
         add(one.reach == Reach::Busy, Defragmenting, id);
-        add(one.reach == Reach::Down, MemberDown, id);
+        add(one.isUnreachable(), MemberDown, id);
         add(one.reach == Reach::NeverStarted, NeverStarted, id);
         // NotListed tells of a refused login, once for all members.
         const bool isSignedOut =
@@ -280,6 +313,7 @@ private:
     }
 
     const ClusterState &m_state;
+    const ClusterGraph m_graph;
     const QDateTime m_now;
     std::vector<ClusterFinding> m_found;
 };

@@ -80,8 +80,10 @@ struct ClusterFinding
         CrashLoop, ///< outages
         MemberDown,
         CutOff,
+        PeerUrlUnreachable, ///< the member connects to its peers, but they cannot connect to it
         ReadsFail,
         Stalled,
+        LinkDown, ///< `link`
         ListDiffers,
         EndpointStrays, ///< `endpoint` is configured, but leads to no member
         FillsUp,        ///< seconds until the quota is reached
@@ -137,6 +139,7 @@ struct ClusterFinding
     double rate = 0; ///< a second: bytes for FillsUp, writes for BusyWriter
     CertificateDate certificate = {};
     QUrl endpoint = {};
+    ClusterGraph::Ends link = {};
 
     [[nodiscard]] static const FindingTraits &traitsOf(Kind kind);
     [[nodiscard]] bool is(FindingTraits::Flag flag) const { return (traitsOf(kind).flags & flag) != 0; }

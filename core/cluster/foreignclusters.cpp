@@ -139,7 +139,7 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
     const QList<QUrl> scraped = answers.scrapedAddresses(state, routes);
     // A silent endpoint may be another name for a member that is known to be down.
     const bool isAnyMissing = std::ranges::any_of(state.members, [&](const MemberState &one) {
-        return one.reach == Down && !routes.configured.contains(one.endpoint);
+        return one.isUnreachable() && !routes.configured.contains(one.endpoint);
     });
     for (const auto &[address, probe] : answers.probes) {
         const bool isConfigured = routes.configured.contains(address);
@@ -174,7 +174,8 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
             continue;
         }
         // An advertised address such as localhost:2379 can lead to an unrelated server from here.
-        const bool isOwnAddress = isConfigured || owner->reach == Down || probe.memberId == owner->member.id;
+        const bool isOwnAddress =
+            isConfigured || owner->isUnreachable() || probe.memberId == owner->member.id;
         if (probe.isForeign && isOwnAddress) {
             owner->reach = Down;
             owner->forgetActivity();

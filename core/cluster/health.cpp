@@ -35,6 +35,7 @@ bool isGap(Health::Kind kind, const MemberState &one)
 
 void countCoverage(Health &health, const ClusterState &state)
 {
+    const ClusterGraph graph = state.graph();
     std::set<Health::Kind> gaps;
     for (size_t i = 0; i < state.members.size(); ++i) {
         const MemberState &one = state.members[i];
@@ -53,7 +54,7 @@ void countCoverage(Health &health, const ClusterState &state)
         if (isWhole)
             health.checkedMembers.push_back(one.member.id);
         health.coveredCount += isCovered ? 1 : 0;
-        health.connectedCount += !isCovered && one.peers == MemberState::Peers::Connected ? 1 : 0;
+        health.connectedCount += !isCovered && graph.isConnected(one.member.id) ? 1 : 0;
         health.time = std::max(health.time, one.answeredAt);
     }
     health.gaps = {gaps.begin(), gaps.end()};
@@ -110,7 +111,7 @@ qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState 
         const HashCheck &check = state.hashes;
         const bool isJudged = check.open == 0 && check.isComparable() &&
                               (!check.differs() || check.oddMember() != 0) &&
-                              std::ssize(check.hashes) >= std::min(state.quorum().voters, 2);
+                              std::ssize(check.hashes) >= std::min(state.voterCount(), 2);
         return isJudged && check.hashes.contains(one.member.id) ? check.time : 0;
     }
     return 0;

@@ -17,6 +17,7 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
     const EndpointProbe *const probe = answers.probeAt(one.endpoint);
     one.error = probe ? probe->error : std::nullopt;
     one.unansweredAt = probe ? probe->unansweredAt : 0;
+    one.silentSince = probe ? probe->silentSince : 0;
     one.tlsError.reset();
     if (!probe)
         return;
@@ -75,7 +76,7 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
     const QStringList urls = one.member.clientUrls.mid(0, maxMemberUrls);
     const auto isOwnUrl = [&](const QString &url) { return state.advertisersOf(url) == 1; };
     const auto firstOwn = std::ranges::find_if(urls, isOwnUrl);
-    const bool wasGone = one.reach == Down && one.error && one.error->kind == ErrorKind::Network;
+    const bool wasGone = one.isUnreachable() && one.error && one.error->kind == ErrorKind::Network;
     const qint64 lastAnswer = one.answeredAt;
     one.reach = Unknown;
     one.endpoint = routes.addressOf(firstOwn == urls.end() ? urls.value(0) : *firstOwn);

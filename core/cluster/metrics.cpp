@@ -45,6 +45,7 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
     static const QHash<QByteArrayView, double Metrics::*> plain{
         {"etcd_server_is_learner", &Metrics::isLearner},
         {"etcd_server_has_leader", &Metrics::hasLeader},
+        {"etcd_server_is_leader", &Metrics::isLeader},
         {"etcd_mvcc_db_total_size_in_bytes", &Metrics::databaseSize},
         {"etcd_mvcc_db_total_size_in_use_in_bytes", &Metrics::databaseInUse},
         {"process_start_time_seconds", &Metrics::startTime},
@@ -64,6 +65,11 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"etcd_disk_wal_fsync_duration_seconds_bucket", &Metrics::logSync},
         {"etcd_disk_backend_commit_duration_seconds_bucket", &Metrics::commit},
         {"etcd_network_peer_round_trip_time_seconds_bucket", &Metrics::peerRoundTrip}};
+    static const QHash<QByteArrayView, std::pair<QByteArrayView, double PeerCounters::*>> ofPeer{
+        {"etcd_network_active_peers", {"Remote=\"", &PeerCounters::active}},
+        {"etcd_network_disconnected_peers_total", {"Remote=\"", &PeerCounters::losses}},
+        {"etcd_network_peer_sent_bytes_total", {"To=\"", &PeerCounters::sentBytes}},
+        {"etcd_network_peer_received_bytes_total", {"From=\"", &PeerCounters::receivedBytes}}};
     constexpr double largest = 1e18;
     constexpr size_t mostBuckets = 100;
     constexpr size_t mostPeers = 100;
@@ -92,14 +98,27 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         const QByteArrayView version = labelOf(labels, "cluster_version=\"");
         metrics.clusterVersion =
             std::max(metrics.clusterVersion, QVersionNumber::fromString(QLatin1String(version)));
-    } else if (name == "etcd_network_active_peers") {
-        metrics.activePeers.insert(labelOf(labels, "Remote=\"").toULongLong(nullptr, 16));
-    } else if (name == "etcd_network_disconnected_peers_total" && metrics.peerLosses.size() < mostPeers) {
-        metrics.peerLosses[labelOf(labels, "Remote=\"").toULongLong(nullptr, 16)] = value;
+    } else if (const auto counter = ofPeer.find(name); counter != ofPeer.end()) {
+        const quint64 id = labelOf(labels, counter->first).toULongLong(nullptr, 16);
+        if (id == 0 && counter->second == &PeerCounters::receivedBytes)
+            metrics.heartbeatBytes += value;
+        else if (id != 0 && metrics.peers.size() < mostPeers)
+            metrics.peers[id].*counter->second += value;
     }
 }
 
 } // namespace
+
+PeerCounters Metrics::peer(quint64 id) const
+{
+    const auto found = peers.find(id);
+    return found == peers.end() ? PeerCounters() : found->second;
+}
+
+size_t Metrics::activePeerCount() const
+{
+    return size_t(std::ranges::count_if(peers, [](const auto &one) { return one.second.active > 0; }));
+}
 
 std::optional<Metrics> parseMetrics(QByteArrayView text)
 {

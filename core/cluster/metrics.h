@@ -9,12 +9,20 @@
 
 #include <map>
 #include <optional>
-#include <set>
 
 namespace etcdscope {
 
 /// The counts of a Prometheus histogram: for each upper bound in seconds, how many values were not above it.
 using Histogram = std::map<double, double>;
+
+/// What a member counts of its connection to one peer.
+struct PeerCounters
+{
+    double active = 0; ///< 0 = not connected; it can be 2, see peerconnection.h
+    double losses = 0; ///< how often the connection was lost
+    double sentBytes = 0;
+    double receivedBytes = 0; ///< between two followers this grows only during elections
+};
 
 /// What the board takes from one answer of /metrics. Counters count from the member's start.
 struct Metrics
@@ -22,6 +30,7 @@ struct Metrics
     quint64 memberId = 0; ///< 0 = not said
     double isLearner = 0; ///< 1 = it is
     double hasLeader = 0; ///< 1 = it has
+    double isLeader = 0;  ///< 1 = it is
     double startTime = 0;
     double calls = 0;       ///< without streams
     double failedCalls = 0; ///< by a fault of the server, as etcd's alert rules count them
@@ -36,6 +45,7 @@ struct Metrics
     double leaderChanges = 0;
     double sentBytes = 0;
     double receivedBytes = 0;
+    double heartbeatBytes = 0; ///< received over all links together; a heartbeat does not name its sender
     double memory = 0;
     double watchers = 0;
     double isDefragmenting = 0;                 ///< 1 = it is
@@ -44,10 +54,13 @@ struct Metrics
     Histogram commit;
     Histogram peerRoundTrip; ///< to all peers together
     std::map<quint64, Histogram> roundTripTo;
-    std::map<quint64, double> peerLosses; ///< how often the connection to each peer was lost
-    std::set<quint64> activePeers;
+    std::map<quint64, PeerCounters> peers;
     QVersionNumber
         clusterVersion; ///< the version that the members have agreed on, such as 3.5; null = not said
+
+    /// All zero for a peer that the metrics do not name.
+    [[nodiscard]] PeerCounters peer(quint64 id) const;
+    [[nodiscard]] size_t activePeerCount() const;
 };
 
 /// Reads Prometheus' text format. Returns std::nullopt if the text has no metrics of an etcd server. May be

@@ -38,7 +38,8 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
 {
     const qint64 busy = DiskTrend::window() / 4;
     const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
-    if (any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
+    if (m_state.isLinkInDoubt() ||
+        any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
         return 0;
     if (!one || one->metrics.empty())
         return pollTimes::reading;
@@ -61,7 +62,9 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
     const bool isAnyLate = any([](const MemberState &other) {
         return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::window();
     });
-    return hasNewEntries || isAnyLate || m_state.isStatusRefused() ? busy : DiskTrend::window();
+    const bool isAnyLinkBroken = !m_state.brokenLinks.empty();
+    return hasNewEntries || isAnyLate || isAnyLinkBroken || m_state.isStatusRefused() ? busy
+                                                                                      : DiskTrend::window();
 }
 
 void MetricsPoller::scrapeOld(bool isStarting)

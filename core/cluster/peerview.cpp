@@ -13,17 +13,10 @@ namespace etcdscope {
 
 namespace {
 
-/// Servers that do not name themselves do not name their peers either.
-bool isWitness(const MemberState &one)
-{
-    return one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
-           one.metrics.back().second.memberId != 0;
-}
-
 bool isWithMajority(const MemberState &witness)
 {
     const Metrics &metrics = witness.metrics.back().second;
-    return metrics.hasLeader > 0 && !metrics.activePeers.empty() &&
+    return metrics.hasLeader > 0 && metrics.activePeerCount() > 0 &&
            !witness.evidence.failingReads.isConfirmed;
 }
 
@@ -48,14 +41,14 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
 {
     std::vector<PeerLink> links;
     for (const MemberState &witness : state.members) {
-        if (!isWitness(witness))
+        if (!isPeerWitness(witness))
             continue;
         for (const auto &[to, now] : witness.metrics.back().second.roundTripTo) {
             const auto &[since, earlier] = witness.metrics.front();
             const Histogram before = valueOfPeer(earlier.roundTripTo, to);
             const double p99 = percentile99(before, now);
             const MemberState *const peer = state.find(to);
-            if (qIsNaN(p99) || !peer || peer->reach == MemberState::Reach::Down)
+            if (qIsNaN(p99) || !peer || peer->isUnreachable())
                 continue;
             // A starved member answers some probes at once. Its late answers to us stand for the second
             // sample.
@@ -70,27 +63,19 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
 
 } // namespace
 
-MemberState::Peers peerViewOf(const ClusterState &state, const MemberState &one, qint64 since)
+/// Servers that do not name themselves do not name their peers either.
+bool isPeerWitness(const MemberState &one)
 {
-    using enum MemberState::Peers;
-    constexpr qint64 simultaneous = 2'000; // milliseconds
-    const auto toldAt = [since](const MemberState &witness) {
-        return isWitness(witness) && witness.metrics.back().first > since ? witness.metrics.back().first : 0;
-    };
-    qint64 newest = 0;
-    for (const MemberState &witness : state.members)
-        newest = std::max(newest, toldAt(witness));
-    MemberState::Peers view = Unknown;
-    for (const MemberState &witness : state.members) {
-        if (toldAt(witness) == 0 || toldAt(witness) < newest - simultaneous)
-            continue;
-        const std::set<quint64> &connected = witness.metrics.back().second.activePeers;
-        if (&witness == &one ? !connected.empty() : connected.contains(one.member.id))
-            return Connected;
-        if (&witness != &one && (isWithMajority(witness) || !witness.ownEndpoint.isEmpty()))
-            view = Lost;
-    }
-    return view;
+    return !one.isUnreachable() && !one.metrics.empty() && one.metrics.back().second.memberId != 0;
+}
+
+bool isLostByPeers(const ClusterState &state, const ClusterGraph &graph, quint64 id)
+{
+    return !graph.isConnected(id) &&
+           std::ranges::any_of(graph.witnessesOfLoss(id), [&state](quint64 witnessId) {
+               const MemberState &witness = *state.find(witnessId);
+               return isPeerWitness(witness) && (isWithMajority(witness) || !witness.ownEndpoint.isEmpty());
+           });
 }
 
 void notePeerLosses(ClusterState &state, const MemberState &witness)
@@ -101,7 +86,7 @@ void notePeerLosses(ClusterState &state, const MemberState &witness)
     const auto &[time, now] = witness.metrics.back();
     std::vector<MemberState *> lost;
     for (MemberState &peer : state.members) {
-        if (valueOfPeer(now.peerLosses, peer.member.id) > valueOfPeer(before.peerLosses, peer.member.id))
+        if (now.peer(peer.member.id).losses > before.peer(peer.member.id).losses)
             lost.push_back(&peer);
     }
     if (lost.size() + 1 >= state.members.size()) // the witness itself was away
@@ -148,13 +133,13 @@ bool needsLongerLook(const ClusterState &state)
     for (const MemberState &one : state.members) {
         const bool isYoung = std::abs(double(QDateTime::currentSecsSinceEpoch()) - one.processStart) < young;
         for (const MemberState &witness : state.members) {
-            if (!isWitness(witness))
+            if (!isPeerWitness(witness))
                 continue;
             const Metrics &metrics = witness.metrics.back().second;
             const double slowSamples = countNearOrAbove({}, valueOfPeer(metrics.roundTripTo, one.member.id),
                                                         alertLimits::peerRoundTrip);
             if ((one.lateAt != 0 && slowSamples >= samplesOfOneRound) ||
-                (isYoung && valueOfPeer(metrics.peerLosses, one.member.id) >= alertLimits::outages))
+                (isYoung && metrics.peer(one.member.id).losses >= alertLimits::outages))
                 return true;
         }
     }

@@ -9,9 +9,12 @@
 
 namespace etcdscope {
 
-/// Uses only metrics that are newer than `since`. A member that may be cut off itself proves no loss, unless
-/// the members' own addresses work from here.
-[[nodiscard]] MemberState::Peers peerViewOf(const ClusterState &state, const MemberState &one, qint64 since);
+/// Whether the member has metrics that name its peers.
+[[nodiscard]] bool isPeerWitness(const MemberState &one);
+
+/// Whether the members in view have lost this one, and are not the ones that are cut off. A witness without a
+/// leader counts only if the members' own addresses work from here, because then this member's should too.
+[[nodiscard]] bool isLostByPeers(const ClusterState &state, const ClusterGraph &graph, quint64 id);
 
 /// Notes the outages that the two newest metrics of `witness` show, of the members that give none themselves.
 void notePeerLosses(ClusterState &state, const MemberState &witness);

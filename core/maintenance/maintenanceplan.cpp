@@ -10,10 +10,11 @@ namespace {
 std::vector<quint64> hiddenVotersOf(const ClusterState &state)
 {
     using enum MemberState::Reach;
+    const ClusterGraph graph = state.graph();
     std::vector<quint64> ids;
     for (const MemberState &one : state.members) {
         const bool mayRun = one.reach == Hidden || one.reach == Unknown ||
-                            (one.reach == Down && one.peers == MemberState::Peers::Connected);
+                            (one.reach == Down && graph.isConnected(one.member.id));
         if (mayRun && !one.member.isLearner)
             ids.push_back(one.member.id);
     }
@@ -58,8 +59,8 @@ MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position po
     for (const MemberState &one : state.members) {
         using enum MemberState::Reach;
         // A hidden voter runs, and would raise the alarm again at the next write.
-        const bool isDead = one.reach == Down || one.reach == NeverStarted || one.reach == Unknown;
-        if (isDead && !one.member.isLearner && state.quorum().spare() >= 0)
+        const bool isDead = one.isUnreachable() || one.reach == NeverStarted || one.reach == Unknown;
+        if (isDead && !one.member.isLearner && state.hasQuorumInReach())
             plan.skippedVoters.push_back(one.member.id);
     }
     std::erase_if(plan.hiddenVoters, [&plan](quint64 id) { return plan.skips(id); });

@@ -163,7 +163,7 @@ quint64 MaintenanceRun::findUnhealthy()
             return id;
     }
     for (const MemberState &one : m_cluster.members) { // those that only their peers can reach
-        if (!one.member.isLearner && one.reach == MemberState::Reach::Down && !m_plan.skips(one.member.id))
+        if (!one.member.isLearner && one.isUnreachable() && !m_plan.skips(one.member.id))
             return one.member.id;
     }
     return 0;

@@ -116,24 +116,31 @@ void ClusterObserver::followChecks(const ClusterState &state)
 {
     using enum ClusterFinding::Kind;
     auto ended = std::exchange(m_checkEvents, {});
+    const auto record = [&](Health::Kind check, const QString &subject) {
+        const std::pair key(Health::idOf(check), subject);
+        if (auto known = ended.extract(key)) {
+            prolong(known.mapped());
+            m_checkEvents.insert(std::move(known));
+            return;
+        }
+        TimelineEvent failed = eventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
+        std::tie(failed.words, failed.member) = key;
+        failed.isOngoing = true;
+        m_checkEvents[key] = tell(failed);
+    };
     const Health health = Health::of(state);
     for (const Health::Check &check : health.checks) {
         for (const Health::MemberResult &result : check.members) {
             if (!result.failure || !result.failure->is(FindingTraits::Recorded) ||
                 (result.failure->kind == ReadsFail && state.isLeaderless()))
                 continue;
-            const std::pair key(Health::idOf(check.kind),
-                                result.memberId != 0 ? nameOf(result.memberId) : result.endpoint.authority());
-            if (auto known = ended.extract(key)) {
-                prolong(known.mapped());
-                m_checkEvents.insert(std::move(known));
-                continue;
-            }
-            TimelineEvent failed = eventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
-            std::tie(failed.words, failed.member) = key;
-            failed.isOngoing = true;
-            m_checkEvents[key] = tell(failed);
+            record(check.kind, result.memberId != 0 ? nameOf(result.memberId) : result.endpoint.authority());
         }
+    }
+    for (const ClusterFinding &finding : health.findings) {
+        if (finding.kind == LinkDown)
+            record(Health::Kind::Replication,
+                   nameOf(finding.link.first) + QStringLiteral(" ↔ ") + nameOf(finding.link.second));
     }
     for (auto &[key, id] : ended)
         conclude(id, m_now.wall);

@@ -115,7 +115,7 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
     Track &track = m_tracks[known.id];
     if (one.reach == NeverStarted)
         known.presence = KnownMember::Presence::New;
-    if (one.reach == Down)
+    if (one.isUnreachable())
         followAbsence(state, one, known);
     else if ((one.reach == Hidden || one.reach == Busy) &&
              (!m_wasInterrupted || m_now.steady - m_reachedSince > longestDoubt))

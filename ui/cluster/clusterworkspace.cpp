@@ -19,6 +19,7 @@
 #include "ui/text/cluster/alerttext.h"
 #include "ui/text/cluster/hashtext.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 #include "ui/timeline/timelinepage.h"
 #include "ui/widgets/messagebar.h"
@@ -336,7 +337,7 @@ void ClusterWorkspace::updateActions()
     };
     offerChange(m_actions.add, {});
     offerChange(m_actions.moveLeader,
-                {v2, {state().quorum().voters < 2, tr("There is no other voting member.")}});
+                {v2, {state().voterCount() < 2, tr("There is no other voting member.")}});
     offerChange(
         m_actions.promote,
         {v2, nobody, {selected() && !selected()->member.isLearner, tr("Only a learner can be promoted.")}});
@@ -345,13 +346,12 @@ void ClusterWorkspace::updateActions()
     if (m_replacement && m_replacement->isUnfinished())
         offerChange(m_actions.replace, {});
     else
-        offerChange(
-            m_actions.replace,
-            {v2,
-             nobody,
-             {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
-             {selected() && selected()->member.isLearner, tr("Remove the learner, and add a new one.")},
-             {state().quorum().voters < 2, tr("There is no other voting member.")}});
+        offerChange(m_actions.replace, {v2,
+                                        nobody,
+                                        {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
+                                        {selected() && selected()->member.isLearner,
+                                         tr("Remove the learner, and add a new one.")},
+                                        {state().voterCount() < 2, tr("There is no other voting member.")}});
     offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
     offer(m_actions.showMember, {nobody});
     offer(m_actions.recoverQuorum, {v2});
@@ -361,7 +361,7 @@ void ClusterWorkspace::updateActions()
                                     {isSilent, tr("No voting member is reachable.")},
                                     {state().hashes.open > 0, tr("The hashes are being compared.")}});
     offer(m_actions.findDifferingKeys,
-          {v2, unopened, unlisted, {state().quorum().voters < 2, tr("There is no other voting member.")}});
+          {v2, unopened, unlisted, {state().voterCount() < 2, tr("There is no other voting member.")}});
     for (QAction *action : {m_actions.pause, m_actions.exportCsv, m_actions.exportPng})
         offer(action, {unopened});
     m_tools->updateActions(selected() ? selected()->member.id : 0);
@@ -410,6 +410,12 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
     case FindingText::Step::ShowMember:
         board().select(finding.finding.memberId);
         return showMember(true);
+    case FindingText::Step::ShowPeerUrls:
+        return m_sheets->message().showMessage(Severity::Note,
+                                               QuorumText::peerUrls(state(), finding.finding.link));
+    case FindingText::Step::UpdatePeerUrls:
+        board().select(finding.finding.memberId);
+        return trigger(m_actions.update);
     case FindingText::Step::AddMember:
         return trigger(m_actions.add);
     case FindingText::Step::SignInThere:
@@ -458,8 +464,8 @@ void ClusterWorkspace::sayHashes()
         return message.dismiss(); // that is a finding
     if (!check.error)
         return message.showMessage(
-            check.isComparable() && int(check.hashes.size()) == state().quorum().voters ? Severity::Note
-                                                                                        : Severity::Warning,
+            check.isComparable() && int(check.hashes.size()) == state().voterCount() ? Severity::Note
+                                                                                     : Severity::Warning,
             HashText::of(state()), tr("The hashes of whole databases can differ in a healthy cluster."));
     QList<QUrl> strangers;
     for (const MemberState &one : state().members) {

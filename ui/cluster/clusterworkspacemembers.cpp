@@ -5,7 +5,7 @@
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/cluster/membersheet.h"
 #include "ui/cluster/replacememberpage.h"
-#include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/sheetstack.h"
@@ -77,7 +77,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
                   QString why = changeFailureText(error);
                   if (error.serverMessage.contains(u"unhealthy cluster") ||
                       error.serverMessage.contains(u"not enough started members")) {
-                      const QString missing = MemberText::missingVoters(state(), change.id);
+                      const QString missing = QuorumText::obstacles(state(), change.id);
                       why = missing.isEmpty() ? tr("To protect quorum, etcd requires the voting members to "
                                                    "be connected for five seconds first.")
                                               : missing;

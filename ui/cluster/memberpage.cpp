@@ -2,6 +2,7 @@
 #include "ui/cluster/memberpage.h"
 
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/groupedlist.h"
@@ -65,8 +66,7 @@ void MemberPage::showMember(const ClusterState &state, const MemberState &one, M
         });
     }
     heading().setKey(one.member.name.isEmpty() ? QByteArray::number(m_id, 16) : one.member.name.toUtf8());
-    facts().setSentence(state.isListed ? tr("The cluster: %1").arg(MemberText::quorum(state.quorum()))
-                                       : QString());
+    facts().setSentence(state.isListed ? tr("The cluster: %1").arg(QuorumText::summary(state)) : QString());
     m_note->setText(command.isEmpty() ? QString()
                                       : tr("Start the member with this command and an empty data directory. "
                                            "Add the options for TLS and quota that the others have."),

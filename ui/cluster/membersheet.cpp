@@ -2,6 +2,7 @@
 #include "ui/cluster/membersheet.h"
 
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -127,7 +128,7 @@ EffectSheet::Effect MemberSheet::effect() const
     using enum MemberChange::Kind;
     const MemberChange wanted = change();
     const ClusterState &state = m_monitor.state();
-    const Quorum after = state.quorumAfter(wanted);
+    const Scenario scenario = Scenario::of(wanted);
     QStringList lines{consequence()};
     if (const QUrl leader = m_monitor.endpointFor(wanted); !leader.isEmpty() && !m_monitor.isTrusted(leader))
         lines += tr("The request goes to the leader at %1, with this tab's credentials, if any.")
@@ -136,21 +137,44 @@ EffectSheet::Effect MemberSheet::effect() const
         one && wanted.kind == Remove && m_monitor.isOnlyEndpoint(one->endpoint))
         lines += tr("This tab has no other endpoint, so it loses its connection.");
     if (wanted.kind != MoveLeader) {
-        lines += {QString(), tr("Now: %1").arg(MemberText::quorum(state.quorum()))};
+        lines += {QString(), tr("Now: %1").arg(QuorumText::summary(state))};
         lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
-                     .arg(MemberText::quorum(after));
+                     .arg(QuorumText::summary(state, scenario));
     }
-    QString danger;
-    if (state.mayHideLearners())
-        danger = tr("The v2 API lists learners as voting members, so these numbers may be wrong. Updating a "
-                    "learner's URL can promote it.");
-    else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
-        danger = tr("The cluster can lose quorum. Without quorum, the change cannot be undone.");
     const MemberState *const changed = state.find(wanted.id);
     const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&
                                              !changed->member.isLearner);
-    return {lines.join(u'\n'), problem(), danger,
-            isChecked ? MemberText::missingVoters(state, 0) : QString()};
+    QStringList warnings;
+    if (predictWrites(state.graph(), scenario) == Prediction::Unknown && wanted.kind != AddLearner)
+        warnings += tr("Whether writes work afterwards is unknown. %1").arg(QuorumText::unseen(state));
+    if (isChecked)
+        warnings += QuorumText::obstacles(state, 0);
+    return {lines.join(u'\n'), problem(), danger(), warnings.join(u'\n').trimmed()};
+}
+
+QString MemberSheet::danger() const
+{
+    using enum MemberChange::Kind;
+    const MemberChange wanted = change();
+    const ClusterState &state = m_monitor.state();
+    const ClusterGraph graph = state.graph();
+    if (state.mayHideLearners())
+        return tr("The v2 API lists learners as voting members, so these numbers may be wrong. Updating a "
+                  "learner's URL can promote it.");
+    const bool removesDeadMember =
+        wanted.kind == Remove && graph.stateOf(wanted.id) == ClusterGraph::State::Down;
+    const bool removesLastVoter = quorumOf(graph, Scenario::of(wanted)).voters == 0; // problem() refuses that
+    if (wanted.kind == AddLearner || removesDeadMember || removesLastVoter ||
+        predictWrites(graph, Scenario::of(wanted)) != Prediction::No)
+        return {};
+    if (wanted.kind == MoveLeader)
+        return tr("%1 cannot take over, because it is not connected to the leader or to a quorum. Writes "
+                  "fail "
+                  "until the cluster has a leader again.")
+            .arg(MemberText::name(state, wanted.id));
+    return wanted.kind == Remove || wanted.kind == Promote
+               ? tr("The cluster will lose quorum. Without quorum, the change cannot be undone.")
+               : tr("The cluster can lose quorum. Without quorum, the change cannot be undone.");
 }
 
 QString MemberSheet::addressProblem() const
@@ -192,9 +216,10 @@ QString MemberSheet::problem() const
     if (wanted.kind == Update)
         return addressProblem();
     if (wanted.kind == Remove)
-        return state.quorumAfter(wanted).voters == 0 ? tr("The last voting member cannot be removed.")
-                                                     : QString();
-    if (one->reach == MemberState::Reach::Down || one->reach == MemberState::Reach::NeverStarted)
+        return !one->member.isLearner && state.voterCount() == 1
+                   ? tr("The last voting member cannot be removed.")
+                   : QString();
+    if (one->isUnreachable() || one->reach == MemberState::Reach::NeverStarted)
         return tr("%1 is down.").arg(MemberText::name(state, wanted.id));
     if (wanted.kind == Promote)
         return !one->member.isLearner                     ? tr("It is already a voting member.")

@@ -31,6 +31,7 @@ private:
     void buildFields();
     [[nodiscard]] Effect effect() const;
     [[nodiscard]] QString problem() const;
+    [[nodiscard]] QString danger() const;
     [[nodiscard]] QString consequence() const;
     [[nodiscard]] QString addressProblem() const;
 

@@ -5,6 +5,7 @@
 #include "core/commands/shellcommand.h"
 #include "ui/cluster/clusteractions.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
@@ -146,13 +147,15 @@ QString ReplaceMemberPage::obstacle() const
         return {};
     if (m_monitor.isOnlyEndpoint(old->endpoint))
         return tr("This tab is connected only to %1. Connect to another member first.").arg(m_oldName);
-    if (state.quorumAfter({.kind = MemberChange::Kind::Remove, .id = m_oldId}).spare() < 0)
-        return tr("Too few of the other voting members are known to be up to keep the quorum.");
+    if (predictWrites(state.graph(), {Scenario::Kind::Remove, m_oldId}) == Prediction::No)
+        return tr("Without %1, too few voting members are up and connected to keep the quorum.")
+                   .arg(m_oldName) +
+               u' ' + QuorumText::obstacles(state, m_oldId);
     const auto missing = state.missingVoters();
     if (std::ranges::count(missing, old) > 0)
         return {}; // removing a dead voter does no harm
-    if (!missing.empty())
-        return MemberText::missingVoters(state, m_oldId);
+    if (QString obstacles = QuorumText::obstacles(state, m_oldId); !obstacles.isEmpty())
+        return obstacles;
     if (std::ranges::any_of(state.members, &Member::isLearner, &MemberState::member))
         return tr("By default, etcd allows only one learner. Promote or remove the existing learner first.");
     return {};

@@ -26,6 +26,8 @@ etcdscope_room(
   cluster/healthtext.h
   cluster/membertext.cpp
   cluster/membertext.h
+  cluster/quorumtext.cpp
+  cluster/quorumtext.h
   pendingtext.cpp
   pendingtext.h
   revisiontext.h

@@ -36,7 +36,7 @@ private slots:
         QVERIFY(!w->part("planConfirm")->isEnabled());
 
         QVERIFY(cluster.promoteLearner());
-        ETCDSCOPE_SOON(state().quorum().running == 2);
+        ETCDSCOPE_SOON(state().runningVoters().size() == 2);
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }

@@ -192,7 +192,7 @@ private slots:
         SessionSettings settings = settingsOf(m_cluster.at(0).endpoint());
         settings.api = Profile::ApiChoice::V2;
         open(settings);
-        ETCDSCOPE_SOON(state().quorum().running == 3);
+        ETCDSCOPE_SOON(state().runningVoters().size() == 3);
         QVERIFY(python.says("leader " + state().find(state().leaderId)->member.name.toUtf8()));
         for (const MemberState &one : state().members)
             QVERIFY(python.says(one.endpoint.toEncoded()));
@@ -224,7 +224,7 @@ private slots:
         SessionSettings settings = settingsOf(server.endpoint());
         settings.login = {.user = u"root"_s, .password = u"pw"_s};
         open(settings);
-        ETCDSCOPE_SOON(state().quorum().running == 3);
+        ETCDSCOPE_SOON(state().runningVoters().size() == 3);
         const auto refusing = [this] {
             return std::ranges::count(state().members, MemberState::Reach::Refuses, &MemberState::reach);
         };
@@ -310,7 +310,7 @@ private slots:
         EtcdServer &own = m_cluster.at(0);
         own.etcdctl({"put", "/kept", "still here"});
         open(settingsOf(own.endpoint()));
-        ETCDSCOPE_SOON(state().quorum().running == 3);
+        ETCDSCOPE_SOON(state().runningVoters().size() == 3);
         m_cluster.at(1).freeze();
         ETCDSCOPE_SOON(rowOf(m_cluster.at(1)).contains("Unreachable, for") &&
                        w->says("findings", "One more failure"));

@@ -120,7 +120,7 @@ private slots:
                  .arg(folder.path(), QString::fromLatin1(peer), old.url().toString(),
                       QGuiApplication::clipboard()->text())});
         QVERIFY(takeStep(4) && confirm());
-        ETCDSCOPE_SOON(listed().count(", false") == 3 && state().quorum().running == 3);
+        ETCDSCOPE_SOON(listed().count(", false") == 3 && state().runningVoters().size() == 3);
         QCOMPARE(listed().contains("it's $new"), moves);
         QVERIFY(takeStep(5));
         ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voting members") ||

@@ -153,7 +153,7 @@ private slots:
         QVERIFY(w->trigger("maintenance.defragment"));
         frozen->kill();
         QVERIFY(w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runState", "Waiting for") && state().quorum().running == 2);
+        ETCDSCOPE_SOON(w->says("runState", "Waiting for") && state().runningVoters().size() == 2);
         QVERIFY(w->click("runStop") && w->trigger("maintenance.defragment") &&
                 w->says("planProblem", "must be healthy"));
         QCOMPARE(order.size(), 4);

@@ -27,7 +27,8 @@ class TestPeerView : public QObject
         Metrics metrics;
         metrics.memberId = id;
         metrics.hasLeader = 1;
-        metrics.activePeers = activePeers;
+        for (const quint64 peer : activePeers)
+            metrics.peers[peer].active = 1;
         return metrics;
     }
 
@@ -103,17 +104,17 @@ private slots:
 
     void aWitnessWithoutALeaderProvesNoLoss()
     {
-        using enum MemberState::Peers;
+        const auto isLost = [this](quint64 id) { return isLostByPeers(m_state, m_state.graph(), id); };
+        member(2).reach = member(3).reach = MemberState::Reach::Unknown;
         member(1).takeMetrics(metricsOf(1, {2}), 1'000);
-        QCOMPARE(peerViewOf(m_state, member(2), 0), Connected);
-        QCOMPARE(peerViewOf(m_state, member(3), 0), Lost);
-        QCOMPARE(peerViewOf(m_state, member(3), 1'000), Unknown);
+        QVERIFY(m_state.graph().isConnected(2) && !isLost(2));
+        QVERIFY(isLost(3));
         Metrics alone = metricsOf(1);
         alone.hasLeader = 0;
         member(1).takeMetrics(alone, 9'000);
-        QCOMPARE(peerViewOf(m_state, member(3), 0), Unknown);
+        QVERIFY(!isLost(3));
         member(1).ownEndpoint = QUrl(u"http://m1:2379"_s); // so that of member 3 would work too
-        QCOMPARE(peerViewOf(m_state, member(3), 0), Lost);
+        QVERIFY(isLost(3));
     }
 
     void threeOutagesAreACrashLoop()
@@ -124,7 +125,7 @@ private slots:
             for (const quint64 id : {1, 2}) {
                 Metrics metrics = metricsOf(id, {3});
                 metrics.startTime = id == 2 ? 100 + 8 * turn : 100;
-                metrics.peerLosses = {{3, turn}};
+                metrics.peers[3].losses = turn;
                 member(id).takeMetrics(metrics, 2'000 + 8'000 * turn + qint64(id));
                 notePeerLosses(m_state, member(id));
             }

@@ -6,6 +6,7 @@
 #include "ui/cluster/maintenance/gaintext.h"
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/format.h"
 #include "ui/text/usage/usagesentences.h"
 #include "ui/widgets/framerow.h"
@@ -21,6 +22,7 @@
 #include <QPushButton>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace etcdscope {
@@ -234,9 +236,33 @@ Position PlanSheet::choosePosition(Effect &effect) const
     return {oldest};
 }
 
+/// A member serves nothing while it is defragmented, so for that time it counts as stopped.
+void PlanSheet::addStallWarning(Effect &effect) const
+{
+    if (m_state.voterCount() < 3) // the sheet has said so already
+        return;
+    const ClusterGraph graph = m_state.graph();
+    std::map<Prediction, std::vector<quint64>> members;
+    for (const MaintenanceStep &step : m_plan.steps) {
+        if (step.kind == MaintenanceStep::Kind::Defragment)
+            members[predictWrites(graph, {Scenario::Kind::Stop, step.memberId})].push_back(step.memberId);
+    }
+    if (members.contains(Prediction::No)) {
+        const QString stall =
+            tr("Quorum depends on %1, so the whole cluster can stall during their defragmentation.")
+                .arg(QuorumText::names(m_state, members[Prediction::No]));
+        // A cluster with a NOSPACE alarm refuses writes anyway.
+        QString &line = m_purpose == Purpose::Recover ? effect.text : effect.danger;
+        line = QString(line + u'\n' + stall).trimmed();
+    } else if (members.contains(Prediction::Unknown)) {
+        effect.text += u'\n' + tr("Whether the cluster keeps its quorum meanwhile is unknown. %1")
+                                   .arg(QuorumText::unseen(m_state));
+    }
+}
+
 void PlanSheet::judgeMembers(Effect &effect) const
 {
-    effect.text += m_state.quorum().voters < 3
+    effect.text += m_state.voterCount() < 3
                        ? tr("Defragmentation blocks a member. With fewer than three voting members, expect "
                             "it to block the whole cluster.")
                        : tr("Defragmentation blocks a member, so it runs on one at a time, the leader last. "
@@ -264,10 +290,8 @@ void PlanSheet::judgeMembers(Effect &effect) const
     if (!unhealthy.isEmpty())
         effect.problem =
             tr("Unreachable: %1. All voting members must be healthy first.").arg(unhealthy.join(tr(", ")));
+    addStallWarning(effect);
     if (!m_plan.skippedVoters.empty()) {
-        if (m_state.quorum().spare() == 0)
-            effect.text += u'\n' + tr("Quorum needs every voting member that is up, so the whole cluster can "
-                                      "stall during each defragmentation.");
         effect.warning = QString(effect.warning + u'\n' + PlanText::skippedVoters(m_plan, m_state)).trimmed();
     }
     if (m_purpose == Purpose::Recover) {

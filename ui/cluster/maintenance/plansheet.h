@@ -49,6 +49,7 @@ protected:
 private:
     [[nodiscard]] Effect makePlan();
     [[nodiscard]] Position choosePosition(Effect &effect) const;
+    void addStallWarning(Effect &effect) const;
     void judgeMembers(Effect &effect) const;
     void sayGain(Effect &effect, Position position) const;
     void showCulprit();

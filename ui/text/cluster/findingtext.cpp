@@ -29,7 +29,7 @@ FindingText FindingText::of(const Cause &cause, const ClusterState &state, bool 
     for (const ClusterFinding &effect : cause.effects) {
         const FindingText part = of(effect, state, false);
         if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk ||
-            effect.kind == EndpointStrays ||
+            effect.kind == EndpointStrays || (effect.kind == LinkDown && cause.finding.kind == LinkDown) ||
             (effect.is(FindingTraits::OutOfReach) && state.members.size() > 1))
             text.headline += u' ' + part.headline;
         else if (effect.kind == cause.finding.kind && (effect.memberId != 0 || !effect.endpoint.isEmpty()))
@@ -130,6 +130,10 @@ QString FindingText::button() const
         return tr("Defragment Member…");
     case Step::ShowMember:
         return tr("Show Member");
+    case Step::ShowPeerUrls:
+        return tr("Show Peer URLs");
+    case Step::UpdatePeerUrls:
+        return tr("Update Peer URLs…");
     case Step::AddMember:
         return tr("Add Member…");
     case Step::SignInThere:

@@ -32,6 +32,8 @@ public:
         ShowDowngrade,
         Defragment,
         ShowMember,
+        ShowPeerUrls,
+        UpdatePeerUrls,
         AddMember,
         SignInThere,
         SignIn,
@@ -72,6 +74,10 @@ private:
                                              bool mayLackLogin);
     [[nodiscard]] static FindingText ofUnreachable(const ClusterState &state);
     [[nodiscard]] static FindingText ofLeaderless(const ClusterState &state);
+    /// `running` says how many voters are up.
+    [[nodiscard]] static FindingText ofQuorumAtRisk(const ClusterState &state, const QString &running);
+    /// "1 down", for the tab.
+    [[nodiscard]] static QString absenceWord(const ClusterState &state);
     [[nodiscard]] static FindingText ofNotListed(const ClusterState &state);
     [[nodiscard]] static FindingText ofDown(const MemberState &one, const ClusterState &state);
     [[nodiscard]] static FindingText ofRefusal(const MemberState &one, const ClusterState &state,

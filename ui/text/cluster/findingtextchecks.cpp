@@ -5,6 +5,7 @@
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 
 #include <QLocale>
@@ -39,7 +40,7 @@ FindingText FindingText::ofUnreachable(const ClusterState &state)
     bool isElsewhere = false;
     for (const MemberState &one : state.members) {
         if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
-            !hint.isEmpty() && state.quorum().voters > 1)
+            !hint.isEmpty() && state.voterCount() > 1)
             return {headline, tr("The cluster or the network may be down.") + u' ' + hint,
                     Step::RecoverQuorum};
         isAdvertised |= one.member.clientUrls.contains(state.endpoint);
@@ -60,7 +61,8 @@ FindingText FindingText::ofLeaderless(const ClusterState &state)
         if (!one.member.isLearner && (one.isKnownToRun() || one.reach == MemberState::Reach::Unknown))
             (one.isKnownToRun() ? seen : unseen) += MemberText::name(state, one.member.id);
     }
-    if (state.isListed && !seen.isEmpty() && unseen.size() >= state.quorum().needed())
+    if (state.isListed && !seen.isEmpty() && !unseen.isEmpty() &&
+        predictWrites(state.graph()) == Prediction::Unknown)
         return {
             tr("%1 has no leader.").arg(seen.first()),
             tr("Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. "
@@ -70,7 +72,33 @@ FindingText FindingText::ofLeaderless(const ClusterState &state)
     return {tr("The cluster has no leader."),
             tr("Writes fail until a leader is elected. If that takes more than a few seconds, check the "
                "network between the members."),
-            state.isListed && state.quorum().spare() >= 0 ? Step::None : Step::RecoverQuorum};
+            state.isListed && state.hasQuorumInReach() ? Step::None : Step::RecoverQuorum};
+}
+
+FindingText FindingText::ofQuorumAtRisk(const ClusterState &state, const QString &running)
+{
+    const QString headline = predictWrites(state.graph()) == Prediction::Yes
+                                 ? tr("One more failure loses the quorum.")
+                                 : tr("Quorum cannot be confirmed.");
+    if (state.missingVoters().empty())
+        return {headline, tr("%1 Repair the network between the members before any other work.")
+                              .arg(QuorumText::criticalMembers(state))};
+    return {headline, tr("%1 Start the missing members before any other work.").arg(running)};
+}
+
+QString FindingText::absenceWord(const ClusterState &state)
+{
+    const ClusterGraph graph = state.graph();
+    int unreachable = 0;
+    bool areAllDown = true;
+    for (const MemberState &one : state.members) {
+        unreachable += one.isUnreachable() ? 1 : 0;
+        areAllDown &= !one.isUnreachable() || graph.stateOf(one.member.id) == ClusterGraph::State::Down;
+    }
+    if (unreachable == 0)
+        return state.missingVoters().empty() ? tr("Partitioned") : tr("Not started");
+    return (areAllDown ? tr("%1 down", "a number of members") : tr("%1 unreachable", "a number of members"))
+        .arg(unreachable);
 }
 
 FindingText FindingText::ofNotListed(const ClusterState &state)
@@ -90,9 +118,9 @@ FindingText FindingText::ofNotListed(const ClusterState &state)
 /// Removing a member is advised only if its peers have lost it too.
 FindingText FindingText::ofDown(const MemberState &one, const ClusterState &state)
 {
-    using enum MemberState::Peers;
+    const ClusterGraph graph = state.graph();
     const QString name = MemberText::name(state, one.member.id);
-    if (one.peers == Connected) {
+    if (graph.isConnected(one.member.id)) {
         const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
         return {tr("%1 is unreachable from here.").arg(name),
                 isSilent ? tr("Its peers are still connected to it. It may be frozen or overloaded, or the "
@@ -101,8 +129,16 @@ FindingText FindingText::ofDown(const MemberState &one, const ClusterState &stat
                               "you, and its client port."),
                 Step::ShowMember};
     }
+    const std::vector<quint64> witnesses = graph.witnessesOfLoss(one.member.id);
+    if (graph.stateOf(one.member.id) != ClusterGraph::State::Down && !witnesses.empty())
+        return {tr("%1 is unreachable.").arg(name),
+                tr("It has no connection to %1 either. It is down, or the network between them is. Check its "
+                   "process and "
+                   "its log. If it is permanently lost, remove it before you add another.")
+                    .arg(QuorumText::names(state, witnesses)),
+                Step::ShowMember};
     return {tr("%1 is unreachable.").arg(name),
-            one.peers == Lost && state.leaderId != 0
+            !witnesses.empty() && state.leaderId != 0
                 ? tr("Its peers have lost it too. Check its process and its log. If it is permanently lost, "
                      "remove it before you add another.")
                 : tr("Check its process, its log, and the network between you."),
@@ -149,7 +185,7 @@ FindingText FindingText::ofHandshake(const ClusterFinding &finding, const Cluste
 FindingText FindingText::ofCorruption(const ClusterFinding &finding, const ClusterState &state)
 {
     const MemberState *const one = state.find(finding.memberId); // an alarm can outlive its member
-    const bool canCompare = state.quorum().voters > 1;
+    const bool canCompare = state.voterCount() > 1;
     if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
         return {tr("A CORRUPT alarm is active."),
                 tr("The cluster refuses writes. etcd does not name the member that differs."),

@@ -5,6 +5,7 @@
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 
@@ -29,17 +30,12 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     const QString key = !finding.key.isEmpty() ? shortName(finding.key)
                         : finding.isFolder     ? tr("The folder", "begins a sentence")
                                                : tr("The key", "begins a sentence");
-    const Quorum quorum = state.quorum();
-    const auto up = std::ranges::count_if(state.members, [&state](const MemberState &other) {
-        const bool isHidden =
-            other.peers == MemberState::Peers::Connected && other.reach != MemberState::Reach::Down;
-        return !other.member.isLearner && (other.isKnownToRun() || (isHidden && state.leaderId != 0));
-    });
+    const ClusterGraph graph = state.graph();
+    const Quorum quorum = quorumOf(graph);
     const QString running = tr("%1 of %2 voting members are up, and quorum needs %3.")
-                                .arg(up)
+                                .arg(quorum.up)
                                 .arg(quorum.voters)
                                 .arg(quorum.needed());
-    const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
     const auto limit = [](double seconds) { return MemberText::figure(Figure::LogSync, seconds); };
     const auto called = [](const QString &word, const QString &meaning, FindingText text) {
         text.word = word;
@@ -136,11 +132,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                      formatNumber(one.appliedIndex())),
             Step::FindDifferingKeys);
     case QuorumAtRisk:
-        return called(down > 0 ? tr("%1 down", "a number of members").arg(down) : tr("Not started"),
-                      tr("the quorum is at risk"),
-                      {up < quorum.needed() ? tr("Quorum cannot be confirmed.")
-                                            : tr("One more failure loses the quorum."),
-                       tr("%1 Start the missing members before any other work.").arg(running)});
+        return called(absenceWord(state), tr("the quorum is at risk"), ofQuorumAtRisk(state, running));
     case TwoVoters:
         return called(tr("Two voting members"), tr("the quorum is at risk"),
                       {tr("One more failure loses the quorum."),
@@ -154,12 +146,30 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                "probe, and whether its disk is full.")
                 .arg(finding.figure));
     case MemberDown:
-        return called(tr("%1 down", "a number of members").arg(down), down == 1 ? name : QString(),
+        return called(absenceWord(state),
+                      std::ranges::count_if(state.members, &MemberState::isUnreachable) == 1 ? name
+                                                                                             : QString(),
                       ofDown(one, state));
     case CutOff:
         return ofMember(
             tr("Partitioned"), tr("%1 is cut off from the leader."),
             tr("Check the network between the members in both directions, and this member's log."));
+    case PeerUrlUnreachable:
+        return ofMember(
+            tr("Peer URL unreachable"), tr("%1 cannot be reached at its peer URL."),
+            tr("It connects to its peers, but they cannot connect to %1. If it has a new address, update "
+               "its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd "
+               "may refuse to add members.")
+                .arg(shortName(one.member.peerUrls.value(0).toUtf8())),
+            Step::UpdatePeerUrls);
+    case LinkDown: {
+        const QString risk =
+            quorum.writes == Prediction::Yes ? QuorumText::criticalMembers(state) : QString();
+        return called(tr("Link down"), risk.isEmpty() ? QString() : tr("the quorum is at risk"),
+                      {QuorumText::linkDown(state, finding.link),
+                       QString(risk + u' ' + tr("Check the network between their peer URLs.")).trimmed(),
+                       Step::ShowPeerUrls});
+    }
     case ReadsFail: {
         FindingText text =
             state.isV2

@@ -20,7 +20,7 @@ QString HashText::of(const ClusterState &state)
     else
         lines += tr("%1 of %2 voting members were checked, and have the same data at revision %3.")
                      .arg(check.hashes.size())
-                     .arg(state.quorum().voters)
+                     .arg(state.voterCount())
                      .arg(formatNumber(check.at.value));
     for (const MemberState &one : state.members) {
         const quint64 id = one.member.id;

@@ -112,7 +112,8 @@ QString HealthText::purpose(Health::Kind kind)
         tr("All members must follow the same leader."),
         tr("Every voting member must complete a linearizable read. With the v2 API, it must reach the "
            "others' index."),
-        tr("Every member must apply what the cluster has committed, and answer its peers within 150 ms."),
+        tr("Every member must apply what the cluster has committed, be connected to all its peers, and "
+           "answer them within 150 ms."),
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
         tr("Every member's DB size must stay below its quota, and the quotas must be equal."),
@@ -188,7 +189,7 @@ QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, con
     if (one.reach == MemberState::Reach::Busy)
         return tr("It is being defragmented");
     if (!one.isKnownToRun() && one.reach != MemberState::Reach::Asking)
-        return one.peers == MemberState::Peers::Connected
+        return state.graph().isConnected(one.member.id)
                    ? tr("Not reachable from here, but connected to its peers")
                    : tr("Not reachable from here");
     if (kind == Hashes)

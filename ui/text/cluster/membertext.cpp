@@ -116,35 +116,11 @@ QString MemberText::title(Figure figure)
     return {};
 }
 
-QString MemberText::quorum(const Quorum &quorum)
-{
-    const QString counts = tr("%n voting member(s), %1 up, quorum is %2.", nullptr, quorum.voters)
-                               .arg(quorum.running)
-                               .arg(quorum.needed());
-    return (quorum.spare() < 0    ? tr("%1 Without quorum, writes fail until more members are up.")
-            : quorum.spare() == 0 ? tr("%1 No member may fail.")
-                                  : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
-        .arg(counts);
-}
-
 QString MemberText::fullLearner(const ClusterState &state, quint64 id)
 {
     return tr("The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it "
               "first.")
         .arg(name(state, id));
-}
-
-QString MemberText::missingVoters(const ClusterState &state, quint64 except)
-{
-    QStringList names;
-    for (const MemberState *one : state.missingVoters()) {
-        if (one->member.id != except)
-            names += name(state, one->member.id);
-    }
-    return names.isEmpty() ? QString()
-                           : tr("Down: %1. To protect quorum, the cluster may reject this change. Start the "
-                                "missing members first, or remove them if they are permanently lost.")
-                                 .arg(names.join(tr(", ")));
 }
 
 QList<ListColumn> MemberText::columns(bool isV2)
@@ -186,7 +162,7 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         .toolTip = one.error ? errorText(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
     if (hasFinding && worst->kind == Kind::Split) {
         cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
-    } else if (one.reach == Down && !one.tlsError) {
+    } else if (one.isUnreachable() && !one.tlsError) {
         cell.text = tr("Unreachable");
         if (one.answeredAt != 0)
             cell.second = tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1));

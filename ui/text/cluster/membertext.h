@@ -23,13 +23,9 @@ public:
     /// With its unit: "612 ms", "4.2 GiB". A dash for NaN.
     [[nodiscard]] static QString figure(Figure figure, double value);
     [[nodiscard]] static QString title(Figure figure);
-    /// "3 members vote, and 2 are needed. 3 are known to run, so 1 may fail."
-    [[nodiscard]] static QString quorum(const Quorum &quorum);
 
     /// Why NOSPACE cannot be ended beside this learner, and what helps.
     [[nodiscard]] static QString fullLearner(const ClusterState &state, quint64 id);
-    /// Says that voters other than `except` do not run, and what helps; empty if all run.
-    [[nodiscard]] static QString missingVoters(const ClusterState &state, quint64 except);
 
     [[nodiscard]] static QList<ListColumn> columns(bool isV2);
     /// `inUse` is the endpoint of the session.

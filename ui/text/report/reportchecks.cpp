@@ -2,6 +2,7 @@
 #include "ui/text/report/reportchecks.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/quorum.h"
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/healthtext.h"
@@ -26,6 +27,42 @@ QString outcomeId(Health::Outcome outcome)
 {
     using enum Health::Outcome;
     return outcome == Passed ? u"passed"_s : outcome == Failed ? u"failed"_s : u"notChecked"_s;
+}
+
+QString predictionId(Prediction prediction)
+{
+    return prediction == Prediction::Yes ? u"yes"_s : prediction == Prediction::No ? u"no"_s : u"unknown"_s;
+}
+
+QString graphStateId(ClusterGraph::State state)
+{
+    using enum ClusterGraph::State;
+    return state == Up ? u"up"_s : state == Down ? u"down"_s : u"unknown"_s;
+}
+
+void addGraphToJson(QJsonObject &report, const ClusterState &state)
+{
+    using enum Scenario::Kind;
+    const ClusterGraph graph = state.graph();
+    const auto nameOf = [&state](quint64 id) {
+        const QString &name = state.find(id)->member.name;
+        return name.isEmpty() ? QString::number(id, 16) : name;
+    };
+    QJsonArray members;
+    for (const ClusterGraph::Node &node : graph.nodes())
+        members += QJsonObject{{u"id"_s, QString::number(node.id, 16)},
+                               {u"name"_s, nameOf(node.id)},
+                               {u"state"_s, graphStateId(node.state)},
+                               {u"ifStopped"_s, predictionId(predictWrites(graph, {Stop, node.id}))},
+                               {u"ifRemoved"_s, predictionId(predictWrites(graph, {Remove, node.id}))}};
+    QJsonArray links;
+    for (const ClusterGraph::Link &link : graph.links())
+        links += QJsonObject{{u"from"_s, nameOf(link.ends.first)},
+                             {u"to"_s, nameOf(link.ends.second)},
+                             {u"state"_s, graphStateId(link.state)}};
+    report[u"members"] = members;
+    report[u"links"] = links;
+    report[u"writes"] = predictionId(state.alarms.empty() ? predictWrites(graph) : Prediction::No);
 }
 
 } // namespace
@@ -81,6 +118,7 @@ void addChecksToJson(QJsonObject &report, const Health &health, const ClusterSta
                               {u"members"_s, members}};
     }
     report[u"checks"] = checks;
+    addGraphToJson(report, state);
     QJsonArray gaps;
     for (const Health::Kind kind : health.gaps)
         gaps += Health::idOf(kind);

@@ -56,6 +56,7 @@ public:
         case NeverStarted:
             return tr("never started");
         case Asking:
+        case Lost:
         case Down:
             break;
         }

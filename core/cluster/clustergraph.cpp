@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clustergraph.h"
+
+#include "core/cluster/evidence.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observation> &observations,
+                           quint64 leaderId, bool isComplete)
+    : m_nodes(std::move(nodes))
+    , m_leaderId(leaderId)
+    , m_isComplete(isComplete && m_nodes.size() <= maxNodes)
+{
+    using enum Observation::Kind;
+    m_nodes.resize(std::min(m_nodes.size(), maxNodes));
+    if (!indexOf(m_leaderId))
+        m_leaderId = 0;
+    std::vector<Contact> contacts(m_nodes.size());
+    qint64 lastRead = 0;
+    qint64 lastSilence = 0;
+    for (const Observation &seen : observations) {
+        const std::optional<size_t> index = indexOf(seen.witness != 0 ? seen.witness : seen.subject);
+        if (!index)
+            continue;
+        if (seen.kind == ServesRead) {
+            lastRead = std::max(lastRead, seen.time);
+        } else if (seen.kind == Follows || seen.kind == Leaderless) {
+            m_nodes[*index].hasLeader = seen.kind == Follows;
+        } else if (seen.witness == 0) {
+            Contact &contact = contacts[*index];
+            contact.kind = seen.kind;
+            contact.silentSince = contact.isSilent() ? seen.time : 0;
+            lastSilence = std::max(lastSilence, contact.silentSince);
+        }
+    }
+    deriveLinks(observations, contacts);
+    deriveNodes(contacts);
+
+    // A leader without a quorum steps down. While it does not, the silent members may be lost only to us.
+    if (m_leaderId != 0 && stateOf(m_leaderId) != State::Down && !canLeaderHaveQuorum()) {
+        for (Node &node : m_nodes) {
+            if (node.state == State::Down && link(node.id, m_leaderId).state != State::Down)
+                node.state = State::Unknown;
+        }
+        m_isLeaderInDoubt = lastRead <= lastSilence + Symptom::patience;
+    }
+    spreadDownNodes();
+}
+
+std::optional<size_t> ClusterGraph::indexOf(quint64 id) const
+{
+    for (size_t i = 0; i < m_nodes.size(); ++i) {
+        if (m_nodes[i].id == id)
+            return i;
+    }
+    return std::nullopt;
+}
+
+ClusterGraph::State ClusterGraph::stateOf(quint64 id) const
+{
+    const std::optional<size_t> index = indexOf(id);
+    return index ? m_nodes[*index].state : State::Unknown;
+}
+
+size_t ClusterGraph::linkIndex(size_t one, size_t other) const
+{
+    const size_t high = std::max(one, other);
+    return high * (high - 1) / 2 + std::min(one, other);
+}
+
+ClusterGraph::Link ClusterGraph::link(quint64 one, quint64 other) const
+{
+    const std::optional<size_t> first = indexOf(one);
+    const std::optional<size_t> second = indexOf(other);
+    return first && second && first != second ? m_links[linkIndex(*first, *second)] : Link();
+}
+
+bool ClusterGraph::isConnected(quint64 id) const
+{
+    return std::ranges::any_of(m_links, [id](const Link &link) {
+        return (link.state == State::Up && link.touches(id)) || link.unreachable == id;
+    });
+}
+
+std::vector<quint64> ClusterGraph::witnessesOfLoss(quint64 id) const
+{
+    std::vector<quint64> witnesses;
+    for (const Link &link : m_links) {
+        if (link.touches(id) && link.lostBy != 0 && link.lostBy != id)
+            witnesses.push_back(link.lostBy);
+    }
+    return witnesses;
+}
+
+void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
+                               const std::vector<Contact> &contacts)
+{
+    using enum Observation::Kind;
+    for (size_t high = 1; high < m_nodes.size(); ++high) {
+        for (size_t low = 0; low < high; ++low)
+            m_links.push_back({.ends = std::minmax(m_nodes[low].id, m_nodes[high].id)});
+    }
+    struct Reports
+    {
+        std::vector<quint64> connected;
+        std::vector<quint64> disconnected; // only by metrics
+    };
+    std::vector<Reports> reports(m_links.size());
+    for (const Observation &seen : observations) {
+        const std::optional<size_t> witness = indexOf(seen.witness);
+        const std::optional<size_t> subject = indexOf(seen.subject);
+        if (!witness || !subject || witness == subject)
+            continue;
+        // A follower goes on naming a dead leader until its election timeout.
+        const bool isSilentLeader = seen.kind == Follows && contacts[*subject].isSilent();
+        if (seen.time < contacts[*subject].silentSince + (isSilentLeader ? Symptom::patience : 0))
+            continue;
+        const size_t index = linkIndex(*witness, *subject);
+        Link &link = m_links[index];
+        link.time = link.time == 0 ? seen.time : std::min(link.time, seen.time);
+        if (seen.kind == Connected || seen.kind == Follows)
+            reports[index].connected.push_back(seen.witness);
+        else
+            link.lostBy = seen.witness;
+        if (seen.kind == Disconnected)
+            reports[index].disconnected.push_back(seen.witness);
+    }
+    for (size_t index = 0; index < m_links.size(); ++index) {
+        Link &link = m_links[index];
+        const auto &[connected, disconnected] = reports[index];
+        if (connected.empty() == (link.lostBy != 0))
+            link.state = connected.empty() ? State::Down : State::Up;
+        if (disconnected.size() != 1)
+            continue;
+        const quint64 other = link.ends.first == disconnected.front() ? link.ends.second : link.ends.first;
+        if (std::ranges::count(connected, other) > 0)
+            link.unreachable = other;
+    }
+}
+
+void ClusterGraph::deriveNodes(const std::vector<Contact> &contacts)
+{
+    using enum Observation::Kind;
+    for (size_t i = 0; i < m_nodes.size(); ++i) {
+        Node &node = m_nodes[i];
+        const std::optional<Observation::Kind> contact = contacts[i].kind;
+        const bool isSeenByPeer = isConnected(node.id);
+        if (contact == Answers)
+            node.state = State::Up;
+        else if (contacts[i].isSilent() && !isSeenByPeer)
+            node.state = State::Down;
+        else if (contact == Hangs || contact == TimesOut) // the peers of a frozen member can stay connected
+            node.state = State::Unknown;
+        else
+            node.state = isSeenByPeer ? State::Up : State::Unknown;
+    }
+    for (size_t i = 0; i < m_nodes.size(); ++i) {
+        const quint64 id = m_nodes[i].id;
+        const bool isLostByAll = std::ranges::all_of(m_nodes, [&](const Node &other) {
+            return other.id == id || other.state == State::Down || link(id, other.id).state == State::Down;
+        });
+        if (!contacts[i].kind && isLostByAll && !witnessesOfLoss(id).empty())
+            m_nodes[i].state = State::Down;
+    }
+}
+
+bool ClusterGraph::canLeaderHaveQuorum() const
+{
+    const auto possible = std::ranges::count_if(m_nodes, [this](const Node &node) {
+        return node.votes && node.state != State::Down && link(node.id, m_leaderId).state != State::Down;
+    });
+    return possible > std::ranges::count(m_nodes, true, &Node::votes) / 2;
+}
+
+void ClusterGraph::spreadDownNodes()
+{
+    for (Link &link : m_links) {
+        if (stateOf(link.ends.first) == State::Down || stateOf(link.ends.second) == State::Down)
+            link.state = State::Down;
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QtGlobal>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+/// One thing that a witness has seen of a member.
+struct Observation
+{
+    enum class Kind {
+        // This computer is the witness of these.
+        Answers,
+        Hangs,      ///< it runs, but serves no reads, so it may not store what the leader sends either
+        Refuses,    ///< nothing listens at its client address, or it was never started
+        TimesOut,   ///< it should answer, but does not
+        ServesRead, ///< it has completed a linearizable read, for which the leader needs a quorum
+        // A member is the witness of these.
+        Connected,    ///< to `subject`, according to its metrics
+        Disconnected, ///< from `subject`, according to its metrics
+        Follows,      ///< `subject` is its leader; 0 = it has a leader, but does not say which
+        Leaderless,   ///< it has no leader, or has lost the leader `subject`
+    };
+
+    Kind kind = Kind::Answers;
+    quint64 witness = 0; ///< 0 = this computer
+    quint64 subject = 0;
+    qint64 time = 0; ///< as steadyNow(); for a silence, when it began
+};
+
+/// The members of a cluster and the links between them, as far as they were observed. A plain value.
+///
+/// Witnesses that disagree never add up to State::Up. See quorum.h for what follows from a graph.
+class ClusterGraph
+{
+public:
+    enum class State { Up, Down, Unknown };
+    /// The IDs of two members, the smaller one first.
+    using Ends = std::pair<quint64, quint64>;
+
+    struct Node
+    {
+        quint64 id = 0;
+        bool votes = true;
+        State state = State::Unknown; ///< a member that is cut off from all others is Down too
+        std::optional<bool> hasLeader = {};
+    };
+    /// A link is up if both ends run and messages pass both ways.
+    struct Link
+    {
+        Ends ends = {};
+        State state = State::Unknown;
+        quint64 lostBy = 0;      ///< a member that reports the link as lost; 0 = none
+        quint64 unreachable = 0; ///< it receives over the link, but the other end cannot connect to it
+        qint64 time = 0;         ///< of the oldest observation that counts; 0 = there is none
+
+        [[nodiscard]] bool touches(quint64 id) const { return ends.first == id || ends.second == id; }
+    };
+
+    /// Nodes beyond this are left out, so that a set of nodes fits into one integer.
+    static constexpr size_t maxNodes = 64;
+
+    ClusterGraph() = default;
+    /// Of `nodes`, only `id` and `votes` are read. `leaderId` is 0 if no leader is known. Without
+    /// `isComplete`, the cluster may have other members, or other voters.
+    ClusterGraph(std::vector<Node> nodes, const std::vector<Observation> &observations, quint64 leaderId,
+                 bool isComplete = true);
+
+    [[nodiscard]] const std::vector<Node> &nodes() const { return m_nodes; }
+    /// One for each pair of nodes.
+    [[nodiscard]] const std::vector<Link> &links() const { return m_links; }
+    [[nodiscard]] quint64 leaderId() const { return m_leaderId; }
+    [[nodiscard]] bool isComplete() const { return m_isComplete; }
+    /// Members still name the leader, but too many of its voters have fallen silent here. Either it is about
+    /// to step down, or only this computer has lost them.
+    [[nodiscard]] bool isLeaderInDoubt() const { return m_isLeaderInDoubt; }
+
+    /// The index in nodes().
+    [[nodiscard]] std::optional<size_t> indexOf(quint64 id) const;
+    /// State::Unknown for an ID that is no member.
+    [[nodiscard]] State stateOf(quint64 id) const;
+    /// An unknown link if the IDs are not those of two members.
+    [[nodiscard]] Link link(quint64 one, quint64 other) const;
+    /// Whether a link of this member is up, or works at least one way.
+    [[nodiscard]] bool isConnected(quint64 id) const;
+    /// The members that report their link to this one as lost.
+    [[nodiscard]] std::vector<quint64> witnessesOfLoss(quint64 id) const;
+
+private:
+    /// What this computer has seen of a node.
+    struct Contact
+    {
+        std::optional<Observation::Kind> kind = {};
+        qint64 silentSince = 0;
+
+        [[nodiscard]] bool isSilent() const
+        {
+            return kind == Observation::Kind::Refuses || kind == Observation::Kind::TimesOut;
+        }
+    };
+
+    [[nodiscard]] size_t linkIndex(size_t one, size_t other) const;
+    void deriveLinks(const std::vector<Observation> &observations, const std::vector<Contact> &contacts);
+    void deriveNodes(const std::vector<Contact> &contacts);
+    [[nodiscard]] bool canLeaderHaveQuorum() const;
+    void spreadDownNodes();
+
+    std::vector<Node> m_nodes;
+    std::vector<Link> m_links;
+    quint64 m_leaderId = 0;
+    bool m_isComplete = false;
+    bool m_isLeaderInDoubt = false;
+};
+
+} // namespace etcdscope

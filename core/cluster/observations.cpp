@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/observations.h"
+
+#include "core/cluster/peerconnection.h"
+#include "core/cluster/peerview.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// What a witness said while its peer was away says nothing about the link since the peer's return.
+bool hasCurrentMetricsOf(const MemberState &witness, const MemberState &peer)
+{
+    if (&witness == &peer || !isPeerWitness(witness))
+        return false;
+    return !peer.isKnownToRun() ||
+           witness.metrics.back().first >= std::max(peer.unansweredAt, peer.restartedAt - Symptom::patience);
+}
+
+void addPeerObservations(std::vector<Observation> &all, const ClusterState &state, const MemberState &witness,
+                         const MemberState &peer)
+{
+    using Kind = Observation::Kind;
+    using enum PeerConnection;
+    const qint64 time = witness.metrics.back().first;
+    const PeerConnection verdict = peerConnection(state, witness, peer);
+    if (verdict != NeedsAnotherReading && verdict != Unconfirmed)
+        all.push_back({verdict == Connected ? Kind::Connected : Kind::Disconnected, witness.member.id,
+                       peer.member.id, time});
+    if (verdict == OnlyReceives)
+        all.push_back({Kind::Connected, peer.member.id, witness.member.id, time});
+}
+
+std::optional<Observation> contactWith(const MemberState &one)
+{
+    using Kind = Observation::Kind;
+    using enum MemberState::Reach;
+    const quint64 id = one.member.id;
+    const bool hangs = one.evidence.failingReads.isConfirmed && one.evidence.otherLeader.since == 0;
+    switch (one.reach) {
+    case Answers:
+    case Refuses:
+        return Observation{hangs ? Kind::Hangs : Kind::Answers, 0, id, one.answeredAt};
+    case Busy:
+        return Observation{Kind::Hangs, 0, id, one.unansweredAt};
+    case Down:
+    case NeverStarted:
+        return Observation{one.error && one.error->kind == ErrorKind::Timeout ? Kind::TimesOut
+                                                                              : Kind::Refuses,
+                           0, id, one.silentSince};
+    case Asking:
+    case Hidden:
+    case Unknown:
+    case Lost:
+        break;
+    }
+    return std::nullopt;
+}
+
+std::optional<Observation> leaderSeenBy(const MemberState &one, const ClusterState &state)
+{
+    using enum Observation::Kind;
+    const quint64 id = one.member.id;
+    // A learner never campaigns, so it does not notice that its leader is gone.
+    if (one.member.isLearner && state.leaderId == 0)
+        return std::nullopt;
+    if (one.answers() && state.leaderId != 0 && one.status->leaderId == state.leaderId)
+        return Observation{Follows, id, state.leaderId, one.answeredAt};
+    // Members lose their leader for a moment in each election, so only a lasting loss tells of a link.
+    if (one.answers())
+        return Observation{Leaderless, id, one.evidence.otherLeader.isConfirmed ? state.leaderId : 0,
+                           one.answeredAt};
+    if (!one.isKnownToRun() || one.metrics.empty())
+        return std::nullopt;
+    const auto &[time, metrics] = one.metrics.back();
+    return Observation{metrics.hasLeader > 0 ? Follows : Leaderless, id, 0, time};
+}
+
+} // namespace
+
+std::vector<Observation> observationsOf(const ClusterState &state)
+{
+    std::vector<Observation> all;
+    for (const MemberState &one : state.members) {
+        for (const std::optional<Observation> &seen : {contactWith(one), leaderSeenBy(one, state)}) {
+            if (seen)
+                all.push_back(*seen);
+        }
+        if (one.isKnownToRun() && one.evidence.failingReads.absentAt != 0 && !state.isV2)
+            all.push_back(
+                {Observation::Kind::ServesRead, 0, one.member.id, one.evidence.failingReads.absentAt});
+        for (const MemberState &peer : state.members) {
+            if (hasCurrentMetricsOf(one, peer))
+                addPeerObservations(all, state, one, peer);
+        }
+    }
+    return all;
+}
+
+quint64 observedLeaderOf(const ClusterState &state)
+{
+    quint64 leaderId = state.leaderId;
+    qint64 newest = 0;
+    for (const MemberState &one : state.members) {
+        if (state.leaderId != 0 || one.reach != MemberState::Reach::Refuses || one.metrics.empty())
+            continue;
+        const auto &[time, metrics] = one.metrics.back();
+        if (metrics.isLeader > 0 && time >= newest) {
+            newest = time;
+            leaderId = one.member.id;
+        }
+    }
+    return leaderId;
+}
+
+void confirmBrokenLinks(ClusterState &state, qint64 now)
+{
+    const ClusterGraph graph = state.graph();
+    const auto runs = [](const MemberState &one) {
+        return one.isKnownToRun() || one.reach == MemberState::Reach::Hidden;
+    };
+    std::map<ClusterGraph::Ends, BrokenLink> broken;
+    state.awaitsLinkTraffic = false;
+    for (const ClusterGraph::Link &link : graph.links()) {
+        const MemberState &first = *state.find(link.ends.first);
+        const MemberState &second = *state.find(link.ends.second);
+        if (link.lostBy != 0 && runs(first) && runs(second)) {
+            // Each witness has to repeat its report. Otherwise one of them may just have older metrics.
+            const BrokenLink &former = state.brokenLinks[link.ends];
+            const bool isSame =
+                former.link.state == link.state && former.link.unreachable == link.unreachable;
+            Symptom symptom = isSame ? former.symptom : Symptom();
+            symptom.note(true, symptom.since == 0 ? now : link.time);
+            broken[link.ends] = {link, symptom};
+        }
+        // Behind a load balancer, the next reading may come from another member.
+        const auto awaits = [&state](const MemberState &witness, const MemberState &peer) {
+            return witness.isKnownToRun() && !witness.isBalanced && hasCurrentMetricsOf(witness, peer) &&
+                   peerConnection(state, witness, peer) == PeerConnection::NeedsAnotherReading;
+        };
+        state.awaitsLinkTraffic |= link.lostBy == 0 && (awaits(first, second) || awaits(second, first));
+    }
+    state.brokenLinks = std::move(broken);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clustergraph.h"
+#include "core/cluster/clusterstate.h"
+
+#include <vector>
+
+// What the answers of the members say about each other. ClusterState::graph() is made of it.
+
+namespace etcdscope {
+
+[[nodiscard]] std::vector<Observation> observationsOf(const ClusterState &state);
+
+/// The leader that the members name in their status, or else in their metrics; 0 = none.
+[[nodiscard]] quint64 observedLeaderOf(const ClusterState &state);
+
+/// Updates ClusterState::brokenLinks and ClusterState::awaitsLinkTraffic. `now` is as steadyNow().
+void confirmBrokenLinks(ClusterState &state, qint64 now);
+
+} // namespace etcdscope

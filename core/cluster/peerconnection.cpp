@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/peerconnection.h"
+
+#include "core/cluster/peerview.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+// In milliseconds. Each member sends a heartbeat over each link every 1.67 s, and a leader sends many more.
+constexpr qint64 heartbeatInterval = 1'667;
+constexpr qint64 aboutOneHeartbeat = 1'500;
+constexpr qint64 twoHeartbeats = 3'500;
+
+using TimedMetrics = std::pair<qint64, Metrics>;
+
+/// The newest reading that is at least `age` older than the last one. Null if there is none.
+const TimedMetrics *readingBefore(const MemberState &witness, qint64 age)
+{
+    const auto &readings = witness.metrics;
+    const auto found = std::find_if(readings.rbegin(), readings.rend(), [&](const TimedMetrics &reading) {
+        return reading.first <= readings.back().first - age;
+    });
+    return found == readings.rend() ? nullptr : &*found;
+}
+
+/// By how much the bytes to and from a peer have grown in at least `age`. Empty if there is no such reading,
+/// or if the connection has changed since.
+std::optional<PeerCounters> trafficWith(const MemberState &witness, quint64 peerId, qint64 age)
+{
+    const TimedMetrics *const before = readingBefore(witness, age);
+    if (!before)
+        return std::nullopt;
+    const PeerCounters now = witness.metrics.back().second.peer(peerId);
+    const PeerCounters then = before->second.peer(peerId);
+    if (then.losses != now.losses || then.active != now.active)
+        return std::nullopt;
+    return PeerCounters{.sentBytes = now.sentBytes - then.sentBytes,
+                        .receivedBytes = now.receivedBytes - then.receivedBytes};
+}
+
+bool hasHeard(const MemberState &witness, quint64 peerId, qint64 age)
+{
+    const std::optional<PeerCounters> traffic = trafficWith(witness, peerId, age);
+    return traffic && traffic->receivedBytes > 0;
+}
+
+bool missesHangingLinks(const Metrics &metrics)
+{
+    return metrics.clusterVersion >= QVersionNumber(3, 5);
+}
+
+/// How many of its active peers a follower does not hear.
+struct SilentPeers
+{
+    int count = 0;
+    bool isSuspected = false; ///< the readings are too close together to be sure
+    bool isMeasured = false;
+};
+
+/// Two followers exchange only heartbeats, and etcd counts those without their sender. A follower sends as
+/// many bytes to another one as it should receive from each peer. So the ratio tells how many peers it hears,
+/// but not which.
+SilentPeers silentPeersOf(const MemberState &follower)
+{
+    const auto &[time, now] = follower.metrics.back();
+    const auto peers = qint64(now.activePeerCount());
+    // The ratio tells n peers from n - 1 once each has had the time for 2n heartbeats.
+    const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
+    const auto &[since, before] = distant ? *distant : follower.metrics.front();
+    if (!missesHangingLinks(now) || now.isLeader > 0 || before.hasLeader == 0 ||
+        now.leaderChanges != before.leaderChanges)
+        return {};
+    double sent = qInf();
+    for (const auto &[id, counters] : now.peers) {
+        const PeerCounters then = before.peer(id);
+        if (counters.active != then.active || counters.losses != then.losses)
+            return {};
+        if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
+            sent = std::min(sent, counters.sentBytes - then.sentBytes);
+    }
+    if (qIsInf(sent))
+        return {};
+    const double heard = (now.heartbeatBytes - before.heartbeatBytes) / sent;
+    if (!distant)
+        return {.isSuspected = heard < double(peers) - 0.25};
+    // Each link has its own rhythm, so one may fit a heartbeat more into the interval than another.
+    constexpr qint64 jitter = 500;
+    const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
+    const bool isAnySilent = heard < double(peers) * beats / (beats + 1) - 0.01;
+    return {.count = isAnySilent ? std::max(1, int(std::lround(double(peers) - heard))) : 0,
+            .isMeasured = true};
+}
+
+/// Decides whether `peer` is among the peers that the follower `witness` does not hear.
+PeerConnection byHeartbeats(const ClusterState &state, const MemberState &witness, const MemberState &peer)
+{
+    using enum PeerConnection;
+    const SilentPeers silent = silentPeersOf(witness);
+    if (silent.count == 0)
+        return silent.isSuspected ? NeedsAnotherReading : Connected;
+    std::vector<const MemberState *> suspects;
+    for (const MemberState &other : state.members) {
+        const quint64 id = other.member.id;
+        if (witness.metrics.back().second.peer(id).active == 0 || hasHeard(witness, id, aboutOneHeartbeat))
+            continue;
+        const SilentPeers ofOther = isPeerWitness(other) ? silentPeersOf(other) : SilentPeers();
+        if (!ofOther.isMeasured || ofOther.count > 0) // otherwise it hears everybody, also the witness
+            suspects.push_back(&other);
+    }
+    if (std::ranges::count_if(suspects, &MemberState::isUnreachable) >= silent.count)
+        return peer.isUnreachable() ? Disconnected : Connected;
+    const bool isCertain = std::ssize(suspects) <= silent.count && std::ranges::count(suspects, &peer) > 0;
+    return isCertain ? Disconnected : Unconfirmed;
+}
+
+/// The witness leads and hears other followers, but not this one. A follower with a stuck disk is silent too,
+/// so one that runs has to say that it has lost the leader.
+bool isSilentFollower(const MemberState &leader, const MemberState &peer)
+{
+    const TimedMetrics *const before = readingBefore(leader, twoHeartbeats);
+    const Metrics &now = leader.metrics.back().second;
+    const std::optional<PeerCounters> traffic = trafficWith(leader, peer.member.id, twoHeartbeats);
+    if (!traffic || traffic->receivedBytes > 0 || now.isLeader == 0 || before->second.isLeader == 0)
+        return false;
+    const auto isHeard = [&leader](const auto &other) {
+        return hasHeard(leader, other.first, twoHeartbeats);
+    };
+    return (!peer.isKnownToRun() || peer.evidence.otherLeader.since != 0) &&
+           std::ranges::any_of(now.peers, isHeard);
+}
+
+/// For a peer that was lost before, the gauge may show only what is left of a double count.
+PeerConnection bySentBytes(const MemberState &witness, quint64 peerId)
+{
+    using enum PeerConnection;
+    const PeerCounters now = witness.metrics.back().second.peer(peerId);
+    const auto wasHigher = [&](const TimedMetrics &reading) {
+        return reading.second.peer(peerId).active > now.active;
+    };
+    if (std::ranges::any_of(witness.metrics, wasHigher))
+        return Disconnected;
+    const std::optional<PeerCounters> recent = trafficWith(witness, peerId, aboutOneHeartbeat);
+    if (now.losses == 0 || now.active > 1 || now.sentBytes == 0 || (recent && recent->sentBytes > 0))
+        return Connected;
+    const std::optional<PeerCounters> longer = trafficWith(witness, peerId, twoHeartbeats);
+    return longer && longer->sentBytes == 0 ? Disconnected : NeedsAnotherReading;
+}
+
+} // namespace
+
+PeerConnection peerConnection(const ClusterState &state, const MemberState &witness, const MemberState &peer)
+{
+    using enum PeerConnection;
+    const Metrics &metrics = witness.metrics.back().second;
+    const quint64 id = peer.member.id;
+    const std::optional<PeerCounters> recent = trafficWith(witness, id, aboutOneHeartbeat);
+    const bool isHeard = recent && recent->receivedBytes > 0;
+    if (metrics.peer(id).active == 0)
+        return isHeard ? OnlyReceives : Disconnected;
+    if (isHeard)
+        return Connected;
+    if (isSilentFollower(witness, peer) || (recent && metrics.hasLeader == 0 && id == state.leaderId))
+        return Disconnected;
+    if (const PeerConnection connection = bySentBytes(witness, id); connection != Connected)
+        return connection;
+    if (!missesHangingLinks(metrics))
+        return Connected;
+    // A member without a leader keeps asking for votes, which spoils the count of its heartbeats.
+    if (metrics.hasLeader == 0)
+        return Unconfirmed;
+    if (metrics.isLeader > 0 && recent)
+        return trafficWith(witness, id, twoHeartbeats) ? Unconfirmed : NeedsAnotherReading;
+    return byHeartbeats(state, witness, peer);
+}
+
+} // namespace etcdscope

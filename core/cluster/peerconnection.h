@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+
+namespace etcdscope {
+
+/// What the metrics of a member say about its connection to one peer.
+enum class PeerConnection {
+    Connected,
+    Disconnected,
+    OnlyReceives,        ///< the peer's messages arrive, but the witness cannot connect to the peer
+    NeedsAnotherReading, ///< a few more seconds of metrics will tell
+    Unconfirmed,         ///< more metrics would not help
+};
+
+/// `witness` must have metrics.
+///
+/// The gauge etcd_network_active_peers is not enough. A member that has joined later can count a peer twice,
+/// so that the gauge falls from 2 to 1 when the peer dies. And since 3.5, etcd does not notice that a peer is
+/// frozen or that a link drops all packets. The counters of bytes show both.
+[[nodiscard]] PeerConnection peerConnection(const ClusterState &state, const MemberState &witness,
+                                            const MemberState &peer);
+
+} // namespace etcdscope

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/quorum.h"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+
+namespace etcdscope {
+
+namespace {
+
+/// A set of nodes, with one bit for each index in ClusterGraph::nodes().
+using NodeSet = quint64;
+
+constexpr NodeSet nodeBit(size_t index)
+{
+    return NodeSet(1) << index;
+}
+
+/// One way in which the links of a cluster may be. More links never make writes fail.
+class LinkMatrix
+{
+public:
+    explicit LinkMatrix(size_t size)
+        : m_size(size)
+    {
+    }
+
+    [[nodiscard]] size_t size() const { return m_size; }
+    [[nodiscard]] NodeSet neighborsOf(size_t node) const { return m_neighbors.at(node); }
+    [[nodiscard]] int votesFor(size_t node, NodeSet voters) const
+    {
+        return std::popcount((neighborsOf(node) | nodeBit(node)) & voters);
+    }
+    void setLinks(size_t node, NodeSet others, bool isUp)
+    {
+        for (; others != 0; others &= others - 1) {
+            const auto other = size_t(std::countr_zero(others));
+            for (const auto &[from, to] : {std::pair(node, other), std::pair(other, node)})
+                m_neighbors.at(from) =
+                    isUp ? m_neighbors.at(from) | nodeBit(to) : m_neighbors.at(from) & ~nodeBit(to);
+        }
+    }
+
+private:
+    std::array<NodeSet, ClusterGraph::maxNodes> m_neighbors{};
+    size_t m_size;
+};
+
+/// Who takes part in the cluster once a scenario has played out.
+struct Electorate
+{
+    NodeSet voters = 0;     ///< without those that the scenario takes away
+    NodeSet candidates = 0; ///< those of them that may lead
+    int count = 0;          ///< of all voters
+
+    [[nodiscard]] int needed() const { return count / 2 + 1; }
+};
+
+template<class Predicate> NodeSet nodesWhere(const ClusterGraph &graph, Predicate holds)
+{
+    NodeSet set = 0;
+    for (size_t i = 0; i < graph.nodes().size(); ++i)
+        set |= holds(graph.nodes()[i]) ? nodeBit(i) : 0;
+    return set;
+}
+
+Electorate electorateOf(const ClusterGraph &graph, const Scenario &scenario)
+{
+    using enum Scenario::Kind;
+    const std::optional<size_t> index = graph.indexOf(scenario.memberId);
+    const NodeSet member = index ? nodeBit(*index) : 0;
+    NodeSet voters = nodesWhere(graph, [](const ClusterGraph::Node &node) { return node.votes; });
+    if (scenario.kind == Promote)
+        voters |= member;
+    if (scenario.kind == Remove)
+        voters &= ~member;
+    const int count = std::popcount(voters) + (scenario.kind == AddVoter ? 1 : 0);
+    if (scenario.kind == Stop || (scenario.kind == MovePeerUrl && count > 1))
+        voters &= ~member;
+    return {voters, scenario.kind == MoveLeader ? voters & member : voters, count};
+}
+
+/// Whether `leader`, or a member that has its newest entries, gets enough votes.
+bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electorate)
+{
+    NodeSet upToDate = (links.neighborsOf(leader) | nodeBit(leader)) & electorate.candidates;
+    for (; upToDate != 0; upToDate &= upToDate - 1) {
+        if (links.votesFor(size_t(std::countr_zero(upToDate)), electorate.voters) >= electorate.needed())
+            return true;
+    }
+    return false;
+}
+
+/// Whether the election can fail. The leader has a quorum now, so some of its unknown links must be up. Each
+/// smallest choice of them is tried.
+bool canFail(const LinkMatrix &certain, NodeSet unknown, size_t leader, const Electorate &now,
+             const Electorate &after)
+{
+    constexpr int maxUnknownLinks =
+        10; // beyond that there are too many choices, and no cluster is that large
+    const int missing = now.needed() - certain.votesFor(leader, now.voters);
+    if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
+        return !canElect(certain, leader, after);
+    for (NodeSet chosen = unknown; chosen != 0; chosen = (chosen - 1) & unknown) {
+        if (std::popcount(chosen) != missing)
+            continue;
+        LinkMatrix links = certain;
+        links.setLinks(leader, chosen, true);
+        if (!canElect(links, leader, after))
+            return true;
+    }
+    return false;
+}
+
+/// The links that are known to work, or with `includesUnknown` those that may work.
+LinkMatrix linksOf(const ClusterGraph &graph, bool includesUnknown)
+{
+    using enum ClusterGraph::State;
+    const std::vector<ClusterGraph::Node> &nodes = graph.nodes();
+    LinkMatrix links(nodes.size());
+    for (size_t one = 1; one < nodes.size(); ++one) {
+        for (size_t other = 0; other < one; ++other) {
+            const ClusterGraph::State state = graph.link(nodes[one].id, nodes[other].id).state;
+            const bool isCertain = state == Up && nodes[one].state == Up && nodes[other].state == Up;
+            if (includesUnknown ? state != Down : isCertain)
+                links.setLinks(one, nodeBit(other), true);
+        }
+    }
+    return links;
+}
+
+} // namespace
+
+Scenario Scenario::of(const MemberChange &change)
+{
+    switch (change.kind) {
+    case MemberChange::Kind::AddLearner:
+        break;
+    case MemberChange::Kind::AddVoter:
+        return {Kind::AddVoter};
+    case MemberChange::Kind::Promote:
+        return {Kind::Promote, change.id};
+    case MemberChange::Kind::Update:
+        return {Kind::MovePeerUrl, change.id};
+    case MemberChange::Kind::Remove:
+        return {Kind::Remove, change.id};
+    case MemberChange::Kind::MoveLeader:
+        return {Kind::MoveLeader, change.id};
+    }
+    return {};
+}
+
+Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
+{
+    using Node = ClusterGraph::Node;
+    using State = ClusterGraph::State;
+    const NodeSet followers = nodesWhere(graph, [](const Node &node) { return node.hasLeader == true; });
+    const NodeSet leaderless = nodesWhere(graph, [](const Node &node) { return node.hasLeader == false; });
+    const bool hasLeader = graph.leaderId() != 0 || followers != 0;
+    if (!graph.isComplete())
+        return hasLeader && scenario.kind == Scenario::Kind::Now ? Prediction::Yes : Prediction::Unknown;
+
+    const Electorate now = electorateOf(graph, {});
+    const Electorate after = electorateOf(graph, scenario);
+    const LinkMatrix allPossible = linksOf(graph, true);
+    const LinkMatrix allCertain = linksOf(graph, false);
+    bool isAnyLeaderPossible = false;
+    bool mayWork = false;
+    bool mayFail = !hasLeader || graph.isLeaderInDoubt();
+    for (size_t leader = 0; leader < graph.nodes().size(); ++leader) {
+        const Node &node = graph.nodes()[leader];
+        if (!node.votes || node.state == State::Down ||
+            (graph.leaderId() != 0 && node.id != graph.leaderId()))
+            continue;
+        LinkMatrix possible = allPossible;
+        LinkMatrix certain = allCertain;
+        if (graph.leaderId() == 0) {
+            // If this member leads, it is linked to exactly those that say that they have a leader.
+            const NodeSet others = followers & ~nodeBit(leader);
+            const bool isContradicted = (others & ~possible.neighborsOf(leader)) != 0 ||
+                                        (leaderless & certain.neighborsOf(leader)) != 0;
+            if (node.hasLeader.has_value() || isContradicted) // a leader in view would have named itself
+                continue;
+            possible.setLinks(leader, leaderless, false);
+            certain.setLinks(leader, others, true);
+        } else if (node.state != State::Up) {
+            mayFail = true;
+        }
+        if (possible.votesFor(leader, now.voters) < now.needed())
+            continue;
+        isAnyLeaderPossible = true;
+        mayWork |= canElect(possible, leader, after);
+        const NodeSet unknown = possible.neighborsOf(leader) & ~certain.neighborsOf(leader) & now.voters;
+        mayFail |= canFail(certain, unknown, leader, now, after);
+    }
+    // Members name a leader that has just died or lost its quorum. The election has not begun yet.
+    if (hasLeader && !isAnyLeaderPossible) {
+        mayFail = true;
+        for (size_t candidate = 0; candidate < allPossible.size(); ++candidate)
+            mayWork |=
+                graph.nodes()[candidate].state != State::Down && canElect(allPossible, candidate, after);
+    }
+    return !mayWork ? Prediction::No : mayFail ? Prediction::Unknown : Prediction::Yes;
+}
+
+Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario)
+{
+    using Node = ClusterGraph::Node;
+    using State = ClusterGraph::State;
+    const Electorate electorate = electorateOf(graph, scenario);
+    const NodeSet up =
+        electorate.voters & nodesWhere(graph, [](const Node &node) { return node.state == State::Up; });
+    const NodeSet unknown =
+        electorate.voters & nodesWhere(graph, [](const Node &node) { return node.state == State::Unknown; });
+    Quorum quorum{.voters = electorate.count,
+                  .up = std::popcount(up),
+                  .unknown = std::popcount(unknown),
+                  .writes = predictWrites(graph, scenario)};
+    if (quorum.writes != Prediction::Yes || !graph.isComplete())
+        return quorum;
+    // Counting gives the answer only if each voter that is up could lead all the others.
+    const LinkMatrix links = linksOf(graph, false);
+    bool areAllLinked = unknown == 0;
+    for (NodeSet rest = up; rest != 0; rest &= rest - 1)
+        areAllLinked &= links.votesFor(size_t(std::countr_zero(rest)), up) == quorum.up;
+    if (areAllLinked || quorum.up + quorum.unknown == quorum.needed())
+        quorum.spare = quorum.up + quorum.unknown - quorum.needed();
+    return quorum;
+}
+
+std::vector<quint64> votersWhoseStopGives(const ClusterGraph &graph, Prediction prediction)
+{
+    std::vector<quint64> ids;
+    for (const ClusterGraph::Node &node : graph.nodes()) {
+        if (node.votes && node.state != ClusterGraph::State::Down &&
+            predictWrites(graph, {Scenario::Kind::Stop, node.id}) == prediction)
+            ids.push_back(node.id);
+    }
+    return ids;
+}
+
+std::vector<quint64> votersWithUnknownLinks(const ClusterGraph &graph)
+{
+    using enum ClusterGraph::State;
+    std::vector<quint64> ids;
+    for (const ClusterGraph::Node &node : graph.nodes()) {
+        const auto isUnknownLink = [&](const ClusterGraph::Node &other) {
+            const ClusterGraph::State state = graph.link(node.id, other.id).state;
+            const bool hasUnknownEnd = node.state == Unknown || other.state == Unknown;
+            return other.votes && other.id != node.id && (state == Unknown || (state == Up && hasUnknownEnd));
+        };
+        if (node.votes && std::ranges::any_of(graph.nodes(), isUnknownLink))
+            ids.push_back(node.id);
+    }
+    return ids;
+}
+
+} // namespace etcdscope

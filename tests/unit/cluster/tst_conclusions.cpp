@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/conclusions.h"
+#include "core/cluster/findings.h"
+#include "core/cluster/foreignclusters.h"
+#include "core/cluster/memberlocation.h"
+#include "core/cluster/quorum.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+#include <map>
+#include <set>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// From the answers of three members to the graph and the findings, without a network. m1 leads.
+class TestConclusions : public QObject
+{
+    Q_OBJECT
+    using enum ClusterFinding::Kind;
+    using State = ClusterGraph::State;
+    using Kinds = std::set<ClusterFinding::Kind>;
+
+    struct Server
+    {
+        bool isInView = true;
+        std::optional<ErrorKind> failure = {};
+        bool hasMetrics = true;
+        quint64 leaderId = 1;
+        std::map<quint64, PeerCounters> peers = {};
+        std::set<quint64> silentPeers = {};  ///< no bytes pass to or from them
+        std::set<quint64> hangingPeers = {}; ///< bytes are sent to them, but none come back
+        double heartbeatBytes = 0;
+    };
+
+    static QUrl addressOf(quint64 id) { return QUrl(u"http://m%1:2379"_s.arg(id)); }
+
+    /// What a member has sent over a link in the last second. Each link has a rhythm of its own.
+    [[nodiscard]] double heartbeatBytes(quint64 from, quint64 to) const
+    {
+        const qint64 time = m_now + 431 * qint64(3 * from + to);
+        const qint64 beats = time / 1'667 - (time - 1'000) / 1'667;
+        return 40 * double(beats);
+    }
+
+    void answer(quint64 id, Server &server)
+    {
+        EndpointProbe &probe = m_answers.probes[addressOf(id)];
+        if (!server.isInView || server.failure) {
+            probe.error = Error{.kind = server.failure.value_or(ErrorKind::Network)};
+            probe.unansweredAt = m_now;
+            probe.silentSince = probe.silentSince != 0 ? probe.silentSince : m_now;
+            return;
+        }
+        probe.error.reset();
+        probe.silentSince = 0;
+        probe.answeredAt = m_now;
+        probe.failingReads.absentAt =
+            server.leaderId != 0 && m_servesReads ? m_now : probe.failingReads.absentAt;
+        probe.memberId = probe.status.emplace().memberId = id;
+        probe.status->leaderId = server.leaderId;
+        for (auto &[peer, counters] : server.peers) {
+            if (server.silentPeers.contains(peer))
+                continue;
+            const bool isHeard = !server.hangingPeers.contains(peer);
+            counters.sentBytes += heartbeatBytes(id, peer);
+            counters.receivedBytes += isHeard && (id == 1 || peer == 1) ? 600 : 0;
+            server.heartbeatBytes += isHeard ? heartbeatBytes(peer, id) : 0;
+        }
+        Metrics metrics;
+        metrics.memberId = id;
+        metrics.hasLeader = server.leaderId != 0 ? 1 : 0;
+        metrics.isLeader = server.leaderId == id ? 1 : 0;
+        metrics.peers = server.peers;
+        metrics.heartbeatBytes = server.heartbeatBytes;
+        metrics.clusterVersion = QVersionNumber(3, 6);
+        if (server.hasMetrics)
+            addScrapedMetrics(m_state, m_answers, addressOf(id), metrics, m_now);
+    }
+
+    /// One round of answers each second. Returns the warnings of the last round.
+    Kinds run(int seconds)
+    {
+        Kinds kinds;
+        for (int i = 0; i < seconds; ++i) {
+            m_now += 1'000;
+            for (auto &[id, server] : m_servers)
+                answer(id, server);
+            QSet<QUrl> splitOff;
+            std::ignore = markForeignEndpoints(m_state, m_answers, m_routes, splitOff, m_now);
+            drawConclusions(m_state, m_answers, m_routes, m_now);
+            kinds.clear();
+            for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTimeUtc())) {
+                if (one.severity != Severity::Note)
+                    kinds.insert(one.kind);
+            }
+            m_everSeen.insert(kinds.begin(), kinds.end());
+        }
+        return kinds;
+    }
+
+    /// As etcd counts it: the gauge falls by one.
+    void lose(quint64 witness, quint64 peer)
+    {
+        Server &server = m_servers[witness];
+        --server.peers[peer].active;
+        ++server.peers[peer].losses;
+        server.silentPeers.insert(peer);
+    }
+    void cut(quint64 one, quint64 other)
+    {
+        lose(one, other);
+        lose(other, one);
+    }
+    void regain(quint64 witness, quint64 peer)
+    {
+        ++m_servers[witness].peers[peer].active;
+        m_servers[witness].silentPeers.erase(peer);
+    }
+    void forwardPortOf(quint64 id)
+    {
+        m_routes.endpoints = m_routes.configured = {addressOf(id)};
+        for (auto &[other, server] : m_servers)
+            server.isInView = other == id;
+    }
+    /// What happens if m1, m2 and m3 stop, as "y", "n" or "?".
+    [[nodiscard]] QByteArray ifStopped() const
+    {
+        QByteArray answers;
+        for (quint64 id = 1; id <= 3; ++id)
+            answers +=
+                QByteArrayView("yn?").at(int(predictWrites(m_state.graph(), {Scenario::Kind::Stop, id})));
+        return answers;
+    }
+
+    std::map<quint64, Server> m_servers;
+    ClusterState m_state;
+    ClusterAnswers m_answers;
+    SessionRoutes m_routes;
+    Kinds m_everSeen;
+    qint64 m_now = 0;
+    bool m_servesReads = true;
+
+private slots:
+    void init()
+    {
+        m_state = {};
+        m_answers = {};
+        m_routes = {.endpoints = {addressOf(1)}, .configured = {addressOf(1)}};
+        m_everSeen.clear();
+        m_now = 100'000;
+        m_servesReads = true;
+        std::vector<Member> members;
+        for (quint64 id = 1; id <= 3; ++id) {
+            members.push_back(
+                {id, u"m%1"_s.arg(id), {u"http://m%1:2380"_s.arg(id)}, {addressOf(id).toString()}});
+            m_servers[id] = {.peers = {{id % 3 + 1, {1}}, {(id + 1) % 3 + 1, {1}}}};
+        }
+        QVERIFY(setListedMembers(m_state, members));
+    }
+
+    void aMemberThatIsCutFromTheLeaderDoesNotCount()
+    {
+        QCOMPARE(run(3), Kinds());
+        QCOMPARE(ifStopped(), "yyy");
+        cut(1, 3);
+        m_servers[3].leaderId = 0;
+        QCOMPARE(run(5), (Kinds{CutOff, QuorumAtRisk}));
+        QCOMPARE(ifStopped(), "yny");
+        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 2}), Prediction::No);
+    }
+
+    void aDeadMemberBehindAPortForwardMayBeRemoved()
+    {
+        forwardPortOf(1);
+        QCOMPARE(run(3), Kinds());
+        QCOMPARE(ifStopped(), "?yy");
+        lose(1, 3);
+        QCOMPARE(run(1), (Kinds{MemberDown, QuorumAtRisk}));
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::Yes);
+        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 3}), Prediction::Yes);
+    }
+
+    void aLinkBetweenFollowersIsFoundAndHeals()
+    {
+        run(3);
+        cut(2, 3);
+        QCOMPARE(run(1), Kinds());
+        QVERIFY(m_state.isLinkInDoubt());
+        QCOMPARE(run(3), Kinds{LinkDown});
+        QCOMPARE(ifStopped(), "nyy");
+
+        // For a while, the metrics of m3 are older than the repair.
+        regain(2, 3);
+        regain(3, 2);
+        m_servers[3].hasMetrics = false;
+        QCOMPARE(run(5), Kinds());
+        QCOMPARE(m_state.graph().link(2, 3).state, State::Unknown);
+        m_servers[3].hasMetrics = true;
+        QCOMPARE(run(4), Kinds());
+        QCOMPARE(ifStopped(), "yyy");
+        QCOMPARE(m_everSeen, Kinds{LinkDown});
+        QVERIFY(!m_state.isLinkInDoubt());
+    }
+
+    void aHangingLinkIsFoundThoughEtcdMissesIt_data() { aMemberAtANewPeerAddressIsFound_data(); }
+
+    void aHangingLinkIsFoundThoughEtcdMissesIt()
+    {
+        QFETCH(bool, isForwarded);
+        if (isForwarded)
+            forwardPortOf(2);
+        run(120);
+        QCOMPARE(m_everSeen, Kinds());
+        QVERIFY(!m_state.isLinkInDoubt());
+        m_servers[2].hangingPeers = {3};
+        m_servers[3].hangingPeers = {2};
+        const Kinds expected = isForwarded ? Kinds{MemberDown, QuorumAtRisk} : Kinds{LinkDown};
+        QCOMPARE(run(12), expected);
+        QCOMPARE(ifStopped().front(), 'n');
+        m_servers[2].hangingPeers = m_servers[3].hangingPeers = {};
+        QCOMPARE(run(12), Kinds());
+        QCOMPARE(m_everSeen, expected);
+    }
+
+    void aHangingLinkToTheLeaderIsDown()
+    {
+        run(12);
+        m_servers[1].hangingPeers = {3};
+        m_servers[3].hangingPeers = {1};
+        m_servers[3].leaderId = 0;
+        run(12);
+        QCOMPARE(m_everSeen, (Kinds{CutOff, QuorumAtRisk}));
+        QCOMPARE(ifStopped(), "yny");
+    }
+
+    void aMemberAtANewPeerAddressIsFound_data()
+    {
+        QTest::addColumn<bool>("isForwarded");
+        QTest::newRow("all in view") << false;
+        QTest::newRow("port-forward") << true;
+    }
+
+    void aMemberAtANewPeerAddressIsFound()
+    {
+        QFETCH(bool, isForwarded);
+        if (isForwarded)
+            forwardPortOf(1);
+        m_servers[1].peers[3].active = m_servers[2].peers[3].active = 0;
+        QCOMPARE(run(8), Kinds{PeerUrlUnreachable});
+        QCOMPARE(findingsOf(m_state, QDateTime::currentDateTimeUtc()).front().memberId, 3U);
+        QCOMPARE(m_state.graph().link(1, 3).state, State::Unknown);
+    }
+
+    void aPeerThatWasCountedTwiceCanDie_data()
+    {
+        QTest::addColumn<int>("secondsBefore");
+        QTest::newRow("while we watch") << 3;
+        QTest::newRow("before we look") << 0;
+    }
+
+    void aPeerThatWasCountedTwiceCanDie()
+    {
+        QFETCH(int, secondsBefore);
+        forwardPortOf(2);
+        m_servers[2].peers[3] = {.active = 2, .sentBytes = 600};
+        run(secondsBefore);
+        lose(2, 3);
+        run(1);
+        QVERIFY(!m_state.graph().isConnected(3));
+        QVERIFY(secondsBefore > 0 || m_state.isLinkInDoubt());
+        QCOMPARE(run(4), (Kinds{MemberDown, QuorumAtRisk}));
+    }
+
+    void aPeerThatHasComeBackIsConnected()
+    {
+        forwardPortOf(2);
+        m_servers[2].peers[3].losses = 1;
+        run(9);
+        QCOMPARE(m_state.graph().link(2, 3).state, State::Up);
+        QCOMPARE(m_everSeen, Kinds());
+        QVERIFY(!m_state.isLinkInDoubt());
+    }
+
+    void aFrozenMemberThatItsPeersCallActiveDoesNotCount()
+    {
+        run(3);
+        m_servers[3].failure = ErrorKind::Timeout;
+        m_servers[1].hangingPeers = m_servers[2].hangingPeers = {3};
+        run(1);
+        QCOMPARE(m_state.graph().stateOf(3), State::Unknown);
+        QCOMPARE(run(4), (Kinds{MemberDown, QuorumAtRisk}));
+        run(5);
+        QCOMPARE(ifStopped(), "nny");
+    }
+
+    void aMemberThatOnlyRefusesClientsStillCounts()
+    {
+        run(9);
+        m_servers[3].failure = ErrorKind::Network;
+        QCOMPARE(run(2), Kinds{MemberDown});
+        QCOMPARE(ifStopped(), "yyy");
+    }
+
+    void aReadProvesTheQuorumWhenTheOthersAreLostOnlyToUs()
+    {
+        for (auto &[id, server] : m_servers)
+            server.hasMetrics = false;
+        run(3);
+        m_servers[2].failure = m_servers[3].failure = ErrorKind::Timeout;
+        m_servesReads = false;
+        run(4);
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::Unknown);
+        m_servesReads = true;
+        run(1);
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::Yes);
+        m_servers[1].leaderId = 0;
+        run(1);
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::No);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestConclusions, QCoreApplication)
+#include "tst_conclusions.moc"

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/cluster/quorumtext.h"
+
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/keytext.h"
+
+#include <QLocale>
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+QStringList memberNames(const ClusterState &state, const std::vector<quint64> &ids)
+{
+    QStringList names;
+    for (const quint64 id : ids)
+        names += MemberText::name(state, id);
+    return names;
+}
+
+} // namespace
+
+QString QuorumText::names(const ClusterState &state, const std::vector<quint64> &ids)
+{
+    return QLocale().createSeparatedList(memberNames(state, ids));
+}
+
+QString QuorumText::summary(const ClusterState &state, const Scenario &scenario)
+{
+    const Quorum quorum = quorumOf(state.graph(), scenario);
+    const QString counts =
+        quorum.unknown == 0
+            ? tr("%n voting member(s), %1 up, quorum is %2.", nullptr, quorum.voters)
+                  .arg(quorum.up)
+                  .arg(quorum.needed())
+            : tr("%n voting member(s), %1 up, %2 unknown, quorum is %3.", nullptr, quorum.voters)
+                  .arg(quorum.up)
+                  .arg(quorum.unknown)
+                  .arg(quorum.needed());
+    if (quorum.writes == Prediction::No)
+        return (quorum.up < quorum.needed()
+                    ? tr("%1 Without quorum, writes fail until more members are up.")
+                    : tr("%1 Writes fail until enough of them are connected and have a leader."))
+            .arg(counts);
+    if (quorum.writes == Prediction::Unknown)
+        return tr("%1 Whether writes work is unknown.").arg(counts);
+    if (quorum.spare)
+        return (quorum.spare == 0 ? tr("%1 No member may fail.")
+                                  : tr("%1 %n member(s) may fail.", nullptr, *quorum.spare))
+            .arg(counts);
+    const QString critical = scenario.kind == Scenario::Kind::Now ? criticalMembers(state) : QString();
+    return QString(tr("%1 Writes work.").arg(counts) + u' ' + critical).trimmed();
+}
+
+QString QuorumText::criticalMembers(const ClusterState &state)
+{
+    const QStringList critical = memberNames(state, votersWhoseStopGives(state.graph(), Prediction::No));
+    if (critical.isEmpty())
+        return {};
+    return tr("If %1 stops, the cluster stops.")
+        .arg(critical.join(tr(" or ", "between the names of members")));
+}
+
+QString QuorumText::unseen(const ClusterState &state)
+{
+    const ClusterGraph graph = state.graph();
+    if (!graph.isComplete())
+        return tr("The member list is unavailable.");
+    const std::vector<quint64> ids = votersWithUnknownLinks(graph);
+    if (ids.empty())
+        return tr("It is not known yet which member leads.");
+    return tr("The connections between %1 cannot be confirmed from here.").arg(names(state, ids));
+}
+
+QString QuorumText::stopOutcome(Prediction prediction)
+{
+    switch (prediction) {
+    case Prediction::Yes:
+        return tr("OK", "the cluster goes on if this member stops");
+    case Prediction::No:
+        return tr("Quorum lost");
+    case Prediction::Unknown:
+        break;
+    }
+    return tr("Unknown", "what happens if this member stops");
+}
+
+QString QuorumText::linkDown(const ClusterState &state, const ClusterGraph::Ends &ends)
+{
+    QStringList pair = memberNames(state, {ends.first, ends.second});
+    pair.sort();
+    return tr("%1 and %2 are not connected.").arg(pair.front(), pair.back());
+}
+
+QString QuorumText::peerUrls(const ClusterState &state, const ClusterGraph::Ends &ends)
+{
+    QStringList sentences;
+    for (const auto &[from, to] : {ends, std::pair(ends.second, ends.first)}) {
+        if (const MemberState *const target = state.find(to))
+            sentences += tr("%1 must reach %2 at %3.")
+                             .arg(MemberText::name(state, from), MemberText::name(state, to),
+                                  shortName(target->member.peerUrls.join(u", ").toUtf8()));
+    }
+    return sentences.join(u' ');
+}
+
+QString QuorumText::obstacles(const ClusterState &state, quint64 except)
+{
+    std::vector<quint64> missing;
+    for (const MemberState *one : state.missingVoters()) {
+        if (one->member.id != except)
+            missing.push_back(one->member.id);
+    }
+    if (!missing.empty())
+        return tr("Down: %1. To protect quorum, the cluster may reject this change. Start the "
+                  "missing members first, or remove them if they are permanently lost.")
+            .arg(memberNames(state, missing).join(tr(", ")));
+    for (const auto &[ends, broken] : state.brokenLinks) {
+        if (!broken.symptom.isConfirmed || broken.link.touches(except))
+            continue;
+        if (const quint64 moved = broken.link.unreachable; moved != 0)
+            return tr("%1 cannot be reached at its peer URL. To protect quorum, the cluster may reject this "
+                      "change. If the member has a new address, use Update Peer URLs first.")
+                .arg(MemberText::name(state, moved));
+        return tr("%1 To protect quorum, the cluster may reject this change. Repair that link first.")
+            .arg(linkDown(state, ends));
+    }
+    return {};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+#include "core/cluster/quorum.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// The predictions of quorum.h in words.
+struct QuorumText
+{
+    Q_DECLARE_TR_FUNCTIONS(QuorumText)
+
+public:
+    /// "3 voting members, 3 up, quorum is 2. 1 member may fail." For Scenario::Kind::Now it also names the
+    /// members that must not stop.
+    [[nodiscard]] static QString summary(const ClusterState &state, const Scenario &scenario = {});
+    /// "If etcd-1 stops, the cluster stops." Empty if that is not known of any member.
+    [[nodiscard]] static QString criticalMembers(const ClusterState &state);
+    /// Says what cannot be seen from here, to explain Prediction::Unknown.
+    [[nodiscard]] static QString unseen(const ClusterState &state);
+    /// "OK", "Quorum lost" or "Unknown": what happens if a member stops.
+    [[nodiscard]] static QString stopOutcome(Prediction prediction);
+    /// "etcd-2 and etcd-3 are not connected."
+    [[nodiscard]] static QString linkDown(const ClusterState &state, const ClusterGraph::Ends &ends);
+    /// Where each end of a link expects the other.
+    [[nodiscard]] static QString peerUrls(const ClusterState &state, const ClusterGraph::Ends &ends);
+    /// Names the voters other than `except` that do not run, or else the broken links, and says what helps.
+    /// etcd may reject a change of the members for either. Empty if there are none.
+    [[nodiscard]] static QString obstacles(const ClusterState &state, quint64 except);
+    /// "etcd-1, etcd-2 and etcd-3"
+    [[nodiscard]] static QString names(const ClusterState &state, const std::vector<quint64> &ids);
+};
+
+} // namespace etcdscope
