@@ -30,6 +30,7 @@ namespace {
 // Topics of messages.
 constexpr char leaderTopic[] = "playground.leader";
 constexpr char membersTopic[] = "playground.members";
+constexpr char linkTopic[] = "playground.link";
 constexpr char splitTopic[] = "playground.split";
 constexpr char quotaTopic[] = "playground.quota";
 constexpr char runawayTopic[] = "playground.runaway";
@@ -67,7 +68,9 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
         connect(action, &QAction::triggered, this, act);
         return action;
     };
-    m_stopLeader = add("playground.stopLeader", tr("Stop &Leader"), Effect::Writes, &TroubleMenu::stopLeader);
+    m_stopLeader = add("playground.stopLeader", tr("Stop &Leader"), Effect::Writes, [this] {
+        findLeader(&TroubleMenu::stopLeader, tr("No member was stopped: there is no leader."));
+    });
     m_startMembers = add("playground.startMembers", tr("&Start Stopped Members"), Effect::Local,
                          &TroubleMenu::startMembers);
     m_openFiles =
@@ -75,6 +78,10 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
             if (m_lastEnded)
                 emit m_view.snapshotRequested(m_lastEnded->dataFolder());
         });
+    m_cutLink = add("playground.cutLink", tr("&Cut Link Between Followers"), Effect::Writes, [this] {
+        findLeader(&TroubleMenu::cutFollowerLink, tr("No link was cut: there is no leader."));
+    });
+    m_repairLink = add("playground.repairLink", tr("Repair Lin&k"), Effect::Local, &TroubleMenu::repairLink);
     m_split = add("playground.split", tr("Cause S&plit Brain"), Effect::Writes, [this] { setSplit(true); });
     m_rejoin = add("playground.rejoin", tr("&Undo Split Brain"), Effect::Local, [this] { setSplit(false); });
     m_fillQuota = add("playground.fillQuota", tr("Fill &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
@@ -120,8 +127,8 @@ void TroubleMenu::addButton(MainWindow &window)
     auto *const menu = new QMenu(m_button);
     menu->setAccessibleName(m_button->text());
     menu->setToolTipsVisible(true); // they say why something is not available
-    menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_split, m_rejoin, m_fillQuota,
-                      m_startRunaway, m_stopRunaway});
+    menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_cutLink, m_repairLink, m_split, m_rejoin,
+                      m_fillQuota, m_startRunaway, m_stopRunaway});
     menu->addSeparator();
     menu->addAction(m_addTable);
     m_button->setMenu(menu);
@@ -136,7 +143,7 @@ void TroubleMenu::pointAtStopLeader()
 }
 
 /// Each member is asked about itself, because the others may still name a leader that is gone.
-void TroubleMenu::stopLeader()
+void TroubleMenu::findLeader(void (TroubleMenu::*act)(const PlaygroundMember &), const QString &withoutLeader)
 {
     const QList<const PlaygroundMember *> members = m_playground.members();
     const auto leader = std::make_shared<QPointer<const PlaygroundMember>>();
@@ -154,16 +161,43 @@ void TroubleMenu::stopLeader()
             });
     };
     m_findingLeader = forEachCall(size_t(members.size()), size_t(members.size()), this, ask);
-    m_findingLeader.then(this, [this, leader](const Result<void> &) {
-        if (*leader) {
-            m_playground.stopMember(**leader);
-            emit leaderStopped();
-        } else {
-            m_view.messages().show(leaderTopic, {.severity = Severity::Warning,
-                                                 .text = tr("No member was stopped: there is no leader.")});
-        }
+    m_findingLeader.then(this, [this, leader, act, withoutLeader](const Result<void> &) {
+        if (*leader)
+            (this->*act)(**leader);
+        else
+            m_view.messages().show(leaderTopic, {.severity = Severity::Warning, .text = withoutLeader});
         updateActions();
     });
+    updateActions();
+}
+
+void TroubleMenu::stopLeader(const PlaygroundMember &leader)
+{
+    m_playground.stopMember(leader);
+    emit leaderStopped();
+}
+
+void TroubleMenu::cutFollowerLink(const PlaygroundMember &leader)
+{
+    QList<const PlaygroundMember *> followers = m_playground.members();
+    followers.removeOne(&leader);
+    if (followers.size() < 2) // the playground has stopped meanwhile
+        return;
+    m_playground.cutLink(*followers[0], *followers[1]);
+    m_view.messages().show(
+        linkTopic,
+        {.severity = Severity::Warning,
+         .text = tr("Cut the link between %1 and %2.").arg(followers[0]->name(), followers[1]->name()),
+         .buttons = {{tr("Show Health"), QStringLiteral("playground.showLink"),
+                      [view = &m_view] { view->showFindings(); }},
+                     {tr("Repair Link"), QStringLiteral("playground.undoCut"),
+                      [action = m_repairLink] { action->trigger(); }}}});
+}
+
+void TroubleMenu::repairLink()
+{
+    m_playground.repairLink();
+    m_view.messages().dismiss(linkTopic);
     updateActions();
 }
 
@@ -322,16 +356,20 @@ void TroubleMenu::updateActions()
     const std::pair isGone{members.isEmpty(), tr("The playground's etcd has stopped.")};
     const std::pair hasNoQuorum{2 * running <= members.size(), tr("Start the stopped members first.")};
     const std::pair isFilling{m_filling.isActive(), tr("Filling database…")};
-    ActionRegistry::setUnavailableIf(
-        m_stopLeader, {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Finding leader…")}});
+    const std::pair isFindingLeader{m_findingLeader.isActive(), tr("Finding leader…")};
+    ActionRegistry::setUnavailableIf(m_stopLeader, {isGone, hasNoQuorum, isFilling, isFindingLeader});
     ActionRegistry::setUnavailableIf(m_startMembers,
                                      {isGone, {running == members.size(), tr("All members are running.")}});
     ActionRegistry::setUnavailableIf(
         m_openFiles, {isGone, {!m_lastEnded || m_lastEnded->isRunning(), tr("Stop the leader first.")}});
-    ActionRegistry::setUnavailableIf(m_split, {isGone,
-                                               {members.size() < 3, tr("This needs three members.")},
-                                               {m_playground.isSplit(), tr("The cluster is already split.")},
-                                               {running < members.size(), hasNoQuorum.second}});
+    const std::pair isTooSmall{members.size() < 3, tr("This needs three members.")};
+    const std::pair isSplit{m_playground.isSplit(), tr("The cluster is already split.")};
+    const std::pair isAnyStopped{running < members.size(), hasNoQuorum.second};
+    const std::pair isCut{m_playground.isLinkCut(), tr("A link is already cut.")};
+    ActionRegistry::setUnavailableIf(m_cutLink,
+                                     {isGone, isTooSmall, isCut, isSplit, isAnyStopped, isFindingLeader});
+    ActionRegistry::setUnavailableIf(m_repairLink, {{!m_playground.isLinkCut(), tr("No link is cut.")}});
+    ActionRegistry::setUnavailableIf(m_split, {isGone, isTooSmall, isSplit, isAnyStopped});
     ActionRegistry::setUnavailableIf(m_rejoin, {{!m_playground.isSplit(), tr("The cluster is not split.")}});
     const std::pair isFull{m_isFull, tr("The quota is already full.")};
     ActionRegistry::setUnavailableIf(m_addTable, {isGone, hasNoQuorum, isFull});

@@ -39,7 +39,11 @@ signals:
 
 private:
     void addButton(MainWindow &window);
-    void stopLeader();
+    /// Calls `act` with the leader, or shows `withoutLeader` as a message.
+    void findLeader(void (TroubleMenu::*act)(const PlaygroundMember &), const QString &withoutLeader);
+    void stopLeader(const PlaygroundMember &leader);
+    void cutFollowerLink(const PlaygroundMember &leader);
+    void repairLink();
     void startMembers();
     void setSplit(bool isSplit);
     void fillQuota();
@@ -57,6 +61,8 @@ private:
     QAction *m_stopLeader = nullptr;
     QAction *m_startMembers = nullptr;
     QAction *m_openFiles = nullptr;
+    QAction *m_cutLink = nullptr;
+    QAction *m_repairLink = nullptr;
     QAction *m_split = nullptr;
     QAction *m_rejoin = nullptr;
     QAction *m_fillQuota = nullptr;

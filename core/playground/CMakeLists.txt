@@ -7,6 +7,8 @@ etcdscope_room(
   healthprobe.h
   loopbackports.cpp
   loopbackports.h
+  peerrelay.cpp
+  peerrelay.h
   playground.cpp
   playground.h
   playgroundfolder.cpp

@@ -4,6 +4,7 @@
 #include "core/playground/etcdprogram.h"
 #include "core/playground/healthprobe.h"
 #include "core/playground/loopbackports.h"
+#include "core/playground/peerrelay.h"
 #include "core/playground/playgroundfolder.h"
 #include "core/playground/playgroundmember.h"
 
@@ -124,13 +125,18 @@ void Playground::launch()
     m_folder = std::make_unique<PlaygroundFolder>();
     if (!m_folder->isValid())
         return fail(QStringLiteral("no temporary folder could be made"));
-    const std::vector<quint16> ports = freeLoopbackPorts(2 * m_wantedMembers);
+    const std::vector<quint16> ports = freeLoopbackPorts(3 * m_wantedMembers);
     if (ports.empty())
         return fail(QStringLiteral("no free port was found on 127.0.0.1"));
 
+    m_relay = std::make_unique<PeerRelay>();
     for (size_t i = 0; i < size_t(m_wantedMembers); ++i) {
-        m_members.push_back(std::make_unique<PlaygroundMember>(
-            QStringLiteral("etcd-%1").arg(i + 1), m_folder->path(), ports[2 * i], ports[2 * i + 1]));
+        m_members.push_back(std::make_unique<PlaygroundMember>(QStringLiteral("etcd-%1").arg(i + 1),
+                                                               m_folder->path(), ports[3 * i],
+                                                               ports[3 * i + 1], ports[3 * i + 2]));
+        if (!m_relay->addMember(m_members.back()->peerUrl(), ports[3 * i + 1]))
+            return m_attempt < launchAttempts ? launch()
+                                              : fail(QStringLiteral("no free port was found on 127.0.0.1"));
         // Queued, so that this object's own signals never come from inside a member or the probe, and whoever
         // hears them may delete everything.
         connect(
@@ -214,6 +220,23 @@ bool Playground::isSplit() const
     return !m_members.empty() && m_members.back()->isAlone();
 }
 
+void Playground::cutLink(const PlaygroundMember &one, const PlaygroundMember &other)
+{
+    if (m_relay)
+        m_relay->setCut(PeerRelay::Link(one.peerUrl(), other.peerUrl()));
+}
+
+void Playground::repairLink()
+{
+    if (m_relay)
+        m_relay->setCut(std::nullopt);
+}
+
+bool Playground::isLinkCut() const
+{
+    return m_relay && m_relay->isCut();
+}
+
 bool Playground::isAnyRunning() const
 {
     return std::ranges::any_of(m_members, [](const auto &member) { return member->isRunning(); });
@@ -290,6 +313,7 @@ void Playground::dispose()
     for (const auto &member : m_members)
         member->kill(); // all at once, before the first is waited for
     m_members.clear();
+    m_relay.reset();
     m_folder.reset();
 }
 

@@ -14,6 +14,7 @@
 namespace etcdscope {
 
 class HealthProbe;
+class PeerRelay;
 class PlaygroundFolder;
 class PlaygroundMember;
 
@@ -58,6 +59,10 @@ public:
     /// While Running, restarts the last member as a cluster of its own, or with its former data.
     void setSplit(bool isSplit);
     [[nodiscard]] bool isSplit() const;
+    /// Cuts the link between two of members(), and repairs the one that was cut before.
+    void cutLink(const PlaygroundMember &one, const PlaygroundMember &other);
+    void repairLink();
+    [[nodiscard]] bool isLinkCut() const;
 
     [[nodiscard]] State state() const { return m_state; }
     /// All members, also those that have ended; none unless Starting or Running.
@@ -89,6 +94,7 @@ private:
     QString m_program;
     std::unique_ptr<PlaygroundFolder> m_folder;
     std::vector<std::unique_ptr<PlaygroundMember>> m_members;
+    std::unique_ptr<PeerRelay> m_relay;
     std::unique_ptr<HealthProbe> m_probe;
     QTimer m_patience;
     int m_wantedMembers = 1;

@@ -22,12 +22,14 @@ QUrl loopbackUrl(quint16 port)
 
 } // namespace
 
-PlaygroundMember::PlaygroundMember(QString name, const QString &folder, quint16 clientPort, quint16 peerPort)
+PlaygroundMember::PlaygroundMember(QString name, const QString &folder, quint16 clientPort, quint16 peerPort,
+                                   quint16 relayPort)
     : m_name(std::move(name))
     , m_dataFolder(folder + u'/' + m_name)
     , m_logFile(m_dataFolder + QStringLiteral(".log"))
     , m_endpoint(loopbackUrl(clientPort))
-    , m_peerUrl(loopbackUrl(peerPort))
+    , m_peerUrl(loopbackUrl(relayPort))
+    , m_listenPeerUrl(loopbackUrl(peerPort))
 {
     QProcessEnvironment environment = etcdEnvironment();
     // From 3.6 on, etcd refuses the option --enable-v2, but ignores the variable.
@@ -62,7 +64,7 @@ void PlaygroundMember::start(const QString &program, const QString &cluster)
                      QStringLiteral("--data-dir=") + m_dataFolder + QLatin1String(m_isAlone ? "-alone" : ""),
                      QStringLiteral("--listen-client-urls=") + m_endpoint.toString(),
                      QStringLiteral("--advertise-client-urls=") + m_endpoint.toString(),
-                     QStringLiteral("--listen-peer-urls=") + m_peerUrl.toString(),
+                     QStringLiteral("--listen-peer-urls=") + m_listenPeerUrl.toString(),
                      QStringLiteral("--initial-advertise-peer-urls=") + m_peerUrl.toString(),
                      QStringLiteral("--initial-cluster=") + cluster,
                      // Half of the default, for a quick start. With pre-vote, a member that comes back

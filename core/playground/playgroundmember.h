@@ -19,8 +19,10 @@ public:
     /// The most bytes of the database. It is small, so that it can be filled in a few seconds.
     static constexpr qint64 quota = 64 * 1024 * 1024;
 
-    /// The member keeps its data and its log in `folder`, under its name.
-    PlaygroundMember(QString name, const QString &folder, quint16 clientPort, quint16 peerPort);
+    /// The member keeps its data and its log in `folder`, under its name. It listens for its peers at
+    /// `peerPort`, but advertises `relayPort` to them.
+    PlaygroundMember(QString name, const QString &folder, quint16 clientPort, quint16 peerPort,
+                     quint16 relayPort);
     ~PlaygroundMember() override;
 
     /// `cluster` is etcd's --initial-cluster. A member that has run before goes on with its data.
@@ -34,7 +36,7 @@ public:
     [[nodiscard]] const QString &name() const { return m_name; }
     [[nodiscard]] const QString &dataFolder() const { return m_dataFolder; }
     [[nodiscard]] const QUrl &endpoint() const { return m_endpoint; }
-    [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; }
+    [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; } ///< the advertised one
     /// True from start() until the process has ended.
     [[nodiscard]] bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
     /// Whether kill() was called after the last start().
@@ -53,6 +55,7 @@ private:
     const QString m_logFile;
     const QUrl m_endpoint;
     const QUrl m_peerUrl;
+    const QUrl m_listenPeerUrl;
     QProcess m_process;
     bool m_wasKilled = false;
     bool m_isAlone = false;
