@@ -9,6 +9,8 @@ etcdscope_room(
   clusteractions.h
   clusterboard.cpp
   clusterboard.h
+  clustermapview.cpp
+  clustermapview.h
   clustertimeline.cpp
   clustertimeline.h
   clusterworkspace.cpp

@@ -5,12 +5,14 @@
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
+#include "ui/cluster/clustermapview.h"
 #include "ui/cluster/healthpane.h"
 #include "ui/cluster/verdictlabel.h"
 #include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
@@ -53,17 +55,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     , m_metricsField(new QLineEdit(this))
     , m_chartPanel(new QWidget(this))
 {
-    const auto cell = [this](const QByteArray &id, int column) {
-        const MemberState *const one = m_state.find(id.toULongLong());
-        return one ? MemberText::cell(m_state, m_health, *one, column, m_session.endpointInUse())
-                   : ListCell();
-    };
-    m_members = new GroupedList(MemberText::columns(session.firstLink()->api() == Api::V2),
-                                GroupedList::Lines::Two, cell, this);
-    m_members->setObjectName(QStringLiteral("clusterMembers"));
-    m_members->setAccessibleName(tr("Members"));
-    m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
-    m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    buildMembers(actions);
     setFirstFocus(*this, m_members);
     m_summary->setObjectName(QStringLiteral("clusterSummary"));
     m_summary->setForegroundRole(QPalette::PlaceholderText);
@@ -82,8 +74,12 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
+        m_pane->mapView().setSelected(selected());
         emit selectionChanged();
     });
+    connect(&m_pane->mapView(), &ClusterMapView::chosen, this, &ClusterBoard::select);
+    connect(&m_pane->mapView(), &ClusterMapView::activated, actions.showMember, &QAction::trigger);
+    connect(m_pane, &HealthPane::metricsRequested, actions.metrics, &QAction::trigger);
     connect(m_work, &NoteLine::linkClicked, actions.showWork, &QAction::trigger);
     connect(m_metricsNote, &NoteLine::linkClicked, actions.metrics, &QAction::trigger);
     connect(m_metricsField, &QLineEdit::returnPressed, this, [this] {
@@ -91,6 +87,27 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
         m_metricsField->hide();
         emit metricsAddressesEntered(m_metricsField->text());
     });
+}
+
+void ClusterBoard::buildMembers(const ClusterActions &actions)
+{
+    using Column = MemberText::Column;
+    const auto cell = [this](const QByteArray &id, int column) {
+        const MemberState *const one = m_state.find(id.toULongLong());
+        // The list would add a hidden column to the second line, where a bare figure explains nothing.
+        if (!one || m_members->isColumnHidden(column))
+            return ListCell();
+        return MemberText::cell(m_state, m_graph, m_health, *one, Column(column), m_session.endpointInUse());
+    };
+    const QList<ListColumn> columns = MemberText::columns(m_session.firstLink()->api() == Api::V2);
+    m_members = new GroupedList(columns, GroupedList::Lines::Two, cell, this);
+    // The revision stays longer than the WAL fsync, which has a chart.
+    const int revision = int(Column::Revision);
+    ColumnPolicy::of(*m_members)->setRule(revision, {.min = columns[revision].digits, .priority = 1});
+    m_members->setObjectName(QStringLiteral("clusterMembers"));
+    m_members->setAccessibleName(tr("Members"));
+    m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
+    m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
 void ClusterBoard::buildCharts(const ClusterActions &actions)
@@ -200,7 +217,7 @@ void ClusterBoard::placePane()
     orderTabsByLayout(*this);
     if (m_pane->isAncestorOf(focused))
         focused->setFocus(Qt::OtherFocusReason); // a new parent takes it away
-    m_pane->setTall(isWide);
+    m_pane->setTall(isWide, paneWidth);
 }
 
 void ClusterBoard::addToHead(QWidget *control)
@@ -240,6 +257,7 @@ void ClusterBoard::setWork(const QString &headline)
 void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
 {
     m_health = Health::of(m_state);
+    m_graph = m_state.graph();
     std::vector<ClusterFinding> findings = m_health.findings;
     findings.insert(findings.end(), notes.begin(), notes.end());
     std::vector<FindingText> problems;
@@ -253,6 +271,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
         (finding.severity != Severity::Note || explainsTable ? problems : noteTexts).push_back(text);
     }
     m_pane->showHealth(m_health, std::move(problems), std::move(noteTexts));
+    m_pane->showMap(ClusterMap::of(m_state, m_session.endpointInUse(), m_session.settings().tunnel.kind));
     m_charts->setAlarming(m_health.isAlarming());
     showVerdict();
 

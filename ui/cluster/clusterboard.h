@@ -61,6 +61,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void buildMembers(const ClusterActions &actions);
     void buildCharts(const ClusterActions &actions);
     void buildLayout(const ClusterActions &actions);
     void placePane();
@@ -71,10 +72,11 @@ private:
     const ClusterMonitor &m_monitor;
     const ClusterState &m_state;
     Health m_health;
+    ClusterGraph m_graph; // of m_state, as of the last refresh()
     VerdictLabel *m_verdict;
     QLabel *m_summary;
     HealthPane *m_pane;
-    GroupedList *m_members;
+    GroupedList *m_members = nullptr;
     NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;

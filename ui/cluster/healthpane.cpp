@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/healthpane.h"
 
+#include "ui/cluster/clustermapview.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/text/cluster/healthtext.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
@@ -77,6 +79,8 @@ HealthPane::HealthPane(const ClusterState &state, QWidget *parent)
     , m_notes(new FindingList(this))
     , m_recent(makeSentences(QStringLiteral("clusterRecentText"), this))
     , m_evidence(makeSentences(QStringLiteral("checkEvidence"), this))
+    , m_map(new ClusterMapView(this))
+    , m_setMetrics(new QPushButton(tr("Set Metrics URLs…"), this))
 {
     setObjectName(QStringLiteral("clusterHealth"));
     setBackgroundRole(QPalette::Base);
@@ -102,18 +106,44 @@ HealthPane::HealthPane(const ClusterState &state, QWidget *parent)
     m_recentSection = new PaneSection(tr("Recent events"), QStringLiteral("recentToggle"), recent);
     m_recentSection->setObjectName(QStringLiteral("clusterRecent"));
     auto *const content = new QWidget(this);
-    m_column = newColumn(content);
+    auto *const sections = new QWidget(content);
+    m_mapPanel = newMapPanel();
+    m_mapLine = newLine(content);
+    m_parts = newColumn(content);
+    m_parts->addWidget(m_mapPanel);
+    m_parts->addWidget(m_mapLine);
+    m_parts->addWidget(sections, 1);
+    m_column = newColumn(sections);
     m_column->addWidget(m_problems);
     for (PaneSection *section : {m_checkSection, m_noteSection, m_recentSection})
         m_column->addWidget(section);
     m_column->addStretch(1);
     framePage(*this, {.facts = heading, .content = content});
     m_recentSection->hide();
+    showMap({});
 
     connect(m_problems, &FindingList::stepChosen, this, &HealthPane::stepChosen);
     connect(m_notes, &FindingList::stepChosen, this, &HealthPane::stepChosen);
+    connect(m_setMetrics, &QPushButton::clicked, this, &HealthPane::metricsRequested);
     connect(timeline, &QPushButton::clicked, this, &HealthPane::timelineRequested);
     connect(m_checkSection->button(), &QToolButton::clicked, this, [this] { m_hasUserChosen = true; });
+}
+
+QWidget *HealthPane::newMapPanel()
+{
+    auto *const panel = new QWidget(this);
+    m_setMetrics->setObjectName(QStringLiteral("clusterMapMetrics"));
+    setButtonRole(*m_setMetrics, ButtonRole::Link);
+    auto *const below = new QHBoxLayout;
+    below->setContentsMargins(8, 0, 8, 4);
+    below->addWidget(m_setMetrics);
+    below->addStretch(1);
+    QVBoxLayout *const layout = newColumn(panel);
+    layout->addSpacing(4);
+    layout->addWidget(m_map);
+    layout->addLayout(below);
+    layout->addStretch();
+    return panel;
 }
 
 QWidget *HealthPane::newChecks()
@@ -154,6 +184,14 @@ void HealthPane::addNote(QWidget *note)
     m_column->insertWidget(m_column->count() - 1, note);
 }
 
+void HealthPane::showMap(ClusterMap map)
+{
+    m_mapPanel->setVisible(!map.nodes.empty());
+    m_mapLine->setVisible(!map.nodes.empty());
+    m_setMetrics->setVisible(map.needsMetrics);
+    m_map->setMap(std::move(map));
+}
+
 void HealthPane::showHealth(const Health &health, std::vector<FindingText> problems,
                             std::vector<FindingText> notes)
 {
@@ -182,9 +220,13 @@ void HealthPane::showRecent(const QString &events, const QString &latest)
     m_recentSection->setVisible(!events.isEmpty());
 }
 
-void HealthPane::setTall(bool isTall)
+void HealthPane::setTall(bool isTall, int mapWidth)
 {
     m_isTall = isTall;
+    m_parts->setDirection(isTall ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_mapPanel->setMinimumWidth(isTall ? 0 : mapWidth);
+    m_mapLine->setMinimumSize(1, 1);
+    m_mapLine->setMaximumSize(isTall ? QSize(QWIDGETSIZE_MAX, 1) : QSize(1, QWIDGETSIZE_MAX));
     foldChecks();
 }
 

@@ -9,17 +9,21 @@
 #include <optional>
 #include <vector>
 
+class QBoxLayout;
 class QLabel;
+class QPushButton;
 class QToolButton;
 class QVBoxLayout;
 
 namespace etcdscope {
 
+class ClusterMapView;
 class FindingList;
 class PaneSection;
+struct ClusterMap;
 
-/// The problems of a cluster, followed by three sections that fold: checks, notes and recent events. A click
-/// on a check shows its evidence for each member.
+/// The map and the problems of a cluster, followed by three sections that fold: checks, notes and recent
+/// events. A click on a check shows its evidence for each member.
 class HealthPane final : public QWidget
 {
     Q_OBJECT
@@ -29,6 +33,9 @@ public:
     /// `state` is borrowed.
     HealthPane(const ClusterState &state, QWidget *parent);
 
+    /// A map without nodes is hidden.
+    void showMap(ClusterMap map);
+    [[nodiscard]] ClusterMapView &mapView() const { return *m_map; }
     /// Both lists are sorted worst first.
     void showHealth(const Health &health, std::vector<FindingText> problems, std::vector<FindingText> notes);
     [[nodiscard]] const std::vector<FindingText> &problems() const;
@@ -37,17 +44,21 @@ public:
     void showRecent(const QString &events, const QString &latest);
     /// Takes a line, and puts it below the sections.
     void addNote(QWidget *note);
-    /// A tall pane shows the checks while there is no problem, until the user opens or closes them.
-    void setTall(bool isTall);
+    /// A tall pane has the map above the problems, and a flat one has it beside them, with the width
+    /// `mapWidth`. A tall pane also shows the checks while there is no problem, until the user opens or
+    /// closes them.
+    void setTall(bool isTall, int mapWidth);
 
 signals:
     void stepChosen(const etcdscope::FindingText &finding);
     void timelineRequested();
+    void metricsRequested();
     /// New buttons need their place in the tab order.
     void rowsAdded();
 
 private:
     [[nodiscard]] QWidget *newChecks();
+    [[nodiscard]] QWidget *newMapPanel();
     void showChecks(const Health &health);
     void showEvidence(const Health &health);
     void foldChecks();
@@ -58,6 +69,11 @@ private:
     FindingList *m_notes;
     QLabel *m_recent;
     QLabel *m_evidence;
+    ClusterMapView *m_map;
+    QPushButton *m_setMetrics;
+    QWidget *m_mapPanel = nullptr;
+    QWidget *m_mapLine = nullptr;
+    QBoxLayout *m_parts = nullptr; // the map, its line, and m_column
     QVBoxLayout *m_column = nullptr;
     QVBoxLayout *m_checks = nullptr;
     PaneSection *m_checkSection = nullptr;

@@ -113,7 +113,7 @@ public:
         painter.end();
 
         QTextImageFormat format;
-        format.setName(u"charts"_s);
+        format.setName(u"drawing%1"_s.arg(++m_drawings));
         format.setWidth(drawing.size.width() * zoom);
         format.setHeight(drawing.size.height() * zoom);
         m_view.document()->addResource(QTextDocument::ImageResource, QUrl(format.name()), image);
@@ -142,6 +142,8 @@ private:
             return toneText(palette, Tone::Muted);
         case Ink::Grid:
             return blended(ground, palette.color(QPalette::Text), 0.18);
+        case Ink::Ground:
+            return ground;
         case Ink::Good:
             return toneText(palette, Tone::Good);
         case Ink::Warning:
@@ -165,11 +167,14 @@ private:
             return painter.drawPolygon(shape.points);
         }
         // A wider pen is many times slower.
-        QPen pen(colour, 1, shape.kind == DashedLine ? Qt::DashLine : Qt::SolidLine);
+        QPen pen(colour, 1,
+                 shape.kind == DashedLine   ? Qt::DashLine
+                 : shape.kind == DottedLine ? Qt::DotLine
+                                            : Qt::SolidLine);
         pen.setCosmetic(true);
         painter.setPen(pen);
         painter.setRenderHint(QPainter::Antialiasing);
-        if (shape.kind == Line || shape.kind == DashedLine)
+        if (shape.kind == Line || pen.style() != Qt::SolidLine)
             return painter.drawPolyline(shape.points);
         QFont font = m_view.font();
         font.setPixelSize(ReportDocument::Drawing::textSize);
@@ -183,6 +188,7 @@ private:
 
     QTextEdit &m_view;
     QTextCursor m_cursor;
+    int m_drawings = 0;
 };
 
 } // namespace

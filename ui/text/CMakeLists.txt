@@ -12,6 +12,9 @@ etcdscope_room(
   cluster/alerttext.h
   cluster/chartscale.cpp
   cluster/chartscale.h
+  cluster/clustermap.cpp
+  cluster/clustermap.h
+  cluster/clustermaplayout.cpp
   cluster/difftext.cpp
   cluster/difftext.h
   cluster/findingtext.cpp
@@ -98,6 +101,8 @@ etcdscope_room(
   report/reporthtml.cpp
   report/reporthtml.h
   report/reportlogs.cpp
+  report/reportmap.cpp
+  report/reportmap.h
   report/reportmarkdown.cpp
   report/reportmarkdown.h
   report/reportmemberfiles.cpp

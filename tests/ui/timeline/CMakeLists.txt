@@ -5,6 +5,7 @@ etcdscope_tests(
        testdoubles testsupport
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
 etcdscope_test_classes(ui_timeline CLASSES checkupboard LABELS ui)
+etcdscope_test_classes(ui_timeline CLASSES clustermap LABELS unit)
 etcdscope_test_classes(ui_timeline CLASSES clockwindow typedrevision LABELS ui)
 etcdscope_test_classes(ui_timeline CLASSES differingkeys visits LABELS ui integration)
 etcdscope_test_classes(ui_timeline CLASSES badhour LABELS ui integration TIMEOUT 400)

@@ -284,7 +284,7 @@ private slots:
             u"html head meta title style body h1 h2 h3 p div table thead tbody tr th td svg "
             "defs pattern polyline polygon text"_s.split(u' ');
         QCOMPARE(elements, QSet<QString>(own.begin(), own.end()));
-        QCOMPARE(html.count(u"</svg>"), 1);
+        QCOMPARE(html.count(u"</svg>"), 2); // the map and the charts
         QVERIFY(html.contains(u"/&lt;iframe&gt;/&lt;a href=x&gt;/&amp;lt;"));
         QVERIFY2(!forms[1].contains(QRegularExpression(u"(?<!\\\\)[<\\[]"_s)), qPrintable(forms[1]));
         QVERIFY(forms[2].contains(u"<img src=x><script>a()</script>[b](c)%1"));

@@ -113,6 +113,7 @@ etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIM
 etcdscope_test_classes(ui_window CLASSES firstrow quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES cutlink LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES deadmember deployments LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES rollingupgrade v2window LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES notrace LABELS ui integration TIMEOUT 600)

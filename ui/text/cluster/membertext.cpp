@@ -3,10 +3,12 @@
 
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"
+#include "core/cluster/quorum.h"
 #include "core/commands/quoting.h"
 #include "core/commands/restorecommands.h"
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -19,13 +21,6 @@
 #include <optional>
 
 namespace etcdscope {
-
-namespace {
-
-/// In the order of MemberText::columns().
-enum class MemberColumn { Name, Status, Role, Version, Revision, Database, LogSync };
-
-} // namespace
 
 QString MemberText::name(const ClusterState &state, quint64 id)
 {
@@ -126,10 +121,10 @@ QString MemberText::fullLearner(const ClusterState &state, quint64 id)
 QList<ListColumn> MemberText::columns(bool isV2)
 {
     return {{tr("Member")},
-            {tr("Status"), 22},
+            {tr("Status"), 20},
             {tr("Role"), 12},
-            {tr("Version"), 9, true},
-            {isV2 ? tr("Index") : tr("Revision"), 14, false, true},
+            {tr("If it stops"), 15},
+            {isV2 ? tr("Index") : tr("Revision"), 11, true, true},
             {tr("DB size"), 21},
             {title(Figure::LogSync), 15, true, true}};
 }
@@ -204,19 +199,17 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
 }
 
 /// The figures of the cluster that answers in place of a member.
-ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
+ListCell MemberText::foreignCell(const StrayEndpoint &stray, Column column)
 {
     if (!stray.status)
         return {};
     const MemberStatus &other = *stray.status;
-    switch (MemberColumn(column)) {
-    case MemberColumn::Role:
+    switch (column) {
+    case Column::Role:
         return {.text = other.leaderId == other.memberId ? tr("Leader") : tr("Voter")};
-    case MemberColumn::Version:
-        return {.text = shortName(other.version)};
-    case MemberColumn::Revision:
+    case Column::Revision:
         return {.text = formatNumber(other.position.value), .tone = Tone::Error};
-    case MemberColumn::Database:
+    case Column::Database:
         return {.text = other.databaseSize > 0 ? formatSize(other.databaseSize) : QString()};
     default:
         return {};
@@ -250,23 +243,50 @@ ListCell MemberText::database(const ClusterState &state, const MemberState &one)
     return cell;
 }
 
-ListCell MemberText::cell(const ClusterState &state, const Health &health, const MemberState &one, int column,
-                          const QUrl &inUse)
+ListCell MemberText::ifItStops(const ClusterState &state, const ClusterGraph &graph, const MemberState &one)
 {
-    using enum MemberColumn;
+    const quint64 id = one.member.id;
+    const auto dash = [](const QString &reason) {
+        return ListCell{.text = tr("–", "no figure"), .toolTip = reason, .tone = Tone::Muted};
+    };
+    if (graph.stateOf(id) == ClusterGraph::State::Down || state.strayOf(id))
+        return dash(tr("This member is already down."));
+    if (graph.stateOf(id) == ClusterGraph::State::Unknown && one.isUnreachable())
+        return dash(tr("This member may already be down."));
+    if (predictWrites(graph) == Prediction::No)
+        return dash(tr("The cluster already has no quorum."));
+    const Prediction prediction = predictWrites(graph, {Scenario::Kind::Stop, id});
+    const QString text = QuorumText::stopOutcome(prediction);
+    if (prediction == Prediction::Unknown)
+        return {.text = text, .toolTip = QuorumText::unseen(state), .tone = Tone::Muted};
+    if (prediction == Prediction::Yes)
+        return {.text = text, .toolTip = tr("The cluster keeps its quorum without %1.").arg(name(state, id))};
+    return {.text = text,
+            .toolTip = tr("If %1 stops, the cluster stops.").arg(name(state, id)),
+            .tone = Tone::Warning,
+            .glyph = Glyph::Warning};
+}
+
+ListCell MemberText::cell(const ClusterState &state, const ClusterGraph &graph, const Health &health,
+                          const MemberState &one, Column column, const QUrl &inUse)
+{
+    using enum Column;
     const StrayEndpoint *const stray = state.strayOf(one.member.id);
-    if (stray && MemberColumn(column) > Status)
+    if (stray && column > Status)
         return foreignCell(*stray, column);
     const auto toneOf = [&](Health::Kind check) {
         return health.hasFailed(check, one.member.id) ? std::optional(Tone::Error) : std::nullopt;
     };
     ListCell cell;
-    switch (MemberColumn(column)) {
+    switch (column) {
     case Name: {
         QStringList second{
             one.endpoint.isEmpty()
                 ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
                 : (isSocket(one.endpoint) ? endpointText(one.endpoint) : one.endpoint.authority())};
+        if (const auto &reported = stray ? stray->status : one.status;
+            reported && !reported->version.isEmpty())
+            second.prepend(shortName(reported->version));
         if (one.endpoint == inUse && (one.isKnownToRun() || stray))
             second += tr("connected here");
         if (one.answers() && !one.unreachableUrls.isEmpty())
@@ -284,9 +304,8 @@ ListCell MemberText::cell(const ClusterState &state, const Health &health, const
         return status(state, health, one);
     case Role:
         return role(state, one);
-    case Version:
-        cell.text = one.status ? shortName(one.status->version) : QString();
-        break;
+    case IfItStops:
+        return ifItStops(state, graph, one);
     case Revision:
         cell.text = one.status ? formatNumber(one.status->position.value) : QString();
         cell.tone = toneOf(Health::Kind::Revisions) ? Tone::Error : toneOf(Health::Kind::Replication);
@@ -328,6 +347,7 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
 {
     Statistics all{{tr("ID"), QString::number(one.member.id, 16)}, {tr("Role"), role(state, one).text}};
     all.emplace_back(tr("Status"), status(state, Health::of(state), one).text);
+    all.emplace_back(tr("If it stops"), ifItStops(state, state.graph(), one).text);
     if (one.error)
         all.emplace_back(tr("Last attempt"), errorText(*one.error));
     if (!one.endpoint.isEmpty())

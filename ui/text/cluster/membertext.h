@@ -27,10 +27,17 @@ public:
     /// Why NOSPACE cannot be ended beside this learner, and what helps.
     [[nodiscard]] static QString fullLearner(const ClusterState &state, quint64 id);
 
+    /// In the order of columns().
+    enum class Column { Name, Status, Role, IfItStops, Revision, Database, LogSync };
+
     [[nodiscard]] static QList<ListColumn> columns(bool isV2);
-    /// `inUse` is the endpoint of the session.
-    [[nodiscard]] static ListCell cell(const ClusterState &state, const Health &health,
-                                       const MemberState &one, int column, const QUrl &inUse);
+    /// `inUse` is the endpoint of the session, and `graph` is that of `state`.
+    [[nodiscard]] static ListCell cell(const ClusterState &state, const ClusterGraph &graph,
+                                       const Health &health, const MemberState &one, Column column,
+                                       const QUrl &inUse);
+    /// Whether the cluster goes on without this member. A dash if the member or the quorum is already lost.
+    [[nodiscard]] static ListCell ifItStops(const ClusterState &state, const ClusterGraph &graph,
+                                            const MemberState &one);
     /// Everything that is known of a member, each with its label.
     [[nodiscard]] static Statistics details(const ClusterState &state, const MemberState &one);
     /// When the member's certificate, its authorities and this program's certificate expire. A part of
@@ -46,7 +53,7 @@ public:
 private:
     [[nodiscard]] static ListCell status(const ClusterState &state, const Health &health,
                                          const MemberState &one);
-    [[nodiscard]] static ListCell foreignCell(const StrayEndpoint &stray, int column);
+    [[nodiscard]] static ListCell foreignCell(const StrayEndpoint &stray, Column column);
     [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
     [[nodiscard]] static ListCell database(const ClusterState &state, const MemberState &one);
 };

@@ -17,7 +17,7 @@ namespace etcdscope {
 struct ReportDocument
 {
     /// What a colour means. A writer chooses the colour.
-    enum class Ink { Text, Muted, Grid, Good, Warning, Critical, Line1, Line2, Line3, Line4, Line5 };
+    enum class Ink { Text, Muted, Grid, Ground, Good, Warning, Critical, Line1, Line2, Line3, Line4, Line5 };
 
     struct Heading
     {
@@ -47,6 +47,7 @@ struct ReportDocument
         enum class Kind {
             Line,
             DashedLine,
+            DottedLine,
             Area,
             Hatching,
             // The one point is on the baseline.
@@ -59,7 +60,7 @@ struct ReportDocument
         Kind kind = Kind::Line;
         Ink ink = Ink::Text;
         QList<QPointF> points = {};
-        QString text = {}; ///< of an Area: its tooltip
+        QString text = {}; ///< of a line or an Area: its tooltip
     };
     struct Drawing
     {
@@ -68,7 +69,9 @@ struct ReportDocument
         QString title = {};
         QSize size = {};
         std::vector<Shape> shapes = {};
-        Table inWords = {}; ///< for a format without pictures
+        Table inWords = {};       ///< for a format without pictures
+        QString description = {}; ///< in sentences, in place of both `title` and `inWords`
+        bool keepsSize = false;   ///< otherwise it is stretched to the width of the page
     };
 
     void addHeading(int level, const QString &text, Ink ink = Ink::Text)

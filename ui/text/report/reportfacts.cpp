@@ -77,7 +77,9 @@ void ReportFacts::takeSession(Session &session)
         if (session.settings().login.isSet() && !monitor->isTrusted(one.endpoint))
             withoutLogin += one.member.id;
     }
-    endpoint = endpointText(session.endpointInUse().adjusted(QUrl::RemoveUserInfo));
+    endpointUrl = session.endpointInUse().adjusted(QUrl::RemoveUserInfo);
+    endpoint = endpointText(endpointUrl);
+    tunnel = session.settings().tunnel.kind;
     hasTunnel = session.tunnel() != nullptr;
     removeSecrets(*cluster, hasTunnel);
     if (const MemberDiff *diff = MemberDiff::lastOf(session.jobs()); diff && !diff->isActive()) {

@@ -7,6 +7,7 @@
 #include "core/logs/logdigest.h"
 #include "core/store/snapshotinfo.h"
 #include "core/timeline/timelineexcerpt.h"
+#include "core/tunnel/tunnelsettings.h"
 #include "core/usage/usagereport.h"
 #include "ui/text/report/reportprivacy.h"
 
@@ -15,6 +16,7 @@
 #include <QSet>
 #include <QString>
 #include <QStringList>
+#include <QUrl>
 
 #include <memory>
 #include <optional>
@@ -67,7 +69,9 @@ struct ReportFacts
     std::optional<Snapshot> snapshot = {};
     std::optional<ClusterState> cluster = {}; ///< empty = none was asked
     QString endpoint = {};
+    QUrl endpointUrl = {}; ///< `endpoint`, in the form of MemberState::endpoint
     bool hasTunnel = false;
+    TunnelSettings::Kind tunnel = TunnelSettings::Kind::None;
     bool isV3 = true;                ///< the v2 API tells neither alarms nor usage
     bool isKine = false;             ///< it has answered a read; there is no `cluster`
     QSet<quint64> withoutLogin = {}; ///< the members to which the session's login was not sent

@@ -9,6 +9,7 @@
 #include <QPointF>
 #include <QStringList>
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <variant>
@@ -46,12 +47,15 @@ td { overflow-wrap: break-word; max-width: 22em }
 tr.warning td:first-child, tr.critical td:first-child { border-left: 4px solid var(--ink); font-weight: 600 }
 tr.muted { color: var(--muted) }
 svg { display: block; width: 100%; min-width: 640px; height: auto }
+svg[width] { width: auto; min-width: 0; max-width: 100% }
 polyline { fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-linejoin: round; stroke-linecap: round }
 polyline.grid, polyline.dashed { stroke-width: 1 }
 .dashed { stroke-dasharray: 4 4 }
+.dotted { stroke-dasharray: 0.1 4 }
 polygon, text { fill: var(--ink) }
 polygon.hatched { fill: url(#hatching) }
 .text { --ink: var(--text) } .muted { --ink: var(--muted) } .grid { --ink: var(--grid) }
+.ground { --ink: var(--ground) }
 .good { --ink: var(--good) } .warning { --ink: var(--warning) } .critical { --ink: var(--critical) }
 .line1 { --ink: var(--line1) } .line2 { --ink: var(--line2) } .line3 { --ink: var(--line3) }
 .line4 { --ink: var(--line4) } .line5 { --ink: var(--line5) }
@@ -76,8 +80,8 @@ QString htmlText(const QString &text)
 
 QString inkClass(ReportDocument::Ink ink)
 {
-    constexpr std::array names{"text",  "muted", "grid",  "good",  "warning", "critical",
-                               "line1", "line2", "line3", "line4", "line5"};
+    constexpr std::array names{"text",     "muted", "grid",  "ground", "good",  "warning",
+                               "critical", "line1", "line2", "line3",  "line4", "line5"};
     return QLatin1String(names.at(size_t(ink)));
 }
 
@@ -140,6 +144,8 @@ QString shapeSvg(const ReportDocument::Shape &shape)
         return outline(u"polyline"_s, inkClass(shape.ink));
     case DashedLine:
         return outline(u"polyline"_s, inkClass(shape.ink) + u" dashed"_s);
+    case DottedLine:
+        return outline(u"polyline"_s, inkClass(shape.ink) + u" dotted"_s);
     case Area:
         return outline(u"polygon"_s, inkClass(shape.ink));
     case Hatching:
@@ -158,12 +164,19 @@ QString shapeSvg(const ReportDocument::Shape &shape)
 
 QString blockHtml(const ReportDocument::Drawing &drawing)
 {
-    QString html = u"<div><svg viewBox=\"0 0 %1 %2\" font-size=\"%3\" role=\"img\" aria-label=\"%4\">\n"
-                   "<defs><pattern id=\"hatching\" width=\"7\" height=\"7\" patternUnits=\"userSpaceOnUse\" "
-                   "patternTransform=\"rotate(45)\"><polyline class=\"grid\" points=\"1,0 1,7\"></polyline>"
-                   "<polyline class=\"grid\" points=\"2,0 2,7\"></polyline></pattern></defs>\n"_s.arg(
-                       QString::number(drawing.size.width()), QString::number(drawing.size.height()),
-                       QString::number(ReportDocument::Drawing::textSize), htmlText(drawing.title));
+    const QString width = QString::number(drawing.size.width());
+    const QString height = QString::number(drawing.size.height());
+    QString html =
+        u"<div><svg viewBox=\"0 0 %1 %2\"%3 font-size=\"%4\" role=\"img\" aria-label=\"%5\">\n"_s.arg(
+            width, height,
+            drawing.keepsSize ? u" width=\"%1\" height=\"%2\""_s.arg(width, height) : QString(),
+            QString::number(ReportDocument::Drawing::textSize),
+            htmlText(drawing.description.isEmpty() ? drawing.title : drawing.description));
+    if (std::ranges::count(drawing.shapes, ReportDocument::Shape::Kind::Hatching,
+                           &ReportDocument::Shape::kind) > 0)
+        html += u"<defs><pattern id=\"hatching\" width=\"7\" height=\"7\" patternUnits=\"userSpaceOnUse\" "
+                "patternTransform=\"rotate(45)\"><polyline class=\"grid\" points=\"1,0 1,7\"></polyline>"
+                "<polyline class=\"grid\" points=\"2,0 2,7\"></polyline></pattern></defs>\n"_s;
     for (const ReportDocument::Shape &shape : drawing.shapes)
         html += shapeSvg(shape);
     return html + u"</svg></div>\n"_s;

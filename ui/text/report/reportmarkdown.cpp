@@ -99,6 +99,8 @@ QString blockMarkdown(const ReportDocument::Table &table)
 
 QString blockMarkdown(const ReportDocument::Drawing &drawing)
 {
+    if (!drawing.description.isEmpty())
+        return blockMarkdown(ReportDocument::Paragraph{drawing.description});
     return drawing.inWords.rows.isEmpty() ? QString() : blockMarkdown(drawing.inWords);
 }
 

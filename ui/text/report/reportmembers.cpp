@@ -2,6 +2,7 @@
 #include "core/cluster/clusterstate.h"
 #include "core/cluster/differingkeys.h"
 #include "core/net/unixendpoint.h"
+#include "ui/text/cluster/clustermap.h"
 #include "ui/text/cluster/difftext.h"
 #include "ui/text/cluster/hashtext.h"
 #include "ui/text/cluster/membertext.h"
@@ -9,6 +10,7 @@
 #include "ui/text/keytext.h"
 #include "ui/text/report/reportdocument.h"
 #include "ui/text/report/reportfacts.h"
+#include "ui/text/report/reportmap.h"
 #include "ui/text/report/reportsections.h"
 
 #include <QCoreApplication>
@@ -70,7 +72,8 @@ public:
         // Scripts read these titles, so they do not follow those of the window.
         for (const QString &title : {tr("Database file"), tr("In use"), tr("Quota")})
             table.columns.push_back({title, true});
-        table.columns.insert(table.columns.end(), {{tr("Address")}, {tr("Reach")}});
+        table.columns.insert(table.columns.end(), {{tr("Address")}, {tr("Reach")}, {tr("If it stops")}});
+        const ClusterGraph graph = state.graph();
         for (const MemberState &one : state.members) {
             QStringList row{MemberText::name(state, one.member.id), QString::number(one.member.id, 16),
                             role(state, one),
@@ -79,7 +82,8 @@ public:
             for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
                 row += qIsNaN(one.now[figure]) ? tr("unknown") : MemberText::figure(figure, one.now[figure]);
             row += one.endpoint.isEmpty() ? tr("unknown") : shortName(endpointText(one.endpoint).toUtf8());
-            table.rows += row << (state.strayOf(one.member.id) ? tr("different cluster") : reach(one));
+            row += state.strayOf(one.member.id) ? tr("different cluster") : reach(one);
+            table.rows += row << MemberText::ifItStops(state, graph, one).text;
         }
         document.addTable(table);
     }
@@ -163,6 +167,9 @@ void addMemberSection(ReportDocument &document, const ReportFacts &facts)
         return;
     document.addHeading(2, ReportMemberText::tr("Members"));
     ReportMemberText::addMembers(document, *facts.cluster);
+    if (const ClusterMap map = ClusterMap::of(*facts.cluster, facts.endpointUrl, facts.tunnel);
+        !map.nodes.empty())
+        document.blocks.emplace_back(mapDrawing(map));
     ReportMemberText::addComparison(document, facts);
     ReportMemberText::addCertificates(document, facts);
 }
