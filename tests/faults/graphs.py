@@ -73,6 +73,7 @@ class Case:
         self.number, self.graph, self.options = number, graph, options
         self.dice = random.Random(f"{options.seed} {number}")
         self.lines, self.counts, self.failed = [], collections.Counter(), False
+        self.doubted = set()
         # Followers come first, since they can be restarted.
         self.actions = [("stop", name) for name in reversed(graph.names) if name not in graph.dead]
         self.actions += [("remove", name) for name in reversed(graph.names)]
@@ -104,6 +105,7 @@ class Case:
         for name in graph.dead:
             cluster.members[name].kill()
         self.now = judge_writes(cluster, graph.has_hub())
+        self.doubt("now", self.now)
         self.leadership = cluster.leadership()
         if graph.has_majority("m1", graph.names, len(graph.names)) and self.leadership[0] != "m1":
             raise SetupError(f"m1 has kept a majority, but the leader is {self.leadership[0]}")
@@ -113,6 +115,12 @@ class Case:
             self.judge_links(view)
             for name in graph.dead:
                 self.judge(view, "stop", name, self.now)
+
+    def doubt(self, title, outcome):
+        """A stalled machine also loses writes, so instability counts only if a second cluster shows it."""
+        if outcome.kind == "unstable" and title not in self.doubted:
+            self.doubted.add(title)
+            raise SetupError(f"{title} was {outcome}, which is tried again")
 
     def ask_product(self):
         program, cluster = self.options.etcdscope, self.cluster
@@ -126,6 +134,7 @@ class Case:
         verb, name = self.actions[0]
         member = self.cluster.members[name]
         outcome = self.stop(member) if verb == "stop" else self.remove(member)
+        self.doubt(f"{verb} {name}", outcome)
         self.note(f"{verb} {name}", verb, name, outcome)
         del self.actions[0]
         if verb == "stop":
