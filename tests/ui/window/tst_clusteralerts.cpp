@@ -207,7 +207,16 @@ private slots:
 
         QVERIFY(w->trigger("view.keys"));
         cluster.killMember(2);
-        ETCDSCOPE_SOON(tabWord() == u"1 down");
+        ETCDSCOPE_SOON(tabWord() == u"1 unreachable"); // it may still be connected to m2
+
+        // Writes work, so m3 can be removed without a warning, but m2 cannot.
+        QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "m3"));
+        ETCDSCOPE_SOON(state().leaderId != 0 && state().leaderId != state().members[2].member.id);
+        QVERIFY(w->trigger("cluster.remove"));
+        ETCDSCOPE_SOON(w->says("memberEffect", "2 up, 1 unknown") && w->says("memberEffect", "Writes work"));
+        QVERIFY(!w->says("memberDanger", "quorum") && w->click("memberCancel"));
+        QVERIFY(w->select("clusterMembers", "m2") && w->trigger("cluster.remove"));
+        QVERIFY(w->says("memberDanger", "will lose quorum"));
     }
 
     void aDeadMemberIsNoLongerAtWork()
