@@ -360,6 +360,24 @@ void LocksWorkspace::updateActions()
 
 // --- changing ---
 
+/// Prefers the board with the most locks, and then a board of the API with the most. Null if there are none.
+const LockBoard *LocksWorkspace::likeliestBoard(const std::vector<LockBoard *> &boards) const
+{
+    const LockBoard *likeliest = nullptr;
+    std::pair<size_t, size_t> mostLocks{0, 0};
+    for (const Link *link : m_links) {
+        const LockObserver &observer = *link->lockObserver();
+        for (const LockBoard *board : observer.boards()) {
+            const std::pair counts(board->queues().size(), observer.locks().size());
+            if (counts > mostLocks && std::ranges::count(boards, board) > 0) {
+                mostLocks = counts;
+                likeliest = board;
+            }
+        }
+    }
+    return likeliest;
+}
+
 void LocksWorkspace::askToAcquire(bool isElection, const ObservedLock *lock)
 {
     std::vector<LockBoard *> boards;
@@ -371,8 +389,12 @@ void LocksWorkspace::askToAcquire(bool isElection, const ObservedLock *lock)
                        (canJoin(recipe) && isElection == (recipe == LockRecipe::InOrderElection));
             });
     }
-    auto *const sheet = new AcquireSheet(target(), isElection, boards, lock ? lock->board : nullptr,
-                                         lock ? lock->name : QByteArray());
+    // A lock excludes only the clients that use the same API and recipe.
+    const ObservedLock *const example = lock ? lock : current();
+    const LockBoard *const preselected =
+        example && std::ranges::count(boards, example->board) > 0 ? example->board : likeliestBoard(boards);
+    auto *const sheet =
+        new AcquireSheet(target(), isElection, boards, preselected, lock ? lock->name : QByteArray());
     connect(sheet, &AcquireSheet::accepted, this,
             [this](LockBoard &board, const QByteArray &name, const LockOptions &options) {
                 sheets().closeSheet();

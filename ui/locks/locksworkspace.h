@@ -57,6 +57,7 @@ private:
     [[nodiscard]] LockClaim *currentClaim() const;
     [[nodiscard]] std::vector<LockClaim *> claims() const;
 
+    [[nodiscard]] const LockBoard *likeliestBoard(const std::vector<LockBoard *> &boards) const;
     void askToAcquire(bool isElection, const ObservedLock *lock);
     void askToProclaim();
     void askToBreak();

@@ -34,6 +34,7 @@ private slots:
     void init();
     void cleanup() { m_window.reset(); }
     void aLockIsAcquiredAndReleased();
+    void theApiWithTheLocksIsPreselected();
     void aReadOnlySessionTakesNoLock();
     void closingAsksForLocksAndGivesThemBack();
     void closingDoesNotWaitForWhatCannotBeGivenBack();
@@ -138,6 +139,22 @@ void TestLocksWindow::aLockIsAcquiredAndReleased()
     QCOMPARE(contendersOf("nightly"), 1);
     action("locks.release")->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("lockFacts")->text(), QStringLiteral("Not held."), 30'000);
+}
+
+void TestLocksWindow::theApiWithTheLocksIsPreselected()
+{
+    EtcdServer server{v2Options()};
+    QVERIFY(server.start());
+    QVERIFY(openAndHold(server, QStringLiteral("nightly")));
+    open(server, Profile::ApiChoice::Auto);
+    QTRY_VERIFY_WITH_TIMEOUT(m_view->workspace("locks"), 30'000);
+    action("view.locks")->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(part<QTreeView>("locksList")->model()->rowCount() > 0, 30'000);
+    action("locks.acquire")->trigger();
+    part<QLineEdit>("acquireName")->setText(QStringLiteral("nightly"));
+    part<QPushButton>("acquireConfirm")->click();
+    // In v3, the name would be another lock, and would be free.
+    QTRY_COMPARE_WITH_TIMEOUT(part<QTreeView>("lockQueue")->model()->rowCount(), 2, 30'000);
 }
 
 void TestLocksWindow::closingAsksForLocksAndGivesThemBack()
