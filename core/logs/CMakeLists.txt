@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   jsonlogline.cpp
   jsonlogline.h
+  leaderchanges.cpp
+  leaderchanges.h
   logdigest.cpp
   logdigest.h
   logevents.cpp

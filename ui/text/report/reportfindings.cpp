@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/report/reportfindings.h"
 
+#include "core/logs/leaderchanges.h"
 #include "core/logs/logdigest.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/format.h"
@@ -54,7 +55,8 @@ QString failureSentence(const EventText &text)
                : ReportFindingText::tr("%1 (%2).", "an event, its detail").arg(text.title, text.detail);
 }
 
-/// A panic or a problem is a warning. Slow syncs and slow requests are notes, because most logs have some.
+/// A panic, a problem or an unstable leader is a warning. Slow syncs and slow requests are notes, because
+/// most logs have some.
 std::vector<ReportFinding> logFindings(const ReportFacts &facts)
 {
     using enum Severity;
@@ -95,6 +97,12 @@ std::vector<ReportFinding> logFindings(const ReportFacts &facts)
             sentences += ReportFindingText::tr("Last logged: %1.").arg(facts.timeText(event->end));
         place = findings.insert(place, {u"log-"_s + event->words, Warning, sentences.join(u' ')}) + 1;
     }
+    if (const std::optional<LeaderChangeBurst> burst = worstLeaderChangeBurst(logs.events))
+        findings.push_back(
+            {u"log-leader-changes"_s, Warning,
+             ReportFindingText::tr("The logs show %1 leader changes from %2 to %3. Writes stall at each one. "
+                                   "Check the disks and the network between the members.")
+                 .arg(formatNumber(burst->count), facts.timeText(burst->begin), facts.timeText(burst->end))});
     for (const LogFileFacts &file : logs.files) {
         if (file.cutLines > 0 || file.wrappedLines > 0)
             findings.push_back({u"log-lines-damaged"_s, Note,
