@@ -22,6 +22,8 @@ etcdscope_room(
   endpointview.h
   evidence.cpp
   evidence.h
+  figurefindings.cpp
+  figurefindings.h
   findingkinds.cpp
   findings.cpp
   findings.h
@@ -41,10 +43,14 @@ etcdscope_room(
   memberlocation.h
   metrics.cpp
   metrics.h
+  metricseries.cpp
+  metricseries.h
   metricspoller.cpp
   metricspoller.h
   observations.cpp
   observations.h
+  peercertificatechecks.cpp
+  peercertificatechecks.h
   peerconnection.cpp
   peerconnection.h
   peerview.cpp

@@ -39,6 +39,7 @@ ClusterMonitor::ClusterMonitor(ClusterSources sources)
     , m_status(m_sources, m_state, m_answers)
     , m_metrics(m_sources, m_state, m_answers)
     , m_handshakes(m_sources.handshake)
+    , m_peerCertificates(m_sources.findExpiredCertificate, m_state)
     , m_hashes(m_sources.maintenance, m_state)
 {
     m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
@@ -48,6 +49,8 @@ ClusterMonitor::ClusterMonitor(ClusterSources sources)
         if (m_ticks <= 1 || !m_isWatched) // otherwise the round ends soon anyway
             concludeSoon();
     });
+    connect(&m_metrics, &MetricsPoller::textRead, this, &ClusterMonitor::metricsRead);
+    connect(&m_peerCertificates, &PeerCertificateChecks::checked, this, &ClusterMonitor::concludeSoon);
     connect(&m_handshakes, &HandshakeChecks::checked, this, &ClusterMonitor::concludeSoon);
     connect(&m_hashes, &HashComparison::memberAnswered, this, &ClusterMonitor::concludeSoon);
     connect(&m_hashes, &HashComparison::finished, this, &ClusterMonitor::hashesCompared);
@@ -175,7 +178,7 @@ bool ClusterMonitor::isSettled() const
         return one.second.isAsking && (probe == m_answers.probes.end() || !probe->second.isLate);
     };
     return !m_state.isCheckingEndpoints && !isInDoubt() && !m_handshakes.isWaiting() &&
-           std::ranges::none_of(m_answers.scrapes, isScrapeAwaited) &&
+           !m_peerCertificates.isWaiting() && std::ranges::none_of(m_answers.scrapes, isScrapeAwaited) &&
            std::ranges::none_of(m_state.members, isAwaited);
 }
 
@@ -236,6 +239,11 @@ void ClusterMonitor::applyList(std::vector<Member> members)
 void ClusterMonitor::setMetricsAddresses(const QList<QUrl> &addresses)
 {
     m_answers.metricsAddresses = addresses;
+    readMetrics();
+}
+
+void ClusterMonitor::readMetrics()
+{
     if (m_isWatched)
         m_metrics.scrapeAll();
 }
@@ -272,6 +280,7 @@ void ClusterMonitor::conclude()
     drawConclusions(m_state, m_answers, routes, steadyNow());
 
     m_handshakes.check(handshakeAddresses(m_state, m_answers, routes));
+    m_peerCertificates.checkNewOutages();
     m_metrics.scrapeMarked();
     askAuthentication();
     const MemberState *const leader = m_state.find(m_state.leaderId);

@@ -54,6 +54,8 @@ public:
     /// Further addresses with metrics, such as those of --listen-metrics-urls. The metrics say whose they
     /// are.
     void setMetricsAddresses(const QList<QUrl> &addresses);
+    /// Reads the metrics of all members now, if somebody looks.
+    void readMetrics();
     /// The addresses whose metrics are missing, and why.
     [[nodiscard]] std::map<QUrl, Error> metricsErrors() const;
 
@@ -81,6 +83,8 @@ signals:
     void changed();
     /// The history of the members has grown.
     void recorded();
+    /// The whole answer of a member's /metrics. The monitor does not keep it.
+    void metricsRead(quint64 memberId, const QByteArray &text);
     void hashesCompared();
     /// apply() or setAlarm() is sending its request.
     void changeSent(const etcdscope::MemberChange &change);
@@ -110,6 +114,7 @@ private:
     StatusPoller m_status;
     MetricsPoller m_metrics;
     HandshakeChecks m_handshakes;
+    PeerCertificateChecks m_peerCertificates;
     HashComparison m_hashes;
     QSet<QUrl> m_trusted;
     Call<std::vector<Member>> m_listing;

@@ -3,6 +3,7 @@
 
 #include "core/cluster/clusteranswers.h"
 #include "core/cluster/handshakechecks.h"
+#include "core/cluster/peercertificatechecks.h"
 
 #include <QList>
 #include <QSet>
@@ -53,6 +54,7 @@ struct ClusterSources
     std::function<bool(quint64 clusterId)> isExpected;
     std::function<bool()> isTunnelDown;
     bool isV2 = false;
+    PeerCertificateChecks::Connect findExpiredCertificate = {};
 
     /// The session's addresses and identity as they are now.
     [[nodiscard]] SessionRoutes routes() const

@@ -26,6 +26,18 @@ bool allVersions(const ClusterState &state, bool (*fits)(const QVersionNumber &)
     return isAnyKnown;
 }
 
+/// A process that cannot open another file cannot read /proc either. Its metrics then lack its start time and
+/// its limit, and with etcd 3.4 also the number of its files. That is no restart.
+void completeProcessMetrics(Metrics &answer, const MemberState &member)
+{
+    if (answer.startTime > 0 || answer.maxOpenFiles > 0)
+        return;
+    answer.startTime = member.processStart;
+    if (answer.openFiles == 0 && !member.metrics.empty())
+        answer.openFiles = member.metrics.back().second.maxOpenFiles;
+    answer.maxOpenFiles = answer.openFiles;
+}
+
 std::vector<CallRate> mostFrequentFirst(const std::map<QByteArray, double> &rates)
 {
     std::vector<CallRate> sorted;
@@ -140,6 +152,7 @@ void MemberState::record(qint64 time, bool isStatusPending)
 void MemberState::takeMetrics(Metrics answer, qint64 time)
 {
     using enum Figure;
+    completeProcessMetrics(answer, *this);
     if (!metrics.empty() && (std::abs(answer.startTime - metrics.back().second.startTime) > 1 ||
                              answer.calls < metrics.back().second.calls))
         forgetMetrics(); // the member has restarted
@@ -177,8 +190,9 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
             now[figure] = std::max(answer.*counter - metrics.back().second.*counter, 0.0) / seconds;
         disk.add(metrics.back().second.logSync, answer.logSync, time - metrics.back().first, time);
         const Metrics &first = metrics.front().second;
-        now[FailedShare] =
-            (answer.failedCalls - first.failedCalls) / std::max(answer.calls - first.calls, 1.0);
+        const double errors =
+            answer.failedCalls - first.failedCalls + answer.rejectedWrites - first.rejectedWrites;
+        now[FailedShare] = errors / std::max(answer.calls - first.calls, 1.0);
         now[LogSync] = percentile99(first.logSync, answer.logSync);
         now[Commit] = percentile99(first.commit, answer.commit);
         now[PeerRoundTrip] = percentile99(first.peerRoundTrip, answer.peerRoundTrip);

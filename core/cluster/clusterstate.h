@@ -124,10 +124,11 @@ struct MemberState
     qint64 restartedAt = 0;        ///< when its metrics last showed a new process
     double processStart = 0;       ///< as Metrics::startTime
     qint64 processSeenAt = 0;
-    Reading now;                                    ///< a member that is down keeps its sizes
-    std::deque<Reading> history;                    ///< oldest first
-    std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
-    std::vector<CertificateDate> certificates;      ///< its chain at `endpoint`, its own first
+    Reading now;                                           ///< a member that is down keeps its sizes
+    std::deque<Reading> history;                           ///< oldest first
+    std::deque<std::pair<qint64, Metrics>> metrics;        ///< the answers of the last minute
+    std::vector<CertificateDate> certificates;             ///< its chain at `endpoint`, its own first
+    std::optional<CertificateDate> expiredPeerCertificate; ///< seen at its peer URL during this outage
     MemberEvidence evidence;
     DiskTrend disk;
     WatcherTrend watchers;

@@ -193,8 +193,8 @@ void drawConclusions(ClusterState &state, ClusterAnswers &answers, const Session
     confirmBrokenLinks(state, now);
 }
 
-void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
-                       Result<Metrics> metrics, qint64 now)
+quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
+                          Result<Metrics> metrics, qint64 now)
 {
     MetricsScrape &scrape = answers.scrapes[address];
     const auto asked = std::ranges::find(state.members, address, &MemberState::endpoint);
@@ -226,7 +226,9 @@ void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl 
     } else {
         owner->takeMetrics(std::move(*metrics), now);
         notePeerLosses(state, *owner);
+        return owner->member.id;
     }
+    return 0;
 }
 
 QSet<QUrl> handshakeAddresses(const ClusterState &state, const ClusterAnswers &answers,

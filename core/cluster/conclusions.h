@@ -15,9 +15,9 @@ namespace etcdscope {
 /// has become due or a result is no longer needed.
 void drawConclusions(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes, qint64 now);
 
-/// Gives the metrics that came from `address` to the member that they name.
-void addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
-                       Result<Metrics> metrics, qint64 now);
+/// Gives the metrics that came from `address` to the member that they name. Returns its ID; 0 = none.
+quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
+                          Result<Metrics> metrics, qint64 now);
 
 /// The addresses at which a new TLS connection is worth trying.
 [[nodiscard]] QSet<QUrl> handshakeAddresses(const ClusterState &state, const ClusterAnswers &answers,

@@ -17,8 +17,9 @@ namespace {
 constexpr double minSlowFsyncs = 3; // with few writes, a single one is the 99th percentile already
 
 /// Counts the whole bucket that contains `seconds`.
-double countAbove(const Histogram &counts, double seconds)
+double countAbove(const Histogram &histogram, double seconds)
 {
+    const auto &counts = histogram.buckets;
     const auto bucket = counts.upper_bound(seconds);
     const double below = bucket == counts.begin() ? 0 : std::prev(bucket)->second;
     return counts.empty() ? 0 : counts.rbegin()->second - below;
@@ -143,7 +144,7 @@ void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interv
 {
     constexpr qint64 longestSuspicion = 300'000;
     constexpr qint64 longestCredit = 5'000; // it is not known when in the interval the slowness began
-    const double latest = percentile99(before, now);
+    const double latest = provenPercentile99(before, now);
     if (qIsNaN(latest)) {
         if (!isConfirmed() && time - slowUntil > longestSuspicion)
             *this = {};

@@ -33,7 +33,7 @@ struct DiskTrend
     qint64 slowSince = 0;
     qint64 slowUntil = 0;
     double slowCount = 0;
-    double p99 = 0; ///< of the last slow interval
+    double p99 = 0; ///< of the last slow interval, as provenPercentile99()
     bool isLatestSlow = false;
     bool isSinceStart = false; ///< only the totals since the member's start are known
 

@@ -2,6 +2,7 @@
 #include "core/cluster/findings.h"
 
 #include "core/cluster/checkup.h"
+#include "core/cluster/figurefindings.h"
 #include "core/cluster/peerview.h"
 #include "core/cluster/quorum.h"
 
@@ -14,26 +15,6 @@
 namespace etcdscope {
 
 namespace {
-
-/// Among the few values of a minute, a single slow one is the 99th percentile already.
-bool isRarelyAbove(const MemberState &one, Histogram Metrics::*which, double limit)
-{
-    constexpr double several = 3;
-    return !one.metrics.empty() && !(one.metrics.back().second.*which).empty() &&
-           countNearOrAbove(one.metrics.front().second.*which, one.metrics.back().second.*which, limit) <
-               several;
-}
-
-/// The share of failed calls is that of a whole minute, which outlasts the trouble.
-bool haveCallsRecovered(const MemberState &one)
-{
-    constexpr qint64 calm = 9'000; // milliseconds: two readings
-    const auto &[time, newest] = one.metrics.back();
-    return std::ranges::any_of(one.metrics,
-                               [since = time - calm, failed = newest.failedCalls](const auto &older) {
-                                   return older.first <= since && older.second.failedCalls == failed;
-                               });
-}
 
 class Examination final
 {
@@ -72,7 +53,7 @@ public:
             reach(one);
             symptoms(one);
             if (one.isKnownToRun())
-                figures(one);
+                addFigureFindings(m_found, one);
             if (one.answers())
                 errors(one);
         }
@@ -266,43 +247,6 @@ private:
         add(one.reach == Reach::Refuses && !isSignedOut, Refused, id);
         add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, NotReached, id);
         add(one.member.isLearner && m_state.progressOf(one) >= 0.9, CaughtUp, id);
-    }
-
-    /// A comparison with an unknown figure is false.
-    void figures(const MemberState &one)
-    {
-        constexpr double mostBehind = 1'000; // entries
-        constexpr double manyWatchers = 1'000;
-        constexpr double leastFailedCalls = 5; // on an idle member, a single call is more than 1 %
-        const quint64 id = one.member.id;
-        const Reading &now = one.now;
-        const auto above = [&](ClusterFinding::Kind kind, double value, double limit,
-                               double critical = qInf()) {
-            add(value > limit, {kind, value > critical ? Critical : Warning, id, value});
-        };
-        above(NearQuota, now[Figure::DatabaseSize] / now[Figure::Quota], alertLimits::quotaShare,
-              alertLimits::quotaShare);
-        if (!isRarelyAbove(one, &Metrics::logSync, alertLimits::logSync))
-            above(SlowLog, now[Figure::LogSync], alertLimits::logSync, alertLimits::criticalLogSync);
-        if (!isRarelyAbove(one, &Metrics::commit, alertLimits::commit))
-            above(SlowCommit, now[Figure::Commit], alertLimits::commit);
-        const double watchers = one.watchers.growth();
-        add(watchers >= manyWatchers,
-            {WatchersGrow, watchers >= 10 * manyWatchers ? Warning : Note, id, watchers});
-        above(Behind, now[Figure::Behind], mostBehind);
-        // Some versions count it as a failed call when they refuse this program their status.
-        if (one.answers() && !one.metrics.empty() &&
-            one.metrics.back().second.failedCalls - one.metrics.front().second.failedCalls >=
-                leastFailedCalls) {
-            const double share = now[Figure::FailedShare];
-            if (haveCallsRecovered(one))
-                add(share > alertLimits::failedShare, {FailedCalls, Note, id, share});
-            else
-                above(FailedCalls, share, alertLimits::failedShare, alertLimits::criticalFailedShare);
-        }
-        const double inUse = now[Figure::DatabaseInUse];
-        add(inUse > alertLimits::leastInUse && inUse < now[Figure::DatabaseSize] * alertLimits::inUseShare,
-            Unused, id, now[Figure::DatabaseSize] - inUse);
     }
 
     void errors(const MemberState &one)

@@ -20,6 +20,7 @@ inline constexpr double peerRoundTrip = 0.15;
 inline constexpr double failedShare = 0.01;
 inline constexpr double criticalFailedShare = 0.05;
 inline constexpr double quotaShare = 0.95;
+inline constexpr double highQuotaShare = 0.8; ///< this one is our own
 inline constexpr double inUseShare = 0.5;
 inline constexpr double leastInUse = 100 * 1024 * 1024;
 inline constexpr size_t leaderChanges = 4; ///< in 15 minutes
@@ -81,6 +82,7 @@ struct ClusterFinding
         MemberDown,
         CutOff,
         PeerUrlUnreachable, ///< the member connects to its peers, but they cannot connect to it
+        OpenFiles,          ///< how many
         ReadsFail,
         Stalled,
         LinkDown, ///< `link`
@@ -96,6 +98,7 @@ struct ClusterFinding
         SlowCommit,      ///< p99
         SlowPeers,       ///< p99
         FailedCalls,     ///< share
+        RejectedWrites,  ///< share of the Put and Txn calls
         LeaderChanges,   ///< how many
         Behind,          ///< entries
         MemberError,
@@ -105,6 +108,7 @@ struct ClusterFinding
         VersionsDiffer,
         Unused,       ///< bytes
         WatchersGrow, ///< by how many
+        SlowWatchers, ///< how many
         NotCompacted, ///< revisions that are kept
         BusyWriter,   ///< share of all writes, or of their bytes, that go to `key`
         LargeValue,   ///< bytes of the value of `key`

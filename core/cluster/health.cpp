@@ -73,7 +73,7 @@ bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberStat
     case Space: // older servers do not publish their quota
         return !state.isV2 && (!metrics || metrics->quota > 0);
     case Disk:
-        return !metrics || !metrics->logSync.empty();
+        return !metrics || !metrics->logSync.buckets.empty();
     case Hashes:
         return !state.isV2 && !one.member.isLearner;
     default:

@@ -35,6 +35,8 @@ void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double v
         constexpr size_t mostMethods = 100;
         constexpr qsizetype longestMethod = 64;
         const QByteArrayView method = labelOf(labels, "grpc_method=\"");
+        if (code == "InvalidArgument" && (method == "Put" || method == "Txn"))
+            metrics.rejectedWrites += value;
         if (!method.isEmpty() && method.size() <= longestMethod && metrics.callsByMethod.size() < mostMethods)
             metrics.callsByMethod[method.toByteArray()] += value;
     }
@@ -51,6 +53,9 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"process_start_time_seconds", &Metrics::startTime},
         {"process_resident_memory_bytes", &Metrics::memory},
         {"etcd_debugging_mvcc_watcher_total", &Metrics::watchers},
+        {"etcd_debugging_mvcc_slow_watcher_total", &Metrics::slowWatchers},
+        {"process_open_fds", &Metrics::openFiles},
+        {"process_max_fds", &Metrics::maxOpenFiles},
         {"etcd_disk_defrag_inflight", &Metrics::isDefragmenting},
         {"etcd_http_received_total", &Metrics::calls},
         {"etcd_server_quota_backend_bytes", &Metrics::quota},
@@ -65,6 +70,10 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"etcd_disk_wal_fsync_duration_seconds_bucket", &Metrics::logSync},
         {"etcd_disk_backend_commit_duration_seconds_bucket", &Metrics::commit},
         {"etcd_network_peer_round_trip_time_seconds_bucket", &Metrics::peerRoundTrip}};
+    static const QHash<QByteArrayView, Histogram Metrics::*> sums{
+        {"etcd_disk_wal_fsync_duration_seconds_sum", &Metrics::logSync},
+        {"etcd_disk_backend_commit_duration_seconds_sum", &Metrics::commit},
+        {"etcd_network_peer_round_trip_time_seconds_sum", &Metrics::peerRoundTrip}};
     static const QHash<QByteArrayView, std::pair<QByteArrayView, double PeerCounters::*>> ofPeer{
         {"etcd_network_active_peers", {"Remote=\"", &PeerCounters::active}},
         {"etcd_network_disconnected_peers_total", {"Remote=\"", &PeerCounters::losses}},
@@ -79,13 +88,17 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
     if (const auto histogram = histograms.value(name)) {
         const QByteArrayView text = labelOf(labels, "le=\"");
         const double bound = text == "+Inf" ? qInf() : text.toDouble();
-        if (!(bound > 0) || (metrics.*histogram).size() >= mostBuckets)
+        if (!(bound > 0) || (metrics.*histogram).buckets.size() >= mostBuckets)
             return;
-        (metrics.*histogram)[bound] += value;
+        (metrics.*histogram).buckets[bound] += value;
         if (histogram == &Metrics::peerRoundTrip && metrics.roundTripTo.size() < mostPeers)
-            metrics.roundTripTo[labelOf(labels, "To=\"").toULongLong(nullptr, 16)][bound] += value;
+            metrics.roundTripTo[labelOf(labels, "To=\"").toULongLong(nullptr, 16)].buckets[bound] += value;
     } else if (value == 0) {
         return;
+    } else if (const auto summed = sums.value(name)) {
+        (metrics.*summed).sum += value;
+        if (summed == &Metrics::peerRoundTrip && metrics.roundTripTo.size() < mostPeers)
+            metrics.roundTripTo[labelOf(labels, "To=\"").toULongLong(nullptr, 16)].sum += value;
     } else if (const auto field = plain.value(name)) {
         metrics.*field += value;
     } else if (name == "grpc_server_handled_total" || name == "grpc_server_started_total") {
@@ -107,6 +120,55 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
     }
 }
 
+struct Percentile
+{
+    double lowest = qQNaN();
+    double estimate = qQNaN();
+};
+
+/// The percentile is the value at one rank. The sum limits it from below if all other values are as high as
+/// their buckets and ranks allow, and from above if they are as low.
+Percentile percentileBetween(const Histogram &before, const Histogram &now)
+{
+    const auto countOf = [&before](const auto &bucket) {
+        const auto earlier = before.buckets.find(bucket.first);
+        return bucket.second - (earlier == before.buckets.end() ? 0 : earlier->second);
+    };
+    const double exactRank = now.buckets.empty() ? 0 : countOf(*now.buckets.rbegin()) * 99 / 100;
+    const double rank = std::ceil(exactRank);
+    Percentile result;
+    double highest = 0;
+    double countUpToRank = 1; // in the percentile's bucket
+    double countFromRank = 1; // likewise
+    double maxOfOthers = 0;   // the sum without those up to the rank
+    double minOfOthers = 0;   // the sum without those from the rank on
+    double lower = 0;
+    double below = 0;
+    for (const auto &bucket : now.buckets) {
+        const double upper = bucket.first;
+        const double count = countOf(bucket);
+        const bool hasRank = below < rank && rank <= count;
+        if (hasRank) {
+            const double share = (exactRank - below) / (count - below);
+            result = {lower, qIsInf(upper) ? lower : lower + (upper - lower) * share};
+            highest = upper;
+            countUpToRank = rank - below;
+            countFromRank = count - rank + 1;
+        }
+        if (const double others = count - (hasRank ? rank : below); others > 0)
+            maxOfOthers += others * upper;
+        minOfOthers += ((hasRank ? rank - 1 : count) - below) * lower;
+        lower = upper;
+        below = count;
+    }
+    if (const double sum = now.sum - before.sum; sum > 0 && !qIsNaN(result.lowest)) {
+        result.lowest = std::max(result.lowest, std::min((sum - maxOfOthers) / countUpToRank, highest));
+        result.estimate =
+            std::max(result.lowest, std::min(result.estimate, (sum - minOfOthers) / countFromRank));
+    }
+    return result;
+}
+
 } // namespace
 
 PeerCounters Metrics::peer(quint64 id) const
@@ -120,6 +182,19 @@ size_t Metrics::activePeerCount() const
     return size_t(std::ranges::count_if(peers, [](const auto &one) { return one.second.active > 0; }));
 }
 
+std::optional<MetricSample> splitMetricLine(QByteArrayView line)
+{
+    const qsizetype brace = line.indexOf('{');
+    const qsizetype blank = line.indexOf(' ', brace < 0 ? 0 : std::max(line.lastIndexOf('}'), brace));
+    if (line.startsWith('#') || blank < 0)
+        return std::nullopt;
+    const QByteArrayView name = line.first(brace < 0 ? blank : brace);
+    const qsizetype timestamp = line.indexOf(' ', blank + 1);
+    return MetricSample{.name = name,
+                        .labels = line.first(blank).sliced(name.size()),
+                        .number = line.first(timestamp < 0 ? line.size() : timestamp).sliced(blank + 1)};
+}
+
 std::optional<Metrics> parseMetrics(QByteArrayView text)
 {
     Metrics metrics;
@@ -127,48 +202,33 @@ std::optional<Metrics> parseMetrics(QByteArrayView text)
     // A last line without its end may have been cut.
     for (qsizetype end = text.indexOf('\n'); end >= 0;
          text = text.sliced(end + 1), end = text.indexOf('\n')) {
-        const QByteArrayView line = text.first(end);
-        const qsizetype brace = line.indexOf('{');
-        const qsizetype blank = line.indexOf(' ', brace < 0 ? 0 : std::max(line.indexOf('}'), brace));
-        if (line.startsWith('#') || blank < 0)
-            continue;
-        const QByteArrayView name = line.first(brace < 0 ? blank : brace);
-        const qsizetype timestamp = line.indexOf(' ', blank + 1);
-        isOfEtcd = isOfEtcd || name == "etcd_server_has_leader";
-        takeMetric(metrics, name, line.first(blank).sliced(name.size()),
-                   line.first(timestamp < 0 ? end : timestamp).sliced(blank + 1));
+        if (const std::optional<MetricSample> sample = splitMetricLine(text.first(end))) {
+            isOfEtcd = isOfEtcd || sample->name == "etcd_server_has_leader";
+            takeMetric(metrics, sample->name, sample->labels, sample->number);
+        }
     }
     return isOfEtcd ? std::optional(metrics) : std::nullopt;
 }
 
 double percentile99(const Histogram &before, const Histogram &now)
 {
-    const auto countOf = [&before](const auto &bucket) {
-        const auto earlier = before.find(bucket.first);
-        return bucket.second - (earlier == before.end() ? 0 : earlier->second);
-    };
-    const double rank = now.empty() ? 0 : countOf(*now.rbegin()) * 0.99;
-    double lower = 0;
-    double below = 0;
-    for (const auto &bucket : now) {
-        const double count = countOf(bucket);
-        if (rank > 0 && count >= rank)
-            return qIsInf(bucket.first) ? lower
-                                        : lower + (bucket.first - lower) * (rank - below) / (count - below);
-        lower = bucket.first;
-        below = count;
-    }
-    return qQNaN();
+    return percentileBetween(before, now).estimate;
+}
+
+double provenPercentile99(const Histogram &before, const Histogram &now)
+{
+    return percentileBetween(before, now).lowest;
 }
 
 double countNearOrAbove(const Histogram &before, const Histogram &now, double limit)
 {
-    if (now.empty())
+    if (now.buckets.empty())
         return 0;
-    const double bound = std::ranges::min_element(now, {}, [limit](const auto &bucket) {
+    const double bound = std::ranges::min_element(now.buckets, {}, [limit](const auto &bucket) {
                              return std::abs(bucket.first - limit);
                          })->first;
-    const auto above = [bound](const Histogram &counts) {
+    const auto above = [bound](const Histogram &histogram) {
+        const auto &counts = histogram.buckets;
         return counts.contains(bound) ? counts.rbegin()->second - counts.at(bound) : 0;
     };
     return above(now) - above(before);

@@ -12,8 +12,12 @@
 
 namespace etcdscope {
 
-/// The counts of a Prometheus histogram: for each upper bound in seconds, how many values were not above it.
-using Histogram = std::map<double, double>;
+/// A Prometheus histogram of durations, in seconds.
+struct Histogram
+{
+    std::map<double, double> buckets = {}; ///< for each upper bound, how many values were not above it
+    double sum = 0;                        ///< of all values; 0 = not said
+};
 
 /// What a member counts of its connection to one peer.
 struct PeerCounters
@@ -32,9 +36,10 @@ struct Metrics
     double hasLeader = 0; ///< 1 = it has
     double isLeader = 0;  ///< 1 = it is
     double startTime = 0;
-    double calls = 0;       ///< without streams
-    double failedCalls = 0; ///< by a fault of the server, as etcd's alert rules count them
-    double streams = 0;     ///< open now
+    double calls = 0;          ///< without streams
+    double failedCalls = 0;    ///< by a fault of the server, as etcd's alert rules count them
+    double rejectedWrites = 0; ///< Put and Txn calls that were invalid, for example too large
+    double streams = 0;        ///< open now
     double quota = 0;
     double databaseSize = 0;
     double databaseInUse = 0;
@@ -48,6 +53,9 @@ struct Metrics
     double heartbeatBytes = 0; ///< received over all links together; a heartbeat does not name its sender
     double memory = 0;
     double watchers = 0;
+    double slowWatchers = 0; ///< those that have not been sent the newest changes
+    double openFiles = 0;
+    double maxOpenFiles = 0;
     double isDefragmenting = 0;                 ///< 1 = it is
     std::map<QByteArray, double> callsByMethod; ///< the gRPC calls of `calls`, such as "Put" or "LeaseGrant"
     Histogram logSync;
@@ -57,19 +65,34 @@ struct Metrics
     std::map<quint64, PeerCounters> peers;
     QVersionNumber
         clusterVersion; ///< the version that the members have agreed on, such as 3.5; null = not said
+    QByteArray text;    ///< the whole answer; set only by ClusterSources::fetchMetrics, and never stored
 
     /// All zero for a peer that the metrics do not name.
     [[nodiscard]] PeerCounters peer(quint64 id) const;
     [[nodiscard]] size_t activePeerCount() const;
 };
 
+/// One line of Prometheus' text format. The views point into that line.
+struct MetricSample
+{
+    QByteArrayView name = {};
+    QByteArrayView labels = {}; ///< with their braces; may be empty
+    QByteArrayView number = {};
+};
+
+/// Returns std::nullopt for a comment, and for a line without a value.
+[[nodiscard]] std::optional<MetricSample> splitMetricLine(QByteArrayView line);
+
 /// Reads Prometheus' text format. Returns std::nullopt if the text has no metrics of an etcd server. May be
 /// called on any thread.
 [[nodiscard]] std::optional<Metrics> parseMetrics(QByteArrayView text);
 
-/// Returns the 99th percentile of the values that were counted between two answers, as Prometheus'
-/// histogram_quantile() does. NaN if there were none.
+/// Estimates the 99th percentile of the values that were counted between two answers, as Prometheus'
+/// histogram_quantile() does, but within the range that their sum allows. NaN if there were none.
 [[nodiscard]] double percentile99(const Histogram &before, const Histogram &now);
+/// The lowest value that this percentile can have. Findings use it, because an estimate can be twice too
+/// high.
+[[nodiscard]] double provenPercentile99(const Histogram &before, const Histogram &now);
 /// How many of those values were above the bound that is nearest to `limit`.
 [[nodiscard]] double countNearOrAbove(const Histogram &before, const Histogram &now, double limit);
 

@@ -3,6 +3,7 @@
 
 #include "core/base/steadytime.h"
 #include "core/cluster/conclusions.h"
+#include "core/cluster/figurefindings.h"
 
 #include <algorithm>
 #include <utility>
@@ -48,7 +49,7 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
     const Metrics &last = one->metrics.back().second;
     if (one->disk.isLatestSlow || (one->restartedAt != 0 && steadyNow() - one->restartedAt < busy) ||
         one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
-        last.failedCalls > one->metrics.front().second.failedCalls)
+        last.failedCalls > one->metrics.front().second.failedCalls || hasSeveralRejectedWrites(*one))
         return pollTimes::reading;
     // The metrics of one member tell whether it is connected to those that cannot be reached from here.
     if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
@@ -114,7 +115,11 @@ void MetricsPoller::scrape(const QUrl &address)
     scrape.sentAt = steadyNow();
     m_calls[address] = m_sources.fetchMetrics(address).then(this, [this, address](Result<Metrics> metrics) {
         m_answers.scrapes[address].isAsking = false;
-        addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
+        const QByteArray text = metrics ? std::exchange(metrics->text, {}) : QByteArray();
+        const quint64 memberId =
+            addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
+        if (memberId != 0)
+            emit textRead(memberId, text);
         emit scraped();
     });
 }

@@ -34,6 +34,8 @@ public:
 
 signals:
     void scraped();
+    /// See ClusterMonitor::metricsRead().
+    void textRead(quint64 memberId, const QByteArray &text);
 
 private:
     [[nodiscard]] QList<QUrl> updateAddresses();

@@ -46,7 +46,7 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
         for (const auto &[to, now] : witness.metrics.back().second.roundTripTo) {
             const auto &[since, earlier] = witness.metrics.front();
             const Histogram before = valueOfPeer(earlier.roundTripTo, to);
-            const double p99 = percentile99(before, now);
+            const double p99 = provenPercentile99(before, now);
             const MemberState *const peer = state.find(to);
             if (qIsNaN(p99) || !peer || peer->isUnreachable())
                 continue;

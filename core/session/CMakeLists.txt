@@ -9,6 +9,8 @@ etcdscope_room(
   clusterlink.h
   clustersources.cpp
   clustersources.h
+  expiredcertificate.cpp
+  expiredcertificate.h
   link.cpp
   link.h
   logmark.h

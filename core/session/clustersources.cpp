@@ -9,6 +9,7 @@
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
+#include "core/session/expiredcertificate.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "core/v2/serverapi.h"
@@ -94,7 +95,13 @@ void readMetrics(QNetworkReply &reply, const Promise<Metrics> &promise)
     if (reply.error() != QNetworkReply::NoError)
         return promise.finish(transportError(reply));
     inBackground(
-        reply.manager(), [text = reply.readAll()] { return parseMetrics(text); },
+        reply.manager(),
+        [text = reply.readAll()] {
+            std::optional<Metrics> metrics = parseMetrics(text);
+            if (metrics)
+                metrics->text = text;
+            return metrics;
+        },
         [promise](const std::optional<Metrics> &metrics) {
             if (metrics)
                 promise.finish(*metrics);
@@ -284,7 +291,9 @@ ClusterSources clusterSourcesOf(Session &session)
         .isExpected = [&session](quint64 clusterId) { return session.identity().isExpected(clusterId); },
         .isTunnelDown =
             [&session] { return session.tunnel() && session.tunnel()->state() != Tunnel::State::Up; },
-        .isV2 = link.api() == Api::V2};
+        .isV2 = link.api() == Api::V2,
+        .findExpiredCertificate =
+            [&session](const QUrl &url) { return findExpiredCertificate(session.network(), url); }};
 }
 
 } // namespace etcdscope

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/metrics.h"
+#include "core/cluster/metricseries.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/rpc/gatewayjson.h"
 #include "core/rpc/grpcframes.h"
@@ -127,6 +128,9 @@ private slots:
             "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1\n"
             "etcd_cluster_version{cluster_version=\"3.5\"} 1 1700000000000\n"
             "etcd_network_active_peers{Local=\"1\",Remote=\"2f\"} 1\n"
+            "# HELP etcd_disk_wal_fsync_duration_seconds The latency.\n"
+            "# TYPE etcd_disk_wal_fsync_duration_seconds histogram\n"
+            "etcd_disk_wal_fsync_duration_seconds_sum 0.25\n"
             "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.001\"} 7\n"
             "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"} 9\n"
             "etcd_http_failed_total{code=\"500\",method=\"GET\"} 2\n"
@@ -134,7 +138,8 @@ private slots:
         parseMutations(seed, [](const QByteArray &bytes) {
             const std::optional<Metrics> read = parseMetrics(withoutZero(bytes));
             if (read)
-                (void)percentile99({{0.001, 8}}, read->logSync);
+                (void)percentile99({.buckets = {{0.001, 8}}}, read->logSync);
+            (void)MetricSeriesList::parse(withoutZero(bytes), 1, MetricSeriesList::parse(bytes, 0, {}));
             return read.has_value();
         });
     }

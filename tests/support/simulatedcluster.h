@@ -147,7 +147,7 @@ private:
         metrics.calls = server.calls += 5;
         metrics.quota = double(quota);
         metrics.memory = 5e7;
-        metrics.logSync = metrics.commit = {{0.001, server.calls}, {qInf(), server.calls}};
+        metrics.logSync.buckets = metrics.commit.buckets = {{0.001, server.calls}, {qInf(), server.calls}};
         one.takeMetrics(std::move(metrics), now.steady);
     }
 

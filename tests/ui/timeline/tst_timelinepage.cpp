@@ -301,7 +301,9 @@ private slots:
         QVERIFY(small.start());
         open(settingsAt(small.port()));
         QVERIFY(w->trigger("timeline.show"));
-        small.etcdctl({"put", "/large", QByteArray(100'000, 'x')});
+        bool fits = true;
+        for (int i = 0; i < 100 && fits; ++i)
+            small.etcdctl({"put", "/large", QByteArray(5'000, 'x')}, {}, &fits);
         ETCDSCOPE_SOON(w->says("timelineFinding", "NOSPACE") && w->part("findingUsage"));
         QVERIFY(w->click("findingStep") && w->part("planConfirm"));
         w.reset();

@@ -74,8 +74,10 @@ private slots:
         qint64 time = 1'000'000;
         const auto pass = [&](int seconds, double fast, double slow) {
             for (int i = 0; i < seconds / 5; ++i)
-                disk.add({}, {{0.064, fast}, {0.128, fast}, {0.256, fast + slow}, {qInf(), fast + slow}},
-                         5'000, time += 5'000);
+                disk.add(
+                    {},
+                    {.buckets = {{0.064, fast}, {0.128, fast}, {0.256, fast + slow}, {qInf(), fast + slow}}},
+                    5'000, time += 5'000);
         };
         pass(55, 0, 10);
         QVERIFY(disk.isSuspected() && !disk.isConfirmed());

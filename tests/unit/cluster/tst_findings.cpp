@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/findings.h"
+#include "core/cluster/metricseries.h"
+#include "tests/support/seeds.h"
 #include "tests/support/serverfiles.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QRandomGenerator>
 #include <QStringList>
 #include <QTest>
 
+#include <algorithm>
+#include <cmath>
+#include <numeric>
 #include <vector>
 
 using namespace etcdscope;
@@ -123,7 +129,7 @@ private slots:
         QCOMPARE(metrics->failedCalls + metrics->streams, 0.0);
         QCOMPARE(metrics->committed, 80.0);
         QCOMPARE(metrics->sentBytes, 318'478.0);
-        QCOMPARE(metrics->logSync.rbegin()->second, 83.0);
+        QCOMPARE(metrics->logSync.buckets.rbegin()->second, 83.0);
         QVERIFY(percentile99({}, metrics->commit) > 0 && metrics->memory > 0 && metrics->startTime > 0);
 
         // These servers refuse their status to a client that has not signed in.
@@ -206,7 +212,132 @@ private slots:
         QVERIFY(!parseMetrics("<html> {\n} {\n{} \n \n"));
     }
 
+    void theProvenPercentileIsNeverTooHigh()
+    {
+        QRandomGenerator random(testSeed(93));
+        for (int round = 0; round < 400; ++round) {
+            std::vector<double> values(random.bounded(1, round % 2 == 0 ? 8 : 400));
+            const double scale = std::pow(2, random.bounded(14)) / 1'000;
+            std::ranges::generate(values, [&] { return scale * (0.01 + random.generateDouble()); });
+            std::ranges::sort(values);
+            const Histogram histogram = histogramOf(values);
+            const double truth = values[(values.size() * 99 + 99) / 100 - 1];
+            const double proven = provenPercentile99({}, histogram);
+            QVERIFY2(proven <= truth * (1 + 1e-9), qPrintable(QString::number(round)));
+            QVERIFY(truth < 0.001 || truth > 4 || proven >= truth / 2);
+            QVERIFY(percentile99({}, histogram) >= proven);
+        }
+    }
+
+    void aWideBucketAloneIsNoSlowDisk()
+    {
+        for (const auto &[seconds, isSlow] : {std::pair{0.07, false}, {0.11, true}}) {
+            DiskTrend disk;
+            disk.add({}, histogramOf(std::vector(200, seconds)), 5'000, 5'000);
+            QCOMPARE(disk.isLatestSlow, isSlow);
+        }
+        for (const auto &[seconds, expected] : {std::pair{0.3, Kinds()}, {0.6, Kinds{SlowLog}}}) {
+            init();
+            Metrics metrics;
+            last().takeMetrics(metrics, 0);
+            metrics.logSync = histogramOf(std::vector(200, seconds));
+            last().takeMetrics(metrics, 5'000);
+            QCOMPARE(kinds(), expected);
+        }
+        const ClusterFinding slow = findingsOf(m_state, {}).front();
+        QVERIFY(slow.severity == Severity::Warning && slow.figure > 0.59 && slow.figure <= 0.6);
+    }
+
+    void aMostlyFreeFileNearItsQuotaIsFragmented()
+    {
+        Reading &now = last().now;
+        now[Figure::Quota] = 2e9;
+        now[Figure::DatabaseInUse] = 5e6;
+        for (const auto &[size, expected] :
+             {std::pair{1.5e9, Kinds()}, {1.7e9, Kinds{Unused}}, {1.95e9, Kinds{NearQuota}}}) {
+            now[Figure::DatabaseSize] = size;
+            QCOMPARE(kinds(), expected);
+        }
+    }
+
+    void onlyWritesThatKeepBeingRejectedAreAFinding_data()
+    {
+        QTest::addColumn<QByteArray>("method");
+        QTest::addColumn<QList<int>>("counts");
+        QTest::addColumn<bool>("isFinding");
+        QTest::newRow("puts") << "Put"_ba << QList{0, 2, 4, 6} << true;
+        QTest::newRow("denied reads") << "Range"_ba << QList{0, 2, 4, 6} << false;
+        QTest::newRow("one burst") << "Txn"_ba << QList{0, 4, 9, 9} << false;
+    }
+    void onlyWritesThatKeepBeingRejectedAreAFinding()
+    {
+        QFETCH(const QByteArray, method);
+        QFETCH(const QList<int>, counts);
+        QFETCH(const bool, isFinding);
+        qint64 time = 0;
+        for (const int count : counts)
+            last().takeMetrics(parseMetrics(QByteArray("etcd_server_has_leader 1\ngrpc_server_handled_total{"
+                                                       "grpc_code=\"InvalidArgument\",grpc_method=\"" +
+                                                       method + "\",grpc_type=\"unary\"} " +
+                                                       QByteArray::number(count) + '\n'))
+                                   .value(),
+                               time += 5'000);
+        QCOMPARE(kinds(), isFinding ? Kinds{RejectedWrites} : Kinds());
+        QCOMPARE(last().now[Figure::FailedShare], method == "Range" ? 0.0 : 1.0);
+    }
+
+    void aMemberWithoutAFreeFileHasNotRestarted()
+    {
+        const QByteArray head = "etcd_server_has_leader 1\n";
+        const QByteArray sound =
+            head + "process_max_fds 1024\nprocess_open_fds 700\nprocess_start_time_seconds 1.7e9\n";
+        qint64 time = 0;
+        for (const QByteArray &exhausted : {head, QByteArray(head + "process_open_fds 1024\n")}) { // 3.4, 3.5
+            last().takeMetrics(parseMetrics(exhausted).value(), time += 5'000);
+            last().takeMetrics(parseMetrics(sound).value(), time += 5'000);
+            QCOMPARE(kinds(), Kinds());
+            last().takeMetrics(parseMetrics(exhausted).value(), time += 5'000);
+            QCOMPARE(kinds(), Kinds{OpenFiles});
+            QVERIFY(last().outages.empty());
+        }
+    }
+
+    void everySeriesIsListed_data() { testing::newerServers(); }
+    void everySeriesIsListed()
+    {
+        QFETCH(const QString, version);
+        QByteArray text = testing::ServerFiles(version).read(u"metrics.txt"_s);
+        const MetricSeriesList first = MetricSeriesList::parse(text, 1'000, {});
+        QCOMPARE(qsizetype(first.series().size()), text.count('\n') - text.count("\n#") - 1);
+        QVERIFY(std::ranges::all_of(first.series(), [](const MetricSeries &series) {
+            return !series.help.isEmpty() && qIsNaN(series.rate);
+        }));
+
+        const QByteArray syncs = "etcd_disk_wal_fsync_duration_seconds_count";
+        const MetricSeriesList second =
+            MetricSeriesList::parse(text.replace(syncs + " 83", syncs + " 93"), 6'000, first);
+        QCOMPARE(second.find(syncs)->rate, 2.0);
+        QCOMPARE(second.find("etcd_mvcc_put_total")->rate, 0.0);
+        QVERIFY(qIsNaN(second.find("etcd_server_has_leader")->rate));
+
+        text.replace("\nprocess_start_time_seconds 1", "\nprocess_start_time_seconds 2");
+        QVERIFY(qIsNaN(MetricSeriesList::parse(text, 11'000, second).find(syncs)->rate));
+    }
+
 private:
+    /// With the buckets of etcd's disk metrics.
+    static Histogram histogramOf(const std::vector<double> &values)
+    {
+        Histogram histogram{.buckets = {{qInf(), double(values.size())}},
+                            .sum = std::accumulate(values.begin(), values.end(), 0.0)};
+        for (int power = 0; power < 13; ++power) {
+            const double bound = std::pow(2, power) / 1'000;
+            histogram.buckets[bound] =
+                double(std::ranges::count_if(values, [bound](double value) { return value <= bound; }));
+        }
+        return histogram;
+    }
+
     MemberState &last() { return m_state.members.back(); }
     [[nodiscard]] Kinds kinds() const
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/findings.h"
 #include "core/cluster/health.h"
+#include "core/cluster/peercertificatechecks.h"
 #include "core/cluster/peerview.h"
 #include "tests/support/testclass.h"
 
@@ -33,14 +34,15 @@ class TestPeerView : public QObject
     }
 
     /// Gives a member two readings, between which it has measured its peers once.
-    void measure(quint64 from, const Ids &slowPeers)
+    void measure(quint64 from, const Ids &slowPeers, double slowSeconds = 0.18)
     {
         Metrics metrics = metricsOf(from);
         member(from).takeMetrics(metrics, 1'000);
         for (quint64 to = 1; to <= 3; ++to) {
             if (to != from)
                 metrics.roundTripTo[to] = {
-                    {0.1024, slowPeers.contains(to) ? 0 : 2}, {0.2048, 2}, {qInf(), 2}};
+                    .buckets = {{0.1024, slowPeers.contains(to) ? 0 : 2}, {0.2048, 2}, {qInf(), 2}},
+                    .sum = slowPeers.contains(to) ? 2 * slowSeconds : 0.002};
         }
         member(from).takeMetrics(metrics, 31'000);
     }
@@ -85,12 +87,22 @@ private slots:
     void oneSlowSampleCountsOnlyIfTheMemberAlsoAnswersLate()
     {
         measure(1, {3});
-        member(1).metrics.back().second.roundTripTo[3][0.1024] = 1;
+        member(1).metrics.back().second.roundTripTo[3] = {
+            .buckets = {{0.0016, 1}, {0.1024, 1}, {0.2048, 2}, {qInf(), 2}}, .sum = 0.181};
         QCOMPARE(blamedFor(SlowPeers), Ids());
         member(3).lateAt = 500; // before the samples
         QCOMPARE(blamedFor(SlowPeers), Ids());
         member(3).lateAt = 30'000;
         QCOMPARE(blamedFor(SlowPeers), Ids{3});
+    }
+
+    void aWideBucketAloneIsNoSlowPeer()
+    {
+        member(3).lateAt = 30'000;
+        measure(1, {3}, 0.105);
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+        measure(2, {3}, 0.16);
+        QCOMPARE(slowPeersOf(m_state).at(3), 0.16);
     }
 
     void aWitnessThatFindsAllSlowIsBlamedItself()
@@ -115,6 +127,36 @@ private slots:
         QVERIFY(!isLost(3));
         member(1).ownEndpoint = QUrl(u"http://m1:2379"_s); // so that of member 3 would work too
         QVERIFY(isLost(3));
+    }
+
+    void aPeerUrlIsAskedOncePerOutage()
+    {
+        using enum MemberState::Reach;
+        int handshakes = 0;
+        PeerCertificateChecks checks(
+            [&handshakes](const QUrl &) {
+                ++handshakes;
+                return answered<CertificateDate>(CertificateDate());
+            },
+            m_state);
+        const auto countAfter = [&](MemberState::Reach reach, const QString &peerUrl) {
+            member(3).reach = reach;
+            member(3).member.peerUrls = QStringList{peerUrl};
+            checks.checkNewOutages();
+            checks.checkNewOutages();
+            return handshakes;
+        };
+        QCOMPARE(countAfter(Answers, u"https://m3:2380"_s), 0);
+        QCOMPARE(countAfter(Unknown, u"https://m3:2380"_s), 0);
+        // The last one would lead to this computer, and no member is known to run here.
+        for (const QString &url :
+             {u"http://m3:2380"_s, u"https://0.0.0.0:2380"_s, u"https://localhost:2380"_s})
+            QCOMPARE(countAfter(Down, url), 0);
+        QCOMPARE(countAfter(Down, u"https://m3:2380"_s), 1);
+        QTRY_VERIFY(member(3).expiredPeerCertificate.has_value());
+        QCOMPARE(countAfter(Answers, u"https://m3:2380"_s), 1);
+        QVERIFY(!member(3).expiredPeerCertificate);
+        QCOMPARE(countAfter(Down, u"https://m3:2380"_s), 2);
     }
 
     void threeOutagesAreACrashLoop()

@@ -7,6 +7,7 @@
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
+#include "ui/text/format.h"
 
 #include <QLocale>
 #include <QStringList>
@@ -120,11 +121,18 @@ FindingText FindingText::ofDown(const MemberState &one, const ClusterState &stat
 {
     const ClusterGraph graph = state.graph();
     const QString name = MemberText::name(state, one.member.id);
+    if (const std::optional<CertificateDate> &expired = one.expiredPeerCertificate)
+        return {
+            tr("The peer certificate of %1 has expired.").arg(name),
+            tr("It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. "
+               "Renew the certificate and restart the member. Keep its data.")
+                .arg(formatExactTime(expired->end)),
+            Step::ShowMember};
     if (graph.isConnected(one.member.id)) {
         const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
         return {tr("%1 is unreachable from here.").arg(name),
-                isSilent ? tr("Its peers are still connected to it. It may be frozen or overloaded, or the "
-                              "network between you may be down.")
+                isSilent ? tr("Its peers are still connected to it. It may be frozen, overloaded or out of "
+                              "open files, or the network between you may be down.")
                          : tr("Its peers are still connected to it, so it runs. Check the network between "
                               "you, and its client port."),
                 Step::ShowMember};

@@ -78,6 +78,9 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
         text.headline = tr("%1 is fragmented, with %2 unused.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
         text.advice = tr("Defragmenting frees the space, and blocks the member while it runs.");
+        if (const double share = (inUse + finding.figure) / quota; share > alertLimits::highQuotaShare)
+            text.advice += u' ' + tr("The file fills %1 of the quota, which also counts unused space.")
+                                      .arg(MemberText::figure(Figure::FailedShare, share));
     } else if (finding.kind == NearQuota) {
         text.headline = tr("The database of %1 fills %2 of its quota.")
                             .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
@@ -100,15 +103,19 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
                           : tr("The cluster accepts only reads and deletes. Compact, which discards all "
                                "older revisions, then defragment and disarm the alarm.") +
                                 u' ' + ifKeysFill;
-        if (finding.memberId != 0 && state.isListed && !state.find(finding.memberId)) {
+        const bool isOfRemovedMember =
+            finding.memberId != 0 && state.isListed && !state.find(finding.memberId);
+        if (isOfRemovedMember)
             text.headline = tr("The NOSPACE alarm of the removed member %1 is still raised.").arg(name);
-            if (std::ranges::all_of(state.members, [](const MemberState &one) {
-                    return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * alertLimits::quotaShare;
-                })) {
-                text.advice = tr("The cluster accepts only reads and deletes. The current members have free "
-                                 "space, so disarm the alarm.");
-                text.step = Step::ShowAlarms;
-            }
+        const double maxShare = isOfRemovedMember ? alertLimits::quotaShare : alertLimits::highQuotaShare;
+        if (state.isListed && std::ranges::all_of(state.members, [maxShare](const MemberState &one) {
+                return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * maxShare;
+            })) {
+            text.advice = tr("The cluster accepts only reads and deletes. The current members have free "
+                             "space, so disarm the alarm.");
+            if (isMostlyFree)
+                text.advice += u' ' + little;
+            text.step = Step::ShowAlarms;
         }
         for (const quint64 learner : MaintenancePlan::fullLearners(state))
             text.advice += u' ' + MemberText::fullLearner(state, learner);

@@ -170,6 +170,15 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                        QString(risk + u' ' + tr("Check the network between their peer URLs.")).trimmed(),
                        Step::ShowPeerUrls});
     }
+    case OpenFiles:
+        return ofMember(
+            tr("Open files"), tr("%1 is running out of open files."),
+            tr("It has %1 open, and its limit is %2. etcd stops accepting new clients up to 150 below that "
+               "limit. Raise it (LimitNOFILE or ulimit -n) and restart the member, or find the client that "
+               "does not close its connections.")
+                .arg(formatNumber(qRound64(finding.figure)),
+                     formatNumber(one.metrics.empty() ? 0
+                                                      : qRound64(one.metrics.back().second.maxOpenFiles))));
     case ReadsFail: {
         FindingText text =
             state.isV2
@@ -212,22 +221,23 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     case KnownFault:
         return called(tr("Known issue"), tr("it can lose data"), dated(ofRelease(finding)));
     case SlowDisk:
+        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."),
+                        tr("WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or "
+                           "dedicated disk.")
+                            .arg(time));
+    case SlowLog:
         return ofMember(
             tr("Slow disk"), tr("%1 has a slow disk."),
-            tr("WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.")
-                .arg(time));
-    case SlowLog:
-        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."),
-                        tr("WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.")
-                            .arg(time, limit(alertLimits::logSync)));
+            tr("WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated disk.")
+                .arg(time, limit(alertLimits::logSync)));
     case SlowCommit:
         return ofMember(
             tr("Slow disk"), tr("%1 has a slow disk."),
-            tr("Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.")
+            tr("Backend commit p99 is at least %1, and the limit is %2. Check for other load on that disk.")
                 .arg(time, limit(alertLimits::commit)));
     case SlowPeers:
         return ofMember(tr("High peer RTT"), tr("Round trips to %1 are slow."),
-                        tr("Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.")
+                        tr("Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.")
                             .arg(time, limit(alertLimits::peerRoundTrip)));
     case FailedCalls:
         if (finding.severity == Severity::Note)
@@ -235,6 +245,13 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                             tr("%1 of them failed earlier in the last minute.").arg(share));
         return ofMember(tr("RPC errors"), tr("RPCs to %1 are failing."),
                         tr("%1 of them failed in the last minute. Its log may say why.").arg(share));
+    case RejectedWrites:
+        return ofMember(
+            tr("Writes rejected"), tr("%1 rejects writes as invalid."),
+            tr("It rejected %1 of the Put and Txn calls in the last minute. They may be larger than "
+               "--max-request-bytes, have more operations than --max-txn-ops, or lack a login. The "
+               "client's error says which.")
+                .arg(share));
     case LeaderChanges:
         return called(
             tr("Unstable"), tr("the leader keeps changing"),
@@ -282,6 +299,12 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return ofMember(
             tr("Watchers grow"), tr("The watchers of %1 only grow."),
             tr("There are %1 more, and each takes memory. A client may open watches and never cancel them.")
+                .arg(formatNumber(qRound64(finding.figure))));
+    case SlowWatchers:
+        return ofMember(
+            {}, tr("%1 has slow watchers."),
+            tr("Watchers that lag behind: %1. A client may have stopped reading its watch, or may "
+               "still be catching up. A compaction can cancel such a watch.")
                 .arg(formatNumber(qRound64(finding.figure))));
     case NotCompacted:
         return {

@@ -107,7 +107,7 @@ QString HealthText::purpose(Health::Kind kind)
 {
     const QStringList sentences{
         tr("Every member and every endpoint of this connection must be reachable, also on a new TLS "
-           "connection. No member may keep restarting."),
+           "connection. No member may keep restarting, or run out of open files."),
         tr("All endpoints must report the same cluster ID and the same members."),
         tr("All members must follow the same leader."),
         tr("Every voting member must complete a linearizable read. With the v2 API, it must reach the "

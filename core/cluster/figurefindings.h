@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/findings.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Adds the findings that follow from the figures and metrics of one running member.
+/// docs/design/cluster-alerts.md explains their limits.
+void addFigureFindings(std::vector<ClusterFinding> &findings, const MemberState &member);
+
+/// Whether enough writes were rejected in the last minute that further metrics may show a finding.
+[[nodiscard]] bool hasSeveralRejectedWrites(const MemberState &member);
+
+} // namespace etcdscope
