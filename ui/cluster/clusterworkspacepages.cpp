@@ -17,7 +17,7 @@ void ClusterWorkspace::showMember(bool isShown)
 {
     m_opened = isShown ? board().selected() : 0;
     if (m_opened != 0 && !m_page) {
-        m_page = new MemberPage(m_actions);
+        m_page = new MemberPage(m_monitor, m_actions);
         connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
     }
     showPage(m_opened != 0 ? m_page : nullptr);

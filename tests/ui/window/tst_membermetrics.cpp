@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clusterstate.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QTest>
+#include <QTimer>
+
+#include <algorithm>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// The list of a member's metrics, and the findings that need several readings of a real server.
+class TestMemberMetrics : public QObject, ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void allMetricsAreListedWithRates()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|") &&
+                w->trigger("cluster.showMember"));
+        auto *const table = w->part<QAbstractItemView>("memberFigures");
+        ETCDSCOPE_SOON(table->model()->rowCount() > 1'000);
+        QVERIFY(std::ranges::all_of(state().members[0].metrics,
+                                    [](const auto &reading) { return reading.second.text.isEmpty(); }));
+
+        QTest::keySequence(table, QKeySequence::Find);
+        QCOMPARE(w->window.focusWidget(), w->part("memberFilter"));
+        QVERIFY(w->type("memberFilter", "PUT_total etcd_mvcc"));
+        QCOMPARE(table->model()->rowCount(), 2); // with the head of its group
+        QVERIFY(table->model()->index(1, 0).data(Qt::ToolTipRole).toString().contains(u"number of puts"));
+        ETCDSCOPE_SOON(w->row("memberFigures", "put_total") == "etcd_mvcc_put_total|0|0/s|");
+        server.etcdctl({"put", "/a", "1"});
+        ETCDSCOPE_SOON(w->row("memberFigures", "put_total").startsWith("etcd_mvcc_put_total|1|0."));
+
+        QVERIFY(w->type("memberFilter", "nothing like it") &&
+                w->says("memberMetricsNote", "No metric matches"));
+        QVERIFY(w->type("memberFilter", "has_leader"));
+        QCOMPARE(w->row("memberFigures", "has_leader"), "etcd_server_has_leader|1||");
+        server.kill();
+        ETCDSCOPE_SOON(w->says("memberMetricsNote", "reachable again") && table->model()->rowCount() == 0);
+    }
+
+    void aMemberWithoutMetricsLeadsToTheirUrls()
+    {
+        EtcdCluster cluster;
+        cluster.addArguments(2, {u"--advertise-client-urls=http://"_s + deafAddress()});
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "m3") &&
+                w->trigger("cluster.showMember"));
+        ETCDSCOPE_SOON(w->says("memberMetricsNote", "cannot be read"));
+        QVERIFY(w->click("memberMetricsNoteLink") && w->part("metricsAddresses"));
+    }
+
+    void oversizedWritesAreAProblem()
+    {
+        EtcdServer server({.arguments = {u"--max-request-bytes=1000"_s}});
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster"));
+        QTimer writer;
+        connect(&writer, &QTimer::timeout, this, [&server] {
+            bool isAccepted = false;
+            server.etcdctl({"put", "/large"}, QByteArray(2'000, 'x'), &isAccepted);
+        });
+        writer.start(1'000);
+        QTRY_VERIFY_WITH_TIMEOUT(w->says("findings", "rejects writes as invalid"), 120'000);
+        QVERIFY(w->says("findings", "--max-request-bytes") &&
+                state().members[0].now[Figure::FailedShare] > 0);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestMemberMetrics, QApplication)
+#include "tst_membermetrics.moc"
