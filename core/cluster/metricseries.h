@@ -24,7 +24,7 @@ struct MetricSeries
 class MetricSeriesList final
 {
 public:
-    static constexpr size_t maxSeries = 20'000; ///< etcd has up to about 4,000
+    static constexpr size_t maxSeries = 20'000; ///< etcd has about 1,500 by default
 
     /// `time` is when `text` arrived, in milliseconds. `previous` is the former list of the same member, from
     /// which the rates follow. It may be empty.
