@@ -78,11 +78,13 @@ private slots:
 
     void aRowNamesItsAlarmOnce()
     {
-        EtcdServer server;
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=1000000"_s}});
         QVERIFY(server.start());
         open(settingsAt(server.port()));
         QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|"));
-        QVERIFY(awaited(link().maintenance()->setAlarm({state().members[0].member.id, "NOSPACE"}, true)));
+        bool fits = true;
+        for (int i = 0; i < 100 && fits; ++i)
+            server.etcdctl({"put", "/large"}, QByteArray(100'000, 'x'), &fits);
         ETCDSCOPE_SOON(w->row("clusterMembers", "NOSPACE").count("NOSPACE") == 1 && w->part("findingUsage"));
         QVERIFY(!w->row("clusterMembers", "NOSPACE").contains("Full"));
         QVERIFY(w->click("checksToggle") && w->says("check.alarms", "NOSPACE alarm"));
