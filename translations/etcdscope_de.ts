@@ -1114,6 +1114,132 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
     </message>
 </context>
 <context>
+    <name>ClusterMap</name>
+    <message>
+        <source>Down</source>
+        <comment>a member</comment>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Nicht gestartet</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>%1 was never started.</source>
+        <translation>%1 wurde nie gestartet.</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>whether a member runs</comment>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>The state of %1 is unknown.</source>
+        <translation>Der Zustand von %1 ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>%1 can connect to %2, but not the other way.</source>
+        <translation>%1 erreicht %2, aber nicht umgekehrt.</translation>
+    </message>
+    <message>
+        <source>Whether %1 is connected to %2 is unknown.</source>
+        <translation>Ob %1 mit %2 verbunden ist, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2.</source>
+        <translation>%1 ist verbunden mit %2.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a member, 2.4 ms</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached through a port-forward.</source>
+        <translation>%1 ist der Leader und wird über eine Portweiterleitung erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached through a tunnel.</source>
+        <translation>%1 ist der Leader und wird über einen Tunnel erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached from here.</source>
+        <translation>%1 ist der Leader und wird von hier aus erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is reached through a port-forward.</source>
+        <translation>%1 wird über eine Portweiterleitung erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is reached through a tunnel.</source>
+        <translation>%1 wird über einen Tunnel erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is reached from here.</source>
+        <translation>%1 wird von hier aus erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 is the leader.</source>
+        <translation>%1 ist der Leader.</translation>
+    </message>
+    <message>
+        <source>No leader is known.</source>
+        <translation>Es ist kein Leader bekannt.</translation>
+    </message>
+    <message>
+        <source>It is connected to %1.</source>
+        <translation>Er ist verbunden mit %1.</translation>
+    </message>
+    <message>
+        <source>%1 is a learner.</source>
+        <translation>%1 ist ein Learner.</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>Sie</translation>
+    </message>
+    <message>
+        <source>port-forward</source>
+        <translation>port-forward</translation>
+    </message>
+    <message>
+        <source>tunnel</source>
+        <translation>Tunnel</translation>
+    </message>
+</context>
+<context>
     <name>ColumnWords</name>
     <message>
         <source>Key</source>
@@ -4907,14 +5033,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
-        <translation>WAL-fsync p99 beträgt %1, das Limit ist %2. Geben Sie etcd eine schnellere oder eigene Platte.</translation>
-    </message>
-    <message>
-        <source>Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.</source>
-        <translation>Backend-Commit p99 beträgt %1, das Limit ist %2. Suchen Sie nach anderer Last auf dieser Platte.</translation>
-    </message>
-    <message>
         <source>RPCs to %1 no longer fail.</source>
         <translation>RPCs an %1 scheitern nicht mehr.</translation>
     </message>
@@ -4953,10 +5071,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>It reports “%1”. Check its log.</source>
         <translation>Er meldet „%1“. Prüfen Sie sein Log.</translation>
-    </message>
-    <message>
-        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.</source>
-        <translation>WAL-fsync p99 beträgt %1 und liegt anhaltend über 100 ms. Geben Sie etcd einen schnelleren oder einen eigenen Datenträger.</translation>
     </message>
     <message>
         <source>A peer URL has no TLS.</source>
@@ -5033,10 +5147,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. Check them from a node before you recover anything.</source>
         <translation>Entweder ist er abgeschnitten, oder der Cluster hat sein Quorum verloren. Von hier nicht erreichbar: %1. Prüfen Sie diese von einem Knoten aus, bevor Sie etwas wiederherstellen.</translation>
-    </message>
-    <message>
-        <source>Its peers are still connected to it. It may be frozen or overloaded, or the network between you may be down.</source>
-        <translation>Seine Peers sind noch mit ihm verbunden. Er kann eingefroren oder überlastet sein, oder das Netzwerk dorthin ist gestört.</translation>
     </message>
     <message>
         <source>Its peers are still connected to it, so it runs. Check the network between you, and its client port.</source>
@@ -5261,10 +5371,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Die Umlaufzeiten zu %1 sind lang.</translation>
     </message>
     <message>
-        <source>Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.</source>
-        <translation>Peer-RTT p99 beträgt %1, die Grenze ist %2. Prüfen Sie seine CPU und sein Netzwerk.</translation>
-    </message>
-    <message>
         <source>RPC errors</source>
         <translation>RPC-Fehler</translation>
     </message>
@@ -5335,6 +5441,111 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>All members that answer have the new cluster ID %1. Nothing is read or written there unless you switch.</source>
         <translation>Alle antwortenden Member haben die neue Cluster-ID %1. Dort wird erst gelesen und geschrieben, wenn Sie wechseln.</translation>
+    </message>
+    <message>
+        <source>Show Peer URLs</source>
+        <translation>Peer-URLs anzeigen</translation>
+    </message>
+    <message>
+        <source>Update Peer URLs…</source>
+        <translation>Peer-URLs ändern…</translation>
+    </message>
+    <message>
+        <source>%1 Repair the network between the members before any other work.</source>
+        <translation>%1 Reparieren Sie zuerst das Netz zwischen den Membern.</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <comment>a number of members</comment>
+        <translation>%1 nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1 has expired.</source>
+        <translation>Das Peer-Zertifikat von %1 ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. Renew the certificate and restart the member. Keep its data.</source>
+        <translation>Es war bis %1 gültig. Der Member läuft, aber seine Peers weisen ihn ab, daher bedient er keine Clients. Erneuern Sie das Zertifikat und starten Sie den Member neu. Behalten Sie seine Daten.</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it. It may be frozen, overloaded or out of open files, or the network between you may be down.</source>
+        <translation>Seine Peers sind noch mit ihm verbunden. Er kann eingefroren, überlastet oder am Limit offener Dateien sein, oder das Netzwerk dorthin ist gestört.</translation>
+    </message>
+    <message>
+        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
+        <translation>Auch zu %1 hat er keine Verbindung. Er selbst oder das Netz dazwischen ist ausgefallen. Prüfen Sie seinen Prozess und sein Log. Ist er endgültig verloren, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
+    </message>
+    <message>
+        <source>The file fills %1 of the quota, which also counts unused space.</source>
+        <translation>Die Datei belegt %1 der Quota, die auch ungenutzten Platz zählt.</translation>
+    </message>
+    <message>
+        <source>Peer URL unreachable</source>
+        <translation>Peer-URL nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached at its peer URL.</source>
+        <translation>%1 ist unter seiner Peer-URL nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd may refuse to add members.</source>
+        <translation>Er erreicht seine Peers, aber sie erreichen %1 nicht. Hat er eine neue Adresse, ändern Sie seine Peer-URLs. Prüfen Sie sonst die Firewall und sein Peer-Zertifikat. Bis dahin kann etcd neue Member ablehnen.</translation>
+    </message>
+    <message>
+        <source>Link down</source>
+        <translation>Verbindung getrennt</translation>
+    </message>
+    <message>
+        <source>Check the network between their peer URLs.</source>
+        <translation>Prüfen Sie das Netz zwischen ihren Peer-URLs.</translation>
+    </message>
+    <message>
+        <source>Open files</source>
+        <translation>Offene Dateien</translation>
+    </message>
+    <message>
+        <source>%1 is running out of open files.</source>
+        <translation>%1 erreicht das Limit offener Dateien.</translation>
+    </message>
+    <message>
+        <source>It has %1 open, and its limit is %2. etcd stops accepting new clients up to 150 below that limit. Raise it (LimitNOFILE or ulimit -n) and restart the member, or find the client that does not close its connections.</source>
+        <translation>%1 sind offen, und das Limit ist %2. etcd nimmt schon bis zu 150 darunter keine neuen Clients mehr an. Erhöhen Sie es (LimitNOFILE oder ulimit -n) und starten Sie den Member neu, oder suchen Sie den Client, der seine Verbindungen nicht schließt.</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL-fsync p99 beträgt mindestens %1 und liegt anhaltend über 100 ms. Geben Sie etcd einen schnelleren oder einen eigenen Datenträger.</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL-fsync p99 beträgt mindestens %1, das Limit ist %2. Geben Sie etcd eine schnellere oder eigene Platte.</translation>
+    </message>
+    <message>
+        <source>Backend commit p99 is at least %1, and the limit is %2. Check for other load on that disk.</source>
+        <translation>Backend-Commit p99 beträgt mindestens %1, das Limit ist %2. Suchen Sie nach anderer Last auf dieser Platte.</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.</source>
+        <translation>Peer-RTT p99 beträgt mindestens %1, die Grenze ist %2. Prüfen Sie seine CPU und sein Netzwerk.</translation>
+    </message>
+    <message>
+        <source>Writes rejected</source>
+        <translation>Schreibvorgänge abgelehnt</translation>
+    </message>
+    <message>
+        <source>%1 rejects writes as invalid.</source>
+        <translation>%1 lehnt Schreibvorgänge als ungültig ab.</translation>
+    </message>
+    <message>
+        <source>It rejected %1 of the Put and Txn calls in the last minute. They may be larger than --max-request-bytes, have more operations than --max-txn-ops, or lack a login. The client&apos;s error says which.</source>
+        <translation>In der letzten Minute wurden %1 der Put- und Txn-Aufrufe abgelehnt. Sie sind vielleicht größer als --max-request-bytes, haben mehr Operationen als --max-txn-ops oder keine Anmeldung. Der Fehler im Client nennt den Grund.</translation>
+    </message>
+    <message>
+        <source>%1 has slow watchers.</source>
+        <translation>%1 hat langsame Watcher.</translation>
+    </message>
+    <message>
+        <source>Watchers that lag behind: %1. A client may have stopped reading its watch, or may still be catching up. A compaction can cancel such a watch.</source>
+        <translation>Watcher im Rückstand: %1. Ein Client liest seinen Watch vielleicht nicht mehr oder holt noch auf. Eine Kompaktierung kann einen solchen Watch abbrechen.</translation>
     </message>
 </context>
 <context>
@@ -5837,14 +6048,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>%1, %2 weitere verbunden</translation>
     </message>
     <message>
-        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting.</source>
-        <translation>Jeder Member und jeder Endpunkt dieser Verbindung muss erreichbar sein, auch über eine neue TLS-Verbindung. Kein Member darf immer wieder neu starten.</translation>
-    </message>
-    <message>
-        <source>Every member must apply what the cluster has committed, and answer its peers within 150 ms.</source>
-        <translation>Jeder Member muss anwenden, was der Cluster committet hat, und seinen Peers in 150 ms antworten.</translation>
-    </message>
-    <message>
         <source>Every member&apos;s DB size must stay below its quota, and the quotas must be equal.</source>
         <translation>Die DB-Größe jedes Members muss unter seiner Quota bleiben, und die Quotas müssen gleich sein.</translation>
     </message>
@@ -5903,6 +6106,14 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>, </source>
         <translation>, </translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting, or run out of open files.</source>
+        <translation>Jeder Member und jeder Endpunkt dieser Verbindung muss erreichbar sein, auch über eine neue TLS-Verbindung. Kein Member darf immer wieder neu starten oder das Limit offener Dateien erreichen.</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed, be connected to all its peers, and answer them within 150 ms.</source>
+        <translation>Jeder Member muss anwenden, was der Cluster bestätigt hat, mit allen Peers verbunden sein und ihnen binnen 150 ms antworten.</translation>
     </message>
 </context>
 <context>
@@ -7793,17 +8004,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Arbeitsspeicher</translation>
     </message>
     <message>
-        <source>%1 No member may fail.</source>
-        <translation>%1 Kein Member darf ausfallen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 %n member(s) may fail.</source>
-        <translation>
-            <numerusform>%1 %n Member darf ausfallen.</numerusform>
-            <numerusform>%1 %n Member dürfen ausfallen.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Member</source>
         <translation>Member</translation>
     </message>
@@ -7910,10 +8110,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it first.</source>
         <translation>Der Learner %1 ist zu voll, und ein Learner lässt sich nicht defragmentieren. Stufen Sie ihn zuerst hoch oder entfernen Sie ihn.</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
     </message>
     <message>
         <source>Role unknown</source>
@@ -8027,21 +8223,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Traffic in</source>
         <translation>Traffic ein</translation>
     </message>
-    <message numerus="yes">
-        <source>%n voting member(s), %1 up, quorum is %2.</source>
-        <translation>
-            <numerusform>%n Voter, %1 aktiv, Quorum ist %2.</numerusform>
-            <numerusform>%n Voter, %1 aktiv, Quorum ist %2.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 Without quorum, writes fail until more members are up.</source>
-        <translation>%1 Das ist kein Quorum. Solange nicht mehr laufen, kann nichts geschrieben werden.</translation>
-    </message>
-    <message>
-        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
-        <translation>Läuft nicht: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst, was fehlt, oder entfernen Sie es, wenn es für immer verloren ist.</translation>
-    </message>
     <message>
         <source>checking…</source>
         <translation>prüft…</translation>
@@ -8122,6 +8303,30 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>ID %1</source>
         <translation>ID %1</translation>
+    </message>
+    <message>
+        <source>If it stops</source>
+        <translation>Bei Ausfall</translation>
+    </message>
+    <message>
+        <source>This member is already down.</source>
+        <translation>Dieser Member ist bereits ausgefallen.</translation>
+    </message>
+    <message>
+        <source>This member may already be down.</source>
+        <translation>Dieser Member ist möglicherweise bereits ausgefallen.</translation>
+    </message>
+    <message>
+        <source>The cluster already has no quorum.</source>
+        <translation>Der Cluster hat bereits kein Quorum.</translation>
+    </message>
+    <message>
+        <source>The cluster keeps its quorum without %1.</source>
+        <translation>Der Cluster behält sein Quorum auch ohne %1.</translation>
+    </message>
+    <message>
+        <source>If %1 stops, the cluster stops.</source>
+        <translation>Fällt %1 aus, steht der Cluster still.</translation>
     </message>
 </context>
 <context>
@@ -9610,6 +9815,109 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>QuorumText</name>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, quorum is %2.</source>
+        <translation>
+            <numerusform>%n Voter, %1 aktiv, Quorum ist %2.</numerusform>
+            <numerusform>%n Voter, %1 aktiv, Quorum ist %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, %2 unknown, quorum is %3.</source>
+        <translation>
+            <numerusform>%n Voter, %1 aktiv, %2 unbekannt, Quorum ist %3.</numerusform>
+            <numerusform>%n Voter, %1 aktiv, %2 unbekannt, Quorum ist %3.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Without quorum, writes fail until more members are up.</source>
+        <translation>%1 Das ist kein Quorum. Solange nicht mehr laufen, kann nichts geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>%1 Writes fail until enough of them are connected and have a leader.</source>
+        <translation>%1 Schreibvorgänge schlagen fehl, bis genug von ihnen verbunden sind und einen Leader haben.</translation>
+    </message>
+    <message>
+        <source>%1 Whether writes work is unknown.</source>
+        <translation>%1 Ob Schreibvorgänge gelingen, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 No member may fail.</source>
+        <translation>%1 Kein Member darf ausfallen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n member(s) may fail.</source>
+        <translation>
+            <numerusform>%1 %n Member darf ausfallen.</numerusform>
+            <numerusform>%1 %n Member dürfen ausfallen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Writes work.</source>
+        <translation>%1 Schreibvorgänge gelingen.</translation>
+    </message>
+    <message>
+        <source>If %1 stops, the cluster stops.</source>
+        <translation>Fällt %1 aus, steht der Cluster still.</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <comment>between the names of members</comment>
+        <translation> oder </translation>
+    </message>
+    <message>
+        <source>The member list is unavailable.</source>
+        <translation>Die Member-Liste ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>It is not known yet which member leads.</source>
+        <translation>Es ist noch nicht bekannt, welcher Member Leader ist.</translation>
+    </message>
+    <message>
+        <source>The connections between %1 cannot be confirmed from here.</source>
+        <translation>Die Verbindungen zwischen %1 lassen sich von hier nicht bestätigen.</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <comment>the cluster goes on if this member stops</comment>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>Kein Quorum</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>what happens if this member stops</comment>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are not connected.</source>
+        <translation>%1 und %2 sind nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>%1 must reach %2 at %3.</source>
+        <translation>%1 muss %2 unter %3 erreichen.</translation>
+    </message>
+    <message>
+        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
+        <translation>Läuft nicht: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst, was fehlt, oder entfernen Sie es, wenn es für immer verloren ist.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached at its peer URL. To protect quorum, the cluster may reject this change. If the member has a new address, use Update Peer URLs first.</source>
+        <translation>%1 ist unter seiner Peer-URL nicht erreichbar. Um das Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Hat der Member eine neue Adresse, ändern Sie zuerst seine Peer-URLs.</translation>
+    </message>
+    <message>
+        <source>%1 To protect quorum, the cluster may reject this change. Repair that link first.</source>
+        <translation>%1 Um das Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Reparieren Sie zuerst diese Verbindung.</translation>
+    </message>
+</context>
+<context>
     <name>RecentFile</name>
     <message>
         <source>Snapshot</source>
@@ -10064,6 +10372,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Last logged: %1.</source>
         <translation>Zuletzt im Log: %1.</translation>
     </message>
+    <message>
+        <source>The logs show %1 leader changes from %2 to %3. Writes stall at each one. Check the disks and the network between the members.</source>
+        <translation>Die Logs zeigen %1 Leader-Wechsel von %2 bis %3. Bei jedem stocken Schreibvorgänge. Prüfen Sie die Datenträger und das Netz zwischen den Membern.</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -10393,6 +10705,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>being defragmented</source>
         <translation>wird defragmentiert</translation>
+    </message>
+    <message>
+        <source>If it stops</source>
+        <translation>Bei Ausfall</translation>
     </message>
 </context>
 <context>
@@ -17490,6 +17806,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ClusterMapView</name>
+    <message>
+        <source>Cluster map</source>
+        <translation>Karte des Clusters</translation>
+    </message>
+    <message>
+        <source>Cluster map, %1 selected</source>
+        <translation>Karte des Clusters, %1 ausgewählt</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterTimeline</name>
     <message>
         <source>Show &amp;Timeline</source>
@@ -21801,6 +22128,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Cluster</source>
         <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Set Metrics URLs…</source>
+        <translation>Metrik-URLs festlegen…</translation>
     </message>
 </context>
 <context>
@@ -26519,6 +26850,42 @@ Nicht verfügbar: %2</translation>
         <source>v2 API statistics</source>
         <translation>v2-API-Statistik</translation>
     </message>
+    <message>
+        <source>Rate</source>
+        <translation>Rate</translation>
+    </message>
+    <message>
+        <source>Filter metrics</source>
+        <translation>Metriken filtern</translation>
+    </message>
+    <message>
+        <source>All metrics</source>
+        <translation>Alle Metriken</translation>
+    </message>
+    <message>
+        <source>The metrics of this member cannot be read. etcd may serve them at another address.</source>
+        <translation>Die Metriken dieses Members lassen sich nicht lesen. etcd bietet sie vielleicht unter einer anderen Adresse an.</translation>
+    </message>
+    <message>
+        <source>Set Metrics URLs…</source>
+        <translation>Metrik-URLs festlegen…</translation>
+    </message>
+    <message>
+        <source>The metrics of this member are listed when it is reachable again.</source>
+        <translation>Die Metriken dieses Members erscheinen, sobald er wieder erreichbar ist.</translation>
+    </message>
+    <message>
+        <source>No metric matches. Change or clear the filter.</source>
+        <translation>Keine Metrik passt. Ändern oder leeren Sie den Filter.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 metrics are listed.</source>
+        <translation>Nur die ersten %1 Metriken werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MemberSheet</name>
@@ -26701,6 +27068,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The member stops and cannot rejoin with its data.</source>
         <translation>Der Member stoppt und kann mit seinen Daten nicht wieder beitreten.</translation>
+    </message>
+    <message>
+        <source>Whether writes work afterwards is unknown. %1</source>
+        <translation>Ob Schreibvorgänge danach gelingen, ist unbekannt. %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot take over, because it is not connected to the leader or to a quorum. Writes fail until the cluster has a leader again.</source>
+        <translation>%1 kann nicht übernehmen, weil er nicht mit dem Leader oder nicht mit einem Quorum verbunden ist. Schreibvorgänge schlagen fehl, bis der Cluster wieder einen Leader hat.</translation>
+    </message>
+    <message>
+        <source>The cluster will lose quorum. Without quorum, the change cannot be undone.</source>
+        <translation>Der Cluster wird das Quorum verlieren. Ohne Quorum lässt sich die Änderung nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -28291,10 +28670,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 wird übersprungen, da sich ein Learner nicht defragmentieren lässt.</translation>
     </message>
     <message>
-        <source>Quorum needs every voting member that is up, so the whole cluster can stall during each defragmentation.</source>
-        <translation>Das Quorum braucht jeden laufenden Voter, daher kann der ganze Cluster bei jeder Defragmentierung stillstehen.</translation>
-    </message>
-    <message>
         <source>Copy as Commands includes all members. Run those on a node.</source>
         <translation>„Als Befehle kopieren“ umfasst alle Member. Führen Sie diese auf einem Knoten aus.</translation>
     </message>
@@ -28325,6 +28700,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Skipped (unreachable from here): %1.</source>
         <translation>Übersprungen (von hier nicht erreichbar): %1.</translation>
+    </message>
+    <message>
+        <source>Quorum depends on %1, so the whole cluster can stall during their defragmentation.</source>
+        <translation>Das Quorum hängt von %1 ab. Während dieser Defragmentierung kann daher der ganze Cluster stocken.</translation>
+    </message>
+    <message>
+        <source>Whether the cluster keeps its quorum meanwhile is unknown. %1</source>
+        <translation>Ob der Cluster währenddessen sein Quorum behält, ist unbekannt. %1</translation>
     </message>
 </context>
 <context>
@@ -29562,10 +29945,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Tab ist nur mit %1 verbunden. Verbinden Sie sich zuerst mit einem anderen Member.</translation>
     </message>
     <message>
-        <source>Too few of the other voting members are known to be up to keep the quorum.</source>
-        <translation>Für das Quorum laufen zu wenige der anderen stimmberechtigten Member nachweislich.</translation>
-    </message>
-    <message>
         <source>By default, etcd allows only one learner. Promote or remove the existing learner first.</source>
         <translation>Standardmäßig erlaubt etcd nur einen Learner. Stufen Sie den vorhandenen zuerst hoch oder entfernen Sie ihn.</translation>
     </message>
@@ -29600,6 +29979,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>New member flags</source>
         <translation>Flags des neuen Members</translation>
+    </message>
+    <message>
+        <source>Without %1, too few voting members are up and connected to keep the quorum.</source>
+        <translation>Ohne %1 sind zu wenige Voter aktiv und verbunden, um das Quorum zu halten.</translation>
     </message>
 </context>
 <context>
@@ -34625,6 +35008,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Finding leader…</source>
         <translation>Leader wird gesucht…</translation>
+    </message>
+    <message>
+        <source>&amp;Cut Link Between Followers</source>
+        <translation>Verbindung zwischen &amp;Followern trennen</translation>
+    </message>
+    <message>
+        <source>No link was cut: there is no leader.</source>
+        <translation>Es wurde keine Verbindung getrennt: Es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>Repair Lin&amp;k</source>
+        <translation>Ver&amp;bindung reparieren</translation>
+    </message>
+    <message>
+        <source>Cut the link between %1 and %2.</source>
+        <translation>Die Verbindung zwischen %1 und %2 wurde getrennt.</translation>
+    </message>
+    <message>
+        <source>Repair Link</source>
+        <translation>Verbindung reparieren</translation>
+    </message>
+    <message>
+        <source>A link is already cut.</source>
+        <translation>Eine Verbindung ist bereits getrennt.</translation>
+    </message>
+    <message>
+        <source>No link is cut.</source>
+        <translation>Keine Verbindung ist getrennt.</translation>
     </message>
 </context>
 <context>

@@ -437,23 +437,6 @@
     </message>
 </context>
 <context>
-    <name>MemberText</name>
-    <message numerus="yes">
-        <source>%1 %n member(s) may fail.</source>
-        <translation>
-            <numerusform>%1 %n member may fail.</numerusform>
-            <numerusform>%1 %n members may fail.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voting member(s), %1 up, quorum is %2.</source>
-        <translation>
-            <numerusform>%n voting member, %1 up, quorum is %2.</numerusform>
-            <numerusform>%n voting members, %1 up, quorum is %2.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ObjectAdvice</name>
     <message numerus="yes">
         <source>%1 object(s)</source>
@@ -591,6 +574,30 @@
         <translation>
             <numerusform>%Ln key was not checked, because other keys of its app were not read.</numerusform>
             <numerusform>%Ln keys were not checked, because other keys of their app were not read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>QuorumText</name>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, quorum is %2.</source>
+        <translation>
+            <numerusform>%n voting member, %1 up, quorum is %2.</numerusform>
+            <numerusform>%n voting members, %1 up, quorum is %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, %2 unknown, quorum is %3.</source>
+        <translation>
+            <numerusform>%n voting member, %1 up, %2 unknown, quorum is %3.</numerusform>
+            <numerusform>%n voting members, %1 up, %2 unknown, quorum is %3.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n member(s) may fail.</source>
+        <translation>
+            <numerusform>%1 %n member may fail.</numerusform>
+            <numerusform>%1 %n members may fail.</numerusform>
         </translation>
     </message>
 </context>

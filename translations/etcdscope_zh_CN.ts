@@ -1106,6 +1106,132 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
     </message>
 </context>
 <context>
+    <name>ClusterMap</name>
+    <message>
+        <source>Down</source>
+        <comment>a member</comment>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未启动</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 已宕机。</translation>
+    </message>
+    <message>
+        <source>%1 was never started.</source>
+        <translation>%1 从未启动。</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法访问</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 无法访问。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>whether a member runs</comment>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The state of %1 is unknown.</source>
+        <translation>%1 的状态未知。</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>%1 can connect to %2, but not the other way.</source>
+        <translation>%1 能连接 %2，但反向不通。</translation>
+    </message>
+    <message>
+        <source>Whether %1 is connected to %2 is unknown.</source>
+        <translation>%1 是否与 %2 连通尚不清楚。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2.</source>
+        <translation>%1 与 %2 连通。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a member, 2.4 ms</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached through a port-forward.</source>
+        <translation>%1 是 Leader，通过端口转发访问。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached through a tunnel.</source>
+        <translation>%1 是 Leader，通过隧道访问。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, reached from here.</source>
+        <translation>%1 是 Leader，从本机访问。</translation>
+    </message>
+    <message>
+        <source>%1 is reached through a port-forward.</source>
+        <translation>通过端口转发访问 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is reached through a tunnel.</source>
+        <translation>通过隧道访问 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is reached from here.</source>
+        <translation>从本机访问 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader.</source>
+        <translation>%1 是 Leader。</translation>
+    </message>
+    <message>
+        <source>No leader is known.</source>
+        <translation>没有已知的 Leader。</translation>
+    </message>
+    <message>
+        <source>It is connected to %1.</source>
+        <translation>它与 %1 连通。</translation>
+    </message>
+    <message>
+        <source>%1 is a learner.</source>
+        <translation>%1 是 Learner。</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>你</translation>
+    </message>
+    <message>
+        <source>port-forward</source>
+        <translation>端口转发</translation>
+    </message>
+    <message>
+        <source>tunnel</source>
+        <translation>隧道</translation>
+    </message>
+</context>
+<context>
     <name>ColumnWords</name>
     <message>
         <source>Key</source>
@@ -4882,14 +5008,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>无法访问 %1。</translation>
     </message>
     <message>
-        <source>WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
-        <translation>WAL fsync p99 为 %1，上限为 %2。请为 etcd 配备更快的或专用的磁盘。</translation>
-    </message>
-    <message>
-        <source>Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.</source>
-        <translation>后端提交 p99 为 %1，上限为 %2。请检查该磁盘上是否有其他负载。</translation>
-    </message>
-    <message>
         <source>RPCs to %1 no longer fail.</source>
         <translation>对 %1 的 RPC 已不再失败。</translation>
     </message>
@@ -4928,10 +5046,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>It reports “%1”. Check its log.</source>
         <translation>内容为“%1”。请查看其日志。</translation>
-    </message>
-    <message>
-        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.</source>
-        <translation>WAL fsync p99 为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
     </message>
     <message>
         <source>A peer URL has no TLS.</source>
@@ -5008,10 +5122,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Either it is cut off, or the cluster has lost its quorum. %1 cannot be reached from here. Check them from a node before you recover anything.</source>
         <translation>它可能被隔离，也可能是集群失去了法定人数。从这里无法访问 %1。恢复之前，请先在节点上检查它们。</translation>
-    </message>
-    <message>
-        <source>Its peers are still connected to it. It may be frozen or overloaded, or the network between you may be down.</source>
-        <translation>其他成员仍与它保持连接。它可能已卡死或过载，也可能是到它的网络中断。</translation>
     </message>
     <message>
         <source>Its peers are still connected to it, so it runs. Check the network between you, and its client port.</source>
@@ -5236,10 +5346,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>到 %1 的往返很慢。</translation>
     </message>
     <message>
-        <source>Peer RTT p99 is %1, and the limit is %2. Check its CPU and its network.</source>
-        <translation>Peer RTT p99 为 %1，上限为 %2。请检查其 CPU 和网络。</translation>
-    </message>
-    <message>
         <source>RPC errors</source>
         <translation>RPC 错误</translation>
     </message>
@@ -5310,6 +5416,111 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>All members that answer have the new cluster ID %1. Nothing is read or written there unless you switch.</source>
         <translation>所有应答的成员都使用新的集群 ID %1。除非切换，否则不会在那里读写。</translation>
+    </message>
+    <message>
+        <source>Show Peer URLs</source>
+        <translation>显示 Peer URL</translation>
+    </message>
+    <message>
+        <source>Update Peer URLs…</source>
+        <translation>更新 Peer URL…</translation>
+    </message>
+    <message>
+        <source>%1 Repair the network between the members before any other work.</source>
+        <translation>%1 请先修复成员之间的网络，再做其他操作。</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <comment>a number of members</comment>
+        <translation>%1 个无法访问</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1 has expired.</source>
+        <translation>%1 的 Peer 证书已过期。</translation>
+    </message>
+    <message>
+        <source>It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. Renew the certificate and restart the member. Keep its data.</source>
+        <translation>其有效期至 %1。该成员仍在运行，但被其他成员拒绝，因此无法为客户端提供服务。请续期证书并重启该成员，保留其数据。</translation>
+    </message>
+    <message>
+        <source>Its peers are still connected to it. It may be frozen, overloaded or out of open files, or the network between you may be down.</source>
+        <translation>其他成员仍与它保持连接。它可能已卡死、过载或达到打开文件数上限，也可能是到它的网络中断。</translation>
+    </message>
+    <message>
+        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
+        <translation>它与 %1 也没有连接。可能是它已宕机，也可能是它们之间的网络中断。请检查其进程和日志。如果它已永久丢失，请先移除它，再添加其他成员。</translation>
+    </message>
+    <message>
+        <source>The file fills %1 of the quota, which also counts unused space.</source>
+        <translation>该文件占配额的 %1，未使用的空间也计入配额。</translation>
+    </message>
+    <message>
+        <source>Peer URL unreachable</source>
+        <translation>Peer URL 无法访问</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached at its peer URL.</source>
+        <translation>无法通过 Peer URL 访问 %1。</translation>
+    </message>
+    <message>
+        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd may refuse to add members.</source>
+        <translation>它能连接其他成员，但其他成员无法连接 %1。如果它有了新地址，请更新其 Peer URL；否则请检查防火墙和它的 Peer 证书。在此之前，etcd 可能拒绝添加成员。</translation>
+    </message>
+    <message>
+        <source>Link down</source>
+        <translation>链路中断</translation>
+    </message>
+    <message>
+        <source>Check the network between their peer URLs.</source>
+        <translation>请检查它们的 Peer URL 之间的网络。</translation>
+    </message>
+    <message>
+        <source>Open files</source>
+        <translation>打开的文件</translation>
+    </message>
+    <message>
+        <source>%1 is running out of open files.</source>
+        <translation>%1 即将达到打开文件数上限。</translation>
+    </message>
+    <message>
+        <source>It has %1 open, and its limit is %2. etcd stops accepting new clients up to 150 below that limit. Raise it (LimitNOFILE or ulimit -n) and restart the member, or find the client that does not close its connections.</source>
+        <translation>已打开 %1 个，上限为 %2。etcd 最早在距上限 150 个时就不再接受新客户端。请调高上限（LimitNOFILE 或 ulimit -n）并重启该成员，或找出不关闭连接的客户端。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL fsync p99 至少为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL fsync p99 至少为 %1，上限为 %2。请为 etcd 配备更快的或专用的磁盘。</translation>
+    </message>
+    <message>
+        <source>Backend commit p99 is at least %1, and the limit is %2. Check for other load on that disk.</source>
+        <translation>后端提交 p99 至少为 %1，上限为 %2。请检查该磁盘上是否有其他负载。</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.</source>
+        <translation>Peer RTT p99 至少为 %1，上限为 %2。请检查其 CPU 和网络。</translation>
+    </message>
+    <message>
+        <source>Writes rejected</source>
+        <translation>写入被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 rejects writes as invalid.</source>
+        <translation>%1 以无效为由拒绝写入。</translation>
+    </message>
+    <message>
+        <source>It rejected %1 of the Put and Txn calls in the last minute. They may be larger than --max-request-bytes, have more operations than --max-txn-ops, or lack a login. The client&apos;s error says which.</source>
+        <translation>最近一分钟内，它拒绝了 %1 的 Put 和 Txn 调用。这些调用可能大于 --max-request-bytes、操作数多于 --max-txn-ops，或未登录。客户端的错误会指明原因。</translation>
+    </message>
+    <message>
+        <source>%1 has slow watchers.</source>
+        <translation>%1 有缓慢的监听者。</translation>
+    </message>
+    <message>
+        <source>Watchers that lag behind: %1. A client may have stopped reading its watch, or may still be catching up. A compaction can cancel such a watch.</source>
+        <translation>落后的监听者：%1。客户端可能已停止读取其监听，或仍在追赶。压缩可能会取消这样的监听。</translation>
     </message>
 </context>
 <context>
@@ -5811,14 +6022,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>%1，另有 %2 个已连接</translation>
     </message>
     <message>
-        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting.</source>
-        <translation>每个成员和此连接的每个端点都必须可达，新建 TLS 连接时也是如此。任何成员都不得反复重启。</translation>
-    </message>
-    <message>
-        <source>Every member must apply what the cluster has committed, and answer its peers within 150 ms.</source>
-        <translation>每个成员都必须应用集群已提交的内容，并在 150 ms 内应答其他成员。</translation>
-    </message>
-    <message>
         <source>Every member&apos;s DB size must stay below its quota, and the quotas must be equal.</source>
         <translation>每个成员的数据库大小都必须低于其配额，且各配额必须相同。</translation>
     </message>
@@ -5877,6 +6080,14 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>, </source>
         <translation>、</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting, or run out of open files.</source>
+        <translation>每个成员和此连接的每个端点都必须可达，新建 TLS 连接时也是如此。任何成员都不得反复重启，或达到打开文件数上限。</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed, be connected to all its peers, and answer them within 150 ms.</source>
+        <translation>每个成员都必须应用集群已提交的内容，与所有其他成员保持连接，并在 150 ms 内响应它们。</translation>
     </message>
 </context>
 <context>
@@ -7740,16 +7951,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>内存</translation>
     </message>
     <message>
-        <source>%1 No member may fail.</source>
-        <translation>%1不能容忍任何成员故障。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 %n member(s) may fail.</source>
-        <translation>
-            <numerusform>%1可容忍 %n 个成员故障。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Member</source>
         <translation>成员</translation>
     </message>
@@ -7856,10 +8057,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it first.</source>
         <translation>Learner %1 太满，而 Learner 无法进行碎片整理。请先将其提升或移除。</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>，</translation>
     </message>
     <message>
         <source>Role unknown</source>
@@ -7973,20 +8170,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Traffic in</source>
         <translation>入站流量</translation>
     </message>
-    <message numerus="yes">
-        <source>%n voting member(s), %1 up, quorum is %2.</source>
-        <translation>
-            <numerusform>%n 个投票成员，已知 %1 个在运行，需要 %2 个。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 Without quorum, writes fail until more members are up.</source>
-        <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
-    </message>
-    <message>
-        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
-        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
-    </message>
     <message>
         <source>checking…</source>
         <translation>正在检查…</translation>
@@ -8067,6 +8250,30 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>ID %1</source>
         <translation>ID %1</translation>
+    </message>
+    <message>
+        <source>If it stops</source>
+        <translation>若停止</translation>
+    </message>
+    <message>
+        <source>This member is already down.</source>
+        <translation>此成员已宕机。</translation>
+    </message>
+    <message>
+        <source>This member may already be down.</source>
+        <translation>此成员可能已宕机。</translation>
+    </message>
+    <message>
+        <source>The cluster already has no quorum.</source>
+        <translation>集群已失去法定人数。</translation>
+    </message>
+    <message>
+        <source>The cluster keeps its quorum without %1.</source>
+        <translation>没有 %1，集群仍保有法定人数。</translation>
+    </message>
+    <message>
+        <source>If %1 stops, the cluster stops.</source>
+        <translation>如果 %1 停止，集群将停止。</translation>
     </message>
 </context>
 <context>
@@ -9538,6 +9745,106 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>QuorumText</name>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, quorum is %2.</source>
+        <translation>
+            <numerusform>%n 个投票成员，已知 %1 个在运行，需要 %2 个。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, %2 unknown, quorum is %3.</source>
+        <translation>
+            <numerusform>%n 个投票成员，%1 个在运行，%2 个未知，法定人数为 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Without quorum, writes fail until more members are up.</source>
+        <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
+    </message>
+    <message>
+        <source>%1 Writes fail until enough of them are connected and have a leader.</source>
+        <translation>%1 在足够多的成员互相连通并选出 Leader 之前，写入会失败。</translation>
+    </message>
+    <message>
+        <source>%1 Whether writes work is unknown.</source>
+        <translation>%1 能否写入尚不可知。</translation>
+    </message>
+    <message>
+        <source>%1 No member may fail.</source>
+        <translation>%1不能容忍任何成员故障。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n member(s) may fail.</source>
+        <translation>
+            <numerusform>%1可容忍 %n 个成员故障。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Writes work.</source>
+        <translation>%1 写入正常。</translation>
+    </message>
+    <message>
+        <source>If %1 stops, the cluster stops.</source>
+        <translation>如果 %1 停止，集群将停止。</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <comment>between the names of members</comment>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>The member list is unavailable.</source>
+        <translation>成员列表不可用。</translation>
+    </message>
+    <message>
+        <source>It is not known yet which member leads.</source>
+        <translation>尚不知道哪个成员是 Leader。</translation>
+    </message>
+    <message>
+        <source>The connections between %1 cannot be confirmed from here.</source>
+        <translation>无法从此处确认 %1 之间的连接。</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <comment>the cluster goes on if this member stops</comment>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>失去法定人数</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <comment>what happens if this member stops</comment>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are not connected.</source>
+        <translation>%1 与 %2 互不连通。</translation>
+    </message>
+    <message>
+        <source>%1 must reach %2 at %3.</source>
+        <translation>%1 必须能通过 %3 访问 %2。</translation>
+    </message>
+    <message>
+        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
+        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached at its peer URL. To protect quorum, the cluster may reject this change. If the member has a new address, use Update Peer URLs first.</source>
+        <translation>无法通过 Peer URL 访问 %1。为保护法定人数，集群可能拒绝此更改。如果该成员有了新地址，请先更新其 Peer URL。</translation>
+    </message>
+    <message>
+        <source>%1 To protect quorum, the cluster may reject this change. Repair that link first.</source>
+        <translation>%1 为保护法定人数，集群可能拒绝此更改。请先修复该链路。</translation>
+    </message>
+</context>
+<context>
     <name>RecentFile</name>
     <message>
         <source>Snapshot</source>
@@ -9992,6 +10299,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Last logged: %1.</source>
         <translation>最后记录：%1。</translation>
     </message>
+    <message>
+        <source>The logs show %1 leader changes from %2 to %3. Writes stall at each one. Check the disks and the network between the members.</source>
+        <translation>日志显示从 %2 到 %3 发生了 %1 次 Leader 变更。每次变更都会使写入停顿。请检查磁盘和成员之间的网络。</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -10321,6 +10632,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>being defragmented</source>
         <translation>正在碎片整理</translation>
+    </message>
+    <message>
+        <source>If it stops</source>
+        <translation>若停止</translation>
     </message>
 </context>
 <context>
@@ -17337,6 +17652,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ClusterMapView</name>
+    <message>
+        <source>Cluster map</source>
+        <translation>集群拓扑图</translation>
+    </message>
+    <message>
+        <source>Cluster map, %1 selected</source>
+        <translation>集群拓扑图，已选择 %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterTimeline</name>
     <message>
         <source>Show &amp;Timeline</source>
@@ -21606,6 +21932,10 @@ Not available: %2</source>
     <message>
         <source>Cluster</source>
         <translation>集群</translation>
+    </message>
+    <message>
+        <source>Set Metrics URLs…</source>
+        <translation>设置指标 URL…</translation>
     </message>
 </context>
 <context>
@@ -26297,6 +26627,42 @@ Not available: %2</source>
         <source>v2 API statistics</source>
         <translation>v2 API 统计信息</translation>
     </message>
+    <message>
+        <source>Rate</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>Filter metrics</source>
+        <translation>筛选指标</translation>
+    </message>
+    <message>
+        <source>All metrics</source>
+        <translation>全部指标</translation>
+    </message>
+    <message>
+        <source>The metrics of this member cannot be read. etcd may serve them at another address.</source>
+        <translation>无法读取此成员的指标。etcd 可能在其他地址提供它们。</translation>
+    </message>
+    <message>
+        <source>Set Metrics URLs…</source>
+        <translation>设置指标 URL…</translation>
+    </message>
+    <message>
+        <source>The metrics of this member are listed when it is reachable again.</source>
+        <translation>此成员恢复可访问后，将列出其指标。</translation>
+    </message>
+    <message>
+        <source>No metric matches. Change or clear the filter.</source>
+        <translation>没有匹配的指标。请修改或清除筛选条件。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 metrics are listed.</source>
+        <translation>仅列出前 %1 个指标。</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MemberSheet</name>
@@ -26479,6 +26845,18 @@ Not available: %2</source>
     <message>
         <source>The member stops and cannot rejoin with its data.</source>
         <translation>该成员将停止，且无法带着现有数据重新加入。</translation>
+    </message>
+    <message>
+        <source>Whether writes work afterwards is unknown. %1</source>
+        <translation>之后能否写入尚不可知。%1</translation>
+    </message>
+    <message>
+        <source>%1 cannot take over, because it is not connected to the leader or to a quorum. Writes fail until the cluster has a leader again.</source>
+        <translation>%1 无法接任，因为它未连接到 Leader 或未连接到法定人数的成员。在集群重新有 Leader 之前，写入会失败。</translation>
+    </message>
+    <message>
+        <source>The cluster will lose quorum. Without quorum, the change cannot be undone.</source>
+        <translation>集群将失去法定人数。没有法定人数，此更改无法撤销。</translation>
     </message>
 </context>
 <context>
@@ -28059,10 +28437,6 @@ Not available: %2</source>
         <translation>Learner 无法做碎片整理，已跳过 %1。</translation>
     </message>
     <message>
-        <source>Quorum needs every voting member that is up, so the whole cluster can stall during each defragmentation.</source>
-        <translation>法定人数需要每个运行中的投票成员，因此每次碎片整理期间整个集群都可能暂停。</translation>
-    </message>
-    <message>
         <source>Copy as Commands includes all members. Run those on a node.</source>
         <translation>“复制为命令”包含所有成员。请在节点上运行这些命令。</translation>
     </message>
@@ -28093,6 +28467,14 @@ Not available: %2</source>
     <message>
         <source>Skipped (unreachable from here): %1.</source>
         <translation>已跳过（从本机无法访问）：%1。</translation>
+    </message>
+    <message>
+        <source>Quorum depends on %1, so the whole cluster can stall during their defragmentation.</source>
+        <translation>法定人数依赖于 %1，因此在其碎片整理期间整个集群可能停顿。</translation>
+    </message>
+    <message>
+        <source>Whether the cluster keeps its quorum meanwhile is unknown. %1</source>
+        <translation>在此期间集群能否保持法定人数尚不可知。%1</translation>
     </message>
 </context>
 <context>
@@ -29316,10 +29698,6 @@ Not available: %2</source>
         <translation>此标签页只连接到 %1。请先连接到另一个成员。</translation>
     </message>
     <message>
-        <source>Too few of the other voting members are known to be up to keep the quorum.</source>
-        <translation>已知在运行的其他投票成员太少，无法保持法定人数。</translation>
-    </message>
-    <message>
         <source>By default, etcd allows only one learner. Promote or remove the existing learner first.</source>
         <translation>etcd 默认只允许一个 Learner。请先提升或移除现有的 Learner。</translation>
     </message>
@@ -29354,6 +29732,10 @@ Not available: %2</source>
     <message>
         <source>New member flags</source>
         <translation>新成员的参数</translation>
+    </message>
+    <message>
+        <source>Without %1, too few voting members are up and connected to keep the quorum.</source>
+        <translation>没有 %1，正在运行且互相连通的投票成员不足以保持法定人数。</translation>
     </message>
 </context>
 <context>
@@ -34348,6 +34730,34 @@ Not available: %2</source>
     <message>
         <source>Finding leader…</source>
         <translation>正在查找 Leader…</translation>
+    </message>
+    <message>
+        <source>&amp;Cut Link Between Followers</source>
+        <translation>切断 Follower 之间的链路(&amp;C)</translation>
+    </message>
+    <message>
+        <source>No link was cut: there is no leader.</source>
+        <translation>未切断任何链路：没有 Leader。</translation>
+    </message>
+    <message>
+        <source>Repair Lin&amp;k</source>
+        <translation>修复链路(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Cut the link between %1 and %2.</source>
+        <translation>已切断 %1 与 %2 之间的链路。</translation>
+    </message>
+    <message>
+        <source>Repair Link</source>
+        <translation>修复链路</translation>
+    </message>
+    <message>
+        <source>A link is already cut.</source>
+        <translation>已有一条链路被切断。</translation>
+    </message>
+    <message>
+        <source>No link is cut.</source>
+        <translation>没有被切断的链路。</translation>
     </message>
 </context>
 <context>

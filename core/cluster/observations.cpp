@@ -136,9 +136,10 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
             symptom.note(true, symptom.since == 0 ? now : link.time);
             broken[link.ends] = {link, symptom};
         }
-        // Behind a load balancer, the next reading may come from another member.
-        const auto awaits = [&state](const MemberState &witness, const MemberState &peer) {
-            return witness.isKnownToRun() && !witness.isBalanced && hasCurrentMetricsOf(witness, peer) &&
+        // Behind a load balancer, the next readings may all come from other members.
+        const auto awaits = [&state, now](const MemberState &witness, const MemberState &peer) {
+            return hasCurrentMetricsOf(witness, peer) &&
+                   witness.metrics.back().first > now - Symptom::patience &&
                    peerConnection(state, witness, peer) == PeerConnection::NeedsAnotherReading;
         };
         state.awaitsLinkTraffic |= link.lostBy == 0 && (awaits(first, second) || awaits(second, first));

@@ -60,7 +60,7 @@ bool missesHangingLinks(const Metrics &metrics)
 struct SilentPeers
 {
     int count = 0;
-    bool isSuspected = false; ///< the readings are too close together to be sure
+    bool needsMoreTime = false;
     bool isMeasured = false;
 };
 
@@ -74,14 +74,15 @@ SilentPeers silentPeersOf(const MemberState &follower)
     // The ratio tells n peers from n - 1 once each has had the time for 2n heartbeats.
     const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
     const auto &[since, before] = distant ? *distant : follower.metrics.front();
-    if (!missesHangingLinks(now) || now.isLeader > 0 || before.hasLeader == 0 ||
-        now.leaderChanges != before.leaderChanges)
+    if (!missesHangingLinks(now) || now.isLeader > 0 || now.hasLeader == 0)
         return {};
+    if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
+        return {.needsMoreTime = true};
     double sent = qInf();
     for (const auto &[id, counters] : now.peers) {
         const PeerCounters then = before.peer(id);
         if (counters.active != then.active || counters.losses != then.losses)
-            return {};
+            return {.needsMoreTime = true};
         if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
             sent = std::min(sent, counters.sentBytes - then.sentBytes);
     }
@@ -89,7 +90,7 @@ SilentPeers silentPeersOf(const MemberState &follower)
         return {};
     const double heard = (now.heartbeatBytes - before.heartbeatBytes) / sent;
     if (!distant)
-        return {.isSuspected = heard < double(peers) - 0.25};
+        return {.needsMoreTime = heard < double(peers) - 0.25};
     // Each link has its own rhythm, so one may fit a heartbeat more into the interval than another.
     constexpr qint64 jitter = 500;
     const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
@@ -104,7 +105,7 @@ PeerConnection byHeartbeats(const ClusterState &state, const MemberState &witnes
     using enum PeerConnection;
     const SilentPeers silent = silentPeersOf(witness);
     if (silent.count == 0)
-        return silent.isSuspected ? NeedsAnotherReading : Connected;
+        return silent.needsMoreTime ? NeedsAnotherReading : Connected;
     std::vector<const MemberState *> suspects;
     for (const MemberState &other : state.members) {
         const quint64 id = other.member.id;
@@ -175,7 +176,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
     // A member without a leader keeps asking for votes, which spoils the count of its heartbeats.
     if (metrics.hasLeader == 0)
         return Unconfirmed;
-    if (metrics.isLeader > 0 && recent)
+    if (metrics.isLeader > 0)
         return trafficWith(witness, id, twoHeartbeats) ? Unconfirmed : NeedsAnotherReading;
     return byHeartbeats(state, witness, peer);
 }

@@ -90,7 +90,7 @@ etcdscope_bench(
 # Workspaces on a session.
 etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases etcdscope_ui_locks)
 etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_timeline etcdscope_ui_cluster
-                etcdscope_testsupport)
+                etcdscope_playground etcdscope_testsupport)
 etcdscope_bench(bench_tabs Qt6::Network Qt6::Widgets etcdscope_ui_keys)
 etcdscope_bench(bench_selection Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_ui_keys)
 etcdscope_bench(bench_slowlink Qt6::Network Qt6::Widgets etcdscope_access etcdscope_ui_keys)

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
+#include "core/cluster/findings.h"
+#include "core/cluster/quorum.h"
+#include "core/playground/playground.h"
+#include "core/playground/playgroundmember.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
@@ -12,6 +16,7 @@
 #include <QImage>
 #include <QJsonObject>
 #include <QRandomGenerator>
+#include <QSignalSpy>
 #include <QTimer>
 
 #include <algorithm>
@@ -124,6 +129,63 @@ void measureHidden(QJsonObject &figures)
     figures[u"hidden_noticed_ms"] = bench.waitFor([&] { return !workspace.state().missingVoters().empty(); });
 }
 
+/// The link between the followers is cut just after their metrics were read, which is the worst moment.
+double measureCutLink(bool isShown)
+{
+    Playground playground;
+    QSignalSpy started(&playground, &Playground::started);
+    playground.start(3);
+    if (!started.wait(60'000) || playground.members().size() != 3)
+        qFatal("etcd did not start");
+    QList<const PlaygroundMember *> followers = playground.members();
+    WorkspaceBench bench({followers.first()->endpoint().toString()});
+    ClusterWorkspace workspace(bench.openTabs, bench.session, bench.observers, bench.actions);
+    workspace.setVisible(isShown);
+    bench.live(20'000);
+    const ClusterState &state = workspace.state();
+    followers.removeIf([&state](const PlaygroundMember *one) {
+        return one->name() == state.find(state.leaderId)->member.name;
+    });
+    const auto lastRead = [&state] { return state.members.front().metrics.back().first; };
+    bench.waitFor([&, before = lastRead()] { return lastRead() != before; });
+    bench.live(200);
+    bench.begin();
+    playground.cutLink(*followers.first(), *followers.last());
+    return bench.waitFor([&state] {
+        return std::ranges::count(findingsOf(state, {}), ClusterFinding::Kind::LinkDown,
+                                  &ClusterFinding::kind) > 0;
+    });
+}
+
+/// Only the leader is in view, without its metrics. That leaves the most cases to try.
+void measureGraph(QJsonObject &figures)
+{
+    using enum Scenario::Kind;
+    ClusterState state;
+    state.isListed = true;
+    state.leaderId = 1;
+    for (quint64 id = 1; id <= 7; ++id) {
+        MemberState &one = state.members.emplace_back();
+        one.member.id = id;
+        one.reach = id == 1 ? MemberState::Reach::Answers : MemberState::Reach::Unknown;
+        one.status.emplace().leaderId = 1;
+    }
+    constexpr int rounds = 200;
+    QElapsedTimer clock;
+    clock.start();
+    for (int round = 0; round < rounds; ++round) {
+        const ClusterGraph graph = state.graph();
+        if (predictWrites(graph) != Prediction::Yes ||
+            predictWrites(graph, {AddVoter}) != Prediction::Unknown)
+            qFatal("the prediction is wrong");
+        for (quint64 id = 1; id <= 7; ++id) {
+            for (const Scenario::Kind kind : {Stop, Remove, MovePeerUrl, MoveLeader})
+                std::ignore = predictWrites(graph, {kind, id});
+        }
+    }
+    figures[u"graph_ms"] = double(clock.nsecsElapsed()) / 1e6 / rounds;
+}
+
 void measurePainting(QJsonObject &figures)
 {
     ClusterState state;
@@ -164,6 +226,9 @@ int main(int argc, char **argv)
     measureThree(figures);
     measureFive(figures);
     measureHidden(figures);
+    figures[u"link_noticed_ms"] = measureCutLink(true);
+    figures[u"hidden_link_noticed_ms"] = measureCutLink(false);
+    measureGraph(figures);
     measurePainting(figures);
     WorkspaceBench::report(figures);
 }

@@ -164,7 +164,7 @@ private slots:
 
     void aMemberThatIsCutFromTheLeaderDoesNotCount()
     {
-        QCOMPARE(run(3), Kinds());
+        QCOMPARE(run(9), Kinds());
         QCOMPARE(ifStopped(), "yyy");
         cut(1, 3);
         m_servers[3].leaderId = 0;
@@ -176,7 +176,7 @@ private slots:
     void aDeadMemberBehindAPortForwardMayBeRemoved()
     {
         forwardPortOf(1);
-        QCOMPARE(run(3), Kinds());
+        QCOMPARE(run(9), Kinds());
         QCOMPARE(ifStopped(), "?yy");
         lose(1, 3);
         QCOMPARE(run(1), (Kinds{MemberDown, QuorumAtRisk}));
@@ -186,7 +186,7 @@ private slots:
 
     void aLinkBetweenFollowersIsFoundAndHeals()
     {
-        run(3);
+        run(9);
         cut(2, 3);
         QCOMPARE(run(1), Kinds());
         QVERIFY(m_state.isLinkInDoubt());
@@ -197,10 +197,10 @@ private slots:
         regain(2, 3);
         regain(3, 2);
         m_servers[3].hasMetrics = false;
-        QCOMPARE(run(5), Kinds());
+        QCOMPARE(run(10), Kinds());
         QCOMPARE(m_state.graph().link(2, 3).state, State::Unknown);
         m_servers[3].hasMetrics = true;
-        QCOMPARE(run(4), Kinds());
+        QCOMPARE(run(9), Kinds());
         QCOMPARE(ifStopped(), "yyy");
         QCOMPARE(m_everSeen, Kinds{LinkDown});
         QVERIFY(!m_state.isLinkInDoubt());
@@ -224,6 +224,23 @@ private slots:
         m_servers[2].hangingPeers = m_servers[3].hangingPeers = {};
         QCOMPARE(run(12), Kinds());
         QCOMPARE(m_everSeen, expected);
+    }
+
+    void aFirstLookNeverTakesAHangingLinkForUp()
+    {
+        for (const quint64 witness : {1, 2}) {
+            for (int phase = 0; phase < 1'667; phase += 50) {
+                init();
+                m_now += phase;
+                forwardPortOf(witness);
+                m_servers[witness].hangingPeers = {3};
+                do {
+                    run(1);
+                    QVERIFY(m_state.graph().link(witness, 3).state != State::Up);
+                } while (m_state.isLinkInDoubt() && m_now < 130'000);
+                QCOMPARE(m_state.graph().link(witness, 3).state, State::Down);
+            }
+        }
     }
 
     void aHangingLinkToTheLeaderIsDown()
@@ -287,7 +304,7 @@ private slots:
 
     void aFrozenMemberThatItsPeersCallActiveDoesNotCount()
     {
-        run(3);
+        run(9);
         m_servers[3].failure = ErrorKind::Timeout;
         m_servers[1].hangingPeers = m_servers[2].hangingPeers = {3};
         run(1);
@@ -309,7 +326,7 @@ private slots:
     {
         for (auto &[id, server] : m_servers)
             server.hasMetrics = false;
-        run(3);
+        run(9);
         m_servers[2].failure = m_servers[3].failure = ErrorKind::Timeout;
         m_servesReads = false;
         run(4);
