@@ -195,11 +195,19 @@ private:
                std::ranges::any_of(state.members, isBeingTimed);
     }
 
+    /// With five members, counting the heartbeats of a link takes longer than the usual limit.
+    [[nodiscard]] bool isConfirmingLink() const
+    {
+        return m_asking.elapsed() >= m_source->session().settings().callTimeout &&
+               m_monitor->state().isLinkInDoubt();
+    }
+
     [[nodiscard]] bool isWatchingMember() const
     {
         constexpr qint64 longest = 40'000; // milliseconds; the members measure each other every 30 s
         const ClusterState &state = m_monitor->state();
-        return m_asking.elapsed() < longest && needsLongerLook(state) && !Health::of(state).isAlarming();
+        return m_asking.elapsed() < longest && (needsLongerLook(state) || isConfirmingLink()) &&
+               !Health::of(state).isAlarming();
     }
 
     void compareHashes()

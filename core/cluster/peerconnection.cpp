@@ -51,9 +51,12 @@ bool hasHeard(const MemberState &witness, quint64 peerId, qint64 age)
     return traffic && traffic->receivedBytes > 0;
 }
 
-bool missesHangingLinks(const Metrics &metrics)
+/// The cluster version can be older than the member's: it is not raised while a member is out of reach.
+bool missesHangingLinks(const MemberState &member)
 {
-    return metrics.clusterVersion >= QVersionNumber(3, 5);
+    const QVersionNumber own =
+        member.status ? QVersionNumber::fromString(QLatin1String(member.status->version)) : QVersionNumber();
+    return std::max(own, member.metrics.back().second.clusterVersion) >= QVersionNumber(3, 5);
 }
 
 /// How many of its active peers a follower does not hear.
@@ -74,7 +77,7 @@ SilentPeers silentPeersOf(const MemberState &follower)
     // The ratio tells n peers from n - 1 once each has had the time for 2n heartbeats.
     const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
     const auto &[since, before] = distant ? *distant : follower.metrics.front();
-    if (!missesHangingLinks(now) || now.isLeader > 0 || now.hasLeader == 0)
+    if (!missesHangingLinks(follower) || now.isLeader > 0 || now.hasLeader == 0)
         return {};
     if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
         return {.needsMoreTime = true};
@@ -171,7 +174,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
         return Disconnected;
     if (const PeerConnection connection = bySentBytes(witness, id); connection != Connected)
         return connection;
-    if (!missesHangingLinks(metrics))
+    if (!missesHangingLinks(witness))
         return Connected;
     // A member without a leader keeps asking for votes, which spoils the count of its heartbeats.
     if (metrics.hasLeader == 0)

@@ -61,6 +61,7 @@ class TestConclusions : public QObject
         probe.failingReads.absentAt =
             server.leaderId != 0 && m_servesReads ? m_now : probe.failingReads.absentAt;
         probe.memberId = probe.status.emplace().memberId = id;
+        probe.status->version = "3.6.14";
         probe.status->leaderId = server.leaderId;
         for (auto &[peer, counters] : server.peers) {
             if (server.silentPeers.contains(peer))
@@ -76,7 +77,7 @@ class TestConclusions : public QObject
         metrics.isLeader = server.leaderId == id ? 1 : 0;
         metrics.peers = server.peers;
         metrics.heartbeatBytes = server.heartbeatBytes;
-        metrics.clusterVersion = QVersionNumber(3, 6);
+        metrics.clusterVersion = QVersionNumber(3, 0); // as in a cluster that lost a member at its start
         if (server.hasMetrics)
             addScrapedMetrics(m_state, m_answers, addressOf(id), metrics, m_now);
     }
