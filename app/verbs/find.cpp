@@ -251,7 +251,8 @@ QString findUsageProblem(const QCommandLineParser &parser)
     const qsizetype queries = parser.positionalArguments().size() - 1;
     if (parser.isSet(u"kept"_s)) {
         const bool hasOwn =
-            std::ranges::any_of(QStringList{u"values"_s, u"text"_s, u"regex"_s, u"fuzzy"_s, u"match-case"_s},
+            std::ranges::any_of(QStringList{u"values"_s, u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s,
+                                            u"words"_s, u"match-case"_s},
                                 [&parser](const QString &name) { return parser.isSet(name); });
         if (queries > 0 || hasOwn || parser.value(u"kept"_s).isEmpty())
             return FindRun::tr(
@@ -261,7 +262,7 @@ QString findUsageProblem(const QCommandLineParser &parser)
     }
     if (queries > 1) // not repeated: one may be a password that has lost its option
         return withShellQuotes(FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
-    for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s},
+    for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s, u"words"_s},
                                      QStringList{u"json"_s, u"count"_s, u"null"_s, u"fields"_s}}) {
         QStringList given = group;
         given.removeIf([&parser](const QString &name) { return !parser.isSet(name); });
@@ -276,9 +277,11 @@ QueryText queryTextIn(const QCommandLineParser &parser)
 {
     using enum KeyPattern::Kind;
     return {.pattern = {.text = parser.positionalArguments().value(1),
-                        .kind = parser.isSet(u"regex"_s)   ? RegularExpression
-                                : parser.isSet(u"fuzzy"_s) ? Fuzzy
-                                                           : Substring,
+                        .kind = parser.isSet(u"regex"_s)     ? RegularExpression
+                                : parser.isSet(u"fuzzy"_s)   ? Fuzzy
+                                : parser.isSet(u"pattern"_s) ? Wildcard
+                                : parser.isSet(u"words"_s)   ? Words
+                                                             : Substring,
                         .matchCase = parser.isSet(u"match-case"_s)},
             .inValues = parser.isSet(u"values"_s),
             .isLiteral = parser.isSet(u"text"_s)};
@@ -324,6 +327,8 @@ Verb findVerb()
         {u"text"_s, FindRun::tr("Treats the query as plain text, even if it looks like a condition.")},
         {u"regex"_s, FindRun::tr("Treats the query as a regular expression.")},
         {u"fuzzy"_s, FindRun::tr("Uses fuzzy matching.")},
+        {u"pattern"_s, FindRun::tr("Treats the query as a pattern for the whole key, with * and ?.")},
+        {u"words"_s, FindRun::tr("Finds all words of the query, in any order.")},
         {u"match-case"_s, FindRun::tr("Makes the search case-sensitive.")},
         {u"kept"_s, FindRun::tr("Runs the connection's saved query with this name."), u"NAME"_s},
         {u"fields"_s, FindRun::tr("Prints these fields after each key, separated by tabs: a,b,@modified"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/findtext.h"
 
+#include "core/keys/searchreading.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "ui/text/format.h"
@@ -66,6 +67,15 @@ QStringList adviceSentences(const Query &query)
         sentences += FindText::tr("Only names were searched. To search the values too, add --values.");
     if (query.couldBeText())
         sentences += asTextAdvice();
+    const std::vector<SearchReading> readings = readingsOf(query.text().pattern);
+    const auto canBe = [&](SearchReading::Kind kind) {
+        return query.kind() == Query::Kind::Plain &&
+               std::ranges::count(readings, kind, &SearchReading::kind) > 0;
+    };
+    if (canBe(SearchReading::Kind::Pattern))
+        sentences += FindText::tr("To use * and ? as wildcards for the whole key, add --pattern.");
+    if (canBe(SearchReading::Kind::Words) && query.wordByWord().isEmpty())
+        sentences += FindText::tr("To find all words in any order, add --words.");
     if (!query.wordByWord().isEmpty())
         sentences += FindText::tr("To find each word by itself, search for: %1").arg(query.wordByWord());
     return sentences;

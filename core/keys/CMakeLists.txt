@@ -71,14 +71,20 @@ etcdscope_room(
   rowscout.cpp
   rowscout.h
   rowspan.h
+  searchreading.cpp
+  searchreading.h
   seenchanges.cpp
   seenchanges.h
+  similarnames.cpp
+  similarnames.h
   slab.h
   valuepreviews.cpp
   valuepreviews.h
   watchedchanges.h
   watchlag.cpp
   watchlag.h
+  wildcardpattern.cpp
+  wildcardpattern.h
   wordsearch.cpp
   wordsearch.h
   USES

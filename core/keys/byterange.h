@@ -3,6 +3,9 @@
 
 #include <QtGlobal>
 
+#include <algorithm>
+#include <vector>
+
 namespace etcdscope {
 
 /// Part of a key, in bytes.
@@ -13,5 +16,19 @@ struct ByteRange
 
     friend bool operator==(const ByteRange &, const ByteRange &) = default;
 };
+
+/// Sorts the ranges, and joins those that overlap.
+inline void mergeRanges(std::vector<ByteRange> &ranges)
+{
+    std::ranges::sort(ranges, {}, &ByteRange::begin);
+    std::vector<ByteRange> merged;
+    for (const ByteRange &range : ranges) {
+        if (!merged.empty() && range.begin < merged.back().end)
+            merged.back().end = std::max(merged.back().end, range.end);
+        else
+            merged.push_back(range);
+    }
+    ranges = merged;
+}
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 #include "core/keys/decodedkey.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace etcdscope {
 
@@ -45,6 +46,13 @@ KeyMatcher::KeyMatcher(const KeyPattern &pattern)
     case KeyPattern::Kind::RegularExpression:
         setExpression();
         break;
+    case KeyPattern::Kind::Wildcard:
+        m_wildcard = WildcardPattern(pattern.text, pattern.matchCase);
+        break;
+    case KeyPattern::Kind::Words:
+        for (const QString &word : pattern.words())
+            m_words.emplace_back(KeyPattern{.text = word, .matchCase = pattern.matchCase});
+        break;
     }
 }
 
@@ -84,7 +92,7 @@ void KeyMatcher::setExpression()
 
 bool KeyMatcher::isEmpty() const
 {
-    if (m_fault)
+    if (m_fault || (m_pattern.kind == KeyPattern::Kind::Words && m_words.empty()))
         return true;
     return m_pattern.kind == KeyPattern::Kind::Fuzzy ? m_fuzzy.isEmpty() : m_pattern.text.isEmpty();
 }
@@ -115,6 +123,12 @@ KeyMatcher::Answer KeyMatcher::match(QByteArrayView key, int *score) const
         if (found && score)
             *score = *found;
         return found ? Answer::Yes : Answer::No;
+    }
+    case KeyPattern::Kind::Wildcard:
+        return m_wildcard.matches(key) ? Answer::Yes : Answer::No;
+    case KeyPattern::Kind::Words: {
+        const auto isInKey = [key](const KeyMatcher &word) { return word.match(key) == Answer::Yes; };
+        return std::ranges::all_of(m_words, isInKey) ? Answer::Yes : Answer::No;
     }
     case KeyPattern::Kind::RegularExpression:
         break;
@@ -160,6 +174,13 @@ std::vector<ByteRange> KeyMatcher::marks(QByteArrayView key) const
         return m_fuzzy.marks(key);
     case KeyPattern::Kind::RegularExpression:
         return expressionMarks(key);
+    case KeyPattern::Kind::Wildcard:
+        return m_wildcard.matches(key, &ranges) ? ranges : std::vector<ByteRange>();
+    case KeyPattern::Kind::Words:
+        for (const KeyMatcher &word : m_words)
+            std::ranges::copy(word.marks(key), std::back_inserter(ranges));
+        mergeRanges(ranges);
+        break;
     }
     return ranges;
 }
@@ -196,6 +217,8 @@ std::vector<ByteRange> KeyMatcher::expressionMarks(QByteArrayView key) const
 QByteArray KeyMatcher::literalPrefix() const
 {
     const QString &text = m_pattern.text;
+    if (m_pattern.kind == KeyPattern::Kind::Wildcard)
+        return WildcardPattern::literalPrefix(text);
     if (m_pattern.kind != KeyPattern::Kind::RegularExpression)
         return fromPrintable(text);
     if (!text.startsWith(u'^') || text.contains(u'|'))

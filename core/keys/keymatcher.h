@@ -3,11 +3,13 @@
 
 #include "core/keys/byterange.h"
 #include "core/keys/fuzzypattern.h"
+#include "core/keys/wildcardpattern.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QRegularExpression>
 #include <QString>
+#include <QStringList>
 
 #include <array>
 #include <optional>
@@ -22,11 +24,15 @@ struct KeyPattern
         Substring,         ///< part of the key, in printable form (core/base/printable.h) or as plain text
         Fuzzy,             ///< the same, but with anything between its characters
         RegularExpression, ///< a Perl expression (PCRE2), matched with the text of decodedkey.h
+        Wildcard,          ///< the whole key, with * and ?; see WildcardPattern
+        Words,             ///< substrings with spaces between them, all of which occur, in any order
     };
 
     QString text;
     Kind kind = Kind::Substring;
     bool matchCase = false;
+
+    [[nodiscard]] QStringList words() const { return text.simplified().split(u' ', Qt::SkipEmptyParts); }
 
     friend bool operator==(const KeyPattern &, const KeyPattern &) = default;
 };
@@ -79,6 +85,8 @@ private:
     bool m_asText = false; // compare as text, because letters outside ASCII have cases too
     QString m_text;
     FuzzyPattern m_fuzzy;
+    WildcardPattern m_wildcard;
+    std::vector<KeyMatcher> m_words;
     QRegularExpression m_expression;
     std::array<quint8, 256> m_shifts = {}; // see indexOf()
     mutable QString m_decoded;

@@ -34,6 +34,8 @@ int workOf(KeyPattern::Kind kind)
     case KeyPattern::Kind::Substring:
         return substringWork;
     case KeyPattern::Kind::Fuzzy:
+    case KeyPattern::Kind::Wildcard:
+    case KeyPattern::Kind::Words:
         return fuzzyWork;
     case KeyPattern::Kind::RegularExpression:
         break;

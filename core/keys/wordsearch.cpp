@@ -40,14 +40,24 @@ WordSearch::WordSearch(KeyIndex &index, size_t maxHits, QObject *parent)
 
 void WordSearch::start(const QString &text)
 {
+    start(KeyPattern{.text = text});
+}
+
+void WordSearch::start(const KeyPattern &pattern)
+{
+    const QString &text = pattern.text;
     m_slicer.cancel();
     m_text = text;
     m_phrase = KeyMatcher({.text = text});
     m_hits.clear();
     m_next.clear();
     m_words.clear();
-    for (const QString &word : text.split(u' ', Qt::SkipEmptyParts))
-        m_words.emplace_back(KeyPattern{.text = word});
+    if (pattern.kind == KeyPattern::Kind::Wildcard) {
+        m_words.emplace_back(pattern);
+    } else {
+        for (const QString &word : text.split(u' ', Qt::SkipEmptyParts))
+            m_words.emplace_back(KeyPattern{.text = word});
+    }
     m_sinceProgress.start();
     if (!m_words.empty())
         m_slicer.start([this] { return step(); });

@@ -28,6 +28,8 @@ public:
 
     /// Drops the previous search. Words are in printable form, and case is ignored. No words find nothing.
     void start(const QString &text);
+    /// The same for any pattern. A substring counts as its words.
+    void start(const KeyPattern &pattern);
     [[nodiscard]] const QString &text() const { return m_text; }
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
     /// The best keys so far, the best first.

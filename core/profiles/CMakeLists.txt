@@ -20,6 +20,8 @@ etcdscope_room(
   knowncertificates.h
   memorysecretstore.cpp
   memorysecretstore.h
+  pastedkey.cpp
+  pastedkey.h
   pastedscript.cpp
   pastedscript.h
   production.h

@@ -2,6 +2,7 @@
 #include "core/query/plaintextsearch.h"
 
 #include "core/base/printable.h"
+#include "core/keys/searchreading.h"
 #include "core/query/fieldtree.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/recodedtext.h"
@@ -21,8 +22,15 @@
 namespace etcdscope {
 
 PlainTextSearch::PlainTextSearch(const KeyPattern &pattern, MatchBudget &budget)
+    : PlainTextSearch(pattern, patternInValue(pattern), budget)
+{
+    for (const QString &word : pattern.kind == KeyPattern::Kind::Words ? pattern.words() : QStringList())
+        m_parts.emplace_back(KeyPattern{.text = word, .matchCase = pattern.matchCase}, budget);
+}
+
+PlainTextSearch::PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pattern, MatchBudget &budget)
     : m_budget(&budget)
-    , m_names(pattern)
+    , m_names(inNames)
     , m_typed(pattern.kind == KeyPattern::Kind::RegularExpression
                   ? TextPattern::expression(pattern.text, pattern.matchCase, budget)
                   : TextPattern::substring(pattern.text.toUtf8(), pattern.matchCase, budget))
@@ -63,6 +71,12 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
 {
     if (!value.isKnown())
         return QueryVerdict::LacksFact;
+    if (m_names.pattern().kind == KeyPattern::Kind::Words) {
+        QueryVerdict all = verdictIf(!m_parts.empty());
+        for (auto part = m_parts.begin(); part != m_parts.end() && all != QueryVerdict::No; ++part)
+            all = bothVerdicts(all, part->inValue(value));
+        return all;
+    }
     const std::string_view bytes = asStdView(value.bytes());
     const QueryVerdict stored = inText(bytes);
     if (stored == QueryVerdict::Yes)

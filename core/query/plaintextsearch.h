@@ -15,7 +15,8 @@ namespace etcdscope {
 class QueriedValue;
 
 /// Plain text, a fuzzy pattern or a regular expression, looked for in names and in all forms of a value. In
-/// values, a fuzzy pattern is a substring.
+/// values, a fuzzy pattern is a substring, and a pattern with wildcards may match any part of a line. Words
+/// have to be all in the name or all in the value.
 class PlainTextSearch final
 {
 public:
@@ -30,6 +31,9 @@ public:
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
 private:
+    /// `pattern` is what is searched for in values.
+    PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pattern, MatchBudget &budget);
+
     [[nodiscard]] QueryVerdict inUnescaped(std::string_view json);
     [[nodiscard]] QueryVerdict inScalars(QueriedValue &value);
     [[nodiscard]] QueryVerdict inJson(QueriedValue &value);
@@ -44,8 +48,9 @@ private:
     TextPattern m_typed;
     std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
     std::vector<TextPattern> m_words;
-    bool m_hasBackslash;     // so it may spell out an escape
-    bool m_dependsOnCharset; // it may match characters beyond ASCII
+    std::vector<PlainTextSearch> m_parts; // one for each word of KeyPattern::Kind::Words
+    bool m_hasBackslash;                  // so it may spell out an escape
+    bool m_dependsOnCharset;              // it may match characters beyond ASCII
     bool m_isOneWord = false;
     bool m_maySpanTokens = true; // otherwise a match in JSON lies in one scalar, which has no escapes
 };

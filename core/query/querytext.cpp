@@ -6,14 +6,30 @@
 #include <QJsonValue>
 #include <QString>
 
+#include <array>
+#include <utility>
+
 namespace etcdscope {
+
+namespace {
+
+/// The stored names of the kinds. A substring has none.
+constexpr std::array<std::pair<KeyPattern::Kind, QLatin1String>, 4> patternKindNames{
+    {{KeyPattern::Kind::Fuzzy, QLatin1String("fuzzy")},
+     {KeyPattern::Kind::RegularExpression, QLatin1String("regex")},
+     {KeyPattern::Kind::Wildcard, QLatin1String("pattern")},
+     {KeyPattern::Kind::Words, QLatin1String("words")}}};
+
+} // namespace
 
 QJsonObject QueryText::toJson() const
 {
     QJsonObject object;
     object.insert(u"text", Query(*this).inEnglish().pattern.text);
-    if (pattern.kind != KeyPattern::Kind::Substring)
-        object.insert(u"kind", QLatin1String(pattern.kind == KeyPattern::Kind::Fuzzy ? "fuzzy" : "regex"));
+    for (const auto &[kind, name] : patternKindNames) {
+        if (kind == pattern.kind)
+            object.insert(u"kind", name);
+    }
     if (pattern.matchCase)
         object.insert(u"matchCase", true);
     if (inValues)
@@ -25,11 +41,13 @@ QJsonObject QueryText::toJson() const
 
 QueryText QueryText::fromJson(const QJsonObject &object)
 {
-    const QString kind = object.value(u"kind").toString();
+    auto kind = KeyPattern::Kind::Substring;
+    for (const auto &[known, name] : patternKindNames) {
+        if (name == object.value(u"kind").toString())
+            kind = known;
+    }
     return {.pattern = {.text = object.value(u"text").toString(),
-                        .kind = kind == u"fuzzy"   ? KeyPattern::Kind::Fuzzy
-                                : kind == u"regex" ? KeyPattern::Kind::RegularExpression
-                                                   : KeyPattern::Kind::Substring,
+                        .kind = kind,
                         .matchCase = object.value(u"matchCase").toBool()},
             .inValues = object.value(u"inValues").toBool(),
             .isLiteral = object.value(u"literal").toBool()};

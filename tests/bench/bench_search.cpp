@@ -128,6 +128,8 @@ void measureAll(KeyIndex &index, bool isLive)
         "\xfc"
         "ber",
         Kind::Substring, false);
+    run("pattern", "*inst04?/key*42", Kind::Wildcard, false);
+    run("three words", "key42 svc012 inst04", Kind::Words, false);
     run("fuzzy", "svc12key7", Kind::Fuzzy, false);
     run("fuzzy in every key", "ak", Kind::Fuzzy, false);
     run("regular expression", "inst0[37]\\d/key.*42$", Kind::RegularExpression, false);

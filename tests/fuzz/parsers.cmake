@@ -26,7 +26,7 @@ etcdscope_sanitized_sources(
   replay/replayedcluster replay/replayedkeys replay/requestapplier replay/solevoter)
 etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange workkey write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
-                            keymatcher keytree)
+                            keymatcher keytree searchreading wildcardpattern)
 etcdscope_sanitized_sources(kubernetes)
 etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logquote logrecord logtime logwarning
                             textlogline)

@@ -62,6 +62,7 @@ etcdscope_room(
   query
   edit
   preferences
+  profiles
   models
   widgets
   ui_text

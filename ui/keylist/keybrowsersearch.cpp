@@ -73,7 +73,10 @@ void KeyBrowser::updateHeads()
     m_tree->header()->setVisible(need != LoadLine::Need::Passing);
     const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
     const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
-    m_exact->setVisible(isSearch && typed.problem.isEmpty() && (isLoaded || !isWide()));
+    const bool isPattern = m_search->reading() == SearchReading::Kind::Pattern ||
+                           m_search->reading() == SearchReading::Kind::Words;
+    const bool isNoName = isPattern && !meansExactKey() && !m_results->firstKey().isEmpty();
+    m_exact->setVisible(isSearch && !isNoName && typed.problem.isEmpty() && (isLoaded || !isWide()));
     if (m_exact->isHidden())
         return;
     const bool isFolder = !m_keys.index().find(typed.bytes) && folderNamed(typed.bytes);
@@ -113,14 +116,23 @@ bool KeyBrowser::meansExactKey() const
     const QByteArray typed = m_search->typedKey().bytes;
     if (isWide()) // a condition with a mistake
         return m_keys.index().find(typed) || folderNamed(typed);
-    return m_search->isAddress() || m_keys.index().find(typed) || folderNamed(typed) ||
+    if (m_keys.index().find(typed) || folderNamed(typed))
+        return true;
+    const KeyPattern::Kind kind = m_search->query().text().pattern.kind;
+    const bool describesKeys = kind == KeyPattern::Kind::Wildcard || kind == KeyPattern::Kind::Words;
+    if (describesKeys && !m_results->firstKey().isEmpty())
+        return false;
+    return m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted ||
            (m_results->firstKey().isEmpty() && !m_found->isSearching() && looksLikeKey());
 }
 
 void KeyBrowser::enter(bool exactly)
 {
     const TypedKey typed = m_search->typedKey();
-    if (exactly || meansExactKey()) {
+    if (!exactly && m_search->isChoosingReading() && !m_keys.index().find(typed.bytes) &&
+        !folderNamed(typed.bytes)) {
+        m_entered = m_search->text(); // what Enter means depends on the reading
+    } else if (exactly || meansExactKey()) {
         m_entered.clear();
         if (typed.problem.isEmpty())
             emit keyTyped(typed.bytes, exactly);
@@ -148,7 +160,8 @@ void KeyBrowser::enter(bool exactly)
 void KeyBrowser::searchChanged()
 {
     updatePage();
-    if (!m_entered.isEmpty() && (!m_results->firstKey().isEmpty() || !m_found->isSearching())) {
+    if (!m_entered.isEmpty() && !m_search->isChoosingReading() &&
+        (!m_results->firstKey().isEmpty() || !m_found->isSearching())) {
         if (std::exchange(m_entered, {}) == m_search->text())
             enter(false);
     }

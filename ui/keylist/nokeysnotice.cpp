@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/nokeysnotice.h"
 
+#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/keys/similarnames.h"
 #include "core/models/searchresults.h"
 #include "core/query/querysearch.h"
 #include "ui/keylist/search/searchbar.h"
@@ -24,7 +26,11 @@ NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, QuerySear
     , m_values(values)
     , m_search(search)
     , m_view(view)
+    , m_similar(new SimilarNames(keys.index(), this))
 {
+    connect(m_similar, &SimilarNames::finished, this, &NoKeysNotice::showSimilarNames);
+    connect(&view, &EmptyView::linkActivated, this,
+            [this](qsizetype index) { m_search.goTo(m_similar->names().value(index)); });
     connect(&view, &EmptyView::activated, this, &NoKeysNotice::takeRemedy);
 }
 
@@ -63,10 +69,24 @@ void NoKeysNotice::takeRemedy()
 void NoKeysNotice::update()
 {
     const bool isServer = m_found.source() == SearchResults::Source::Server;
+    const bool isName = m_search.isActive() && !isServer &&
+                        m_search.query().text().pattern.kind != KeyPattern::Kind::RegularExpression;
+    if (const QByteArray typed = isName ? m_search.typedKey().bytes : QByteArray();
+        typed != m_similar->typed())
+        m_similar->start(typed);
+    showSimilarNames();
     if (m_keys.index().rowCount(rootDirectory) > 0 || isServer)
         sayNoResult();
     else
         sayNoKeys();
+}
+
+void NoKeysNotice::showSimilarNames()
+{
+    QStringList names;
+    for (const QByteArray &name : m_similar->names())
+        names += printable(name);
+    m_view.setLinks(tr("Similar names:"), names);
 }
 
 void NoKeysNotice::sayNoKeys()

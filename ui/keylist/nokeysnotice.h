@@ -11,6 +11,7 @@ class KeySpace;
 class QuerySearch;
 class SearchBar;
 class SearchResults;
+class SimilarNames;
 
 /// Says in the place of the tree or of the search results why no key is listed there, and offers the next
 /// step. Owned by the key browser, which decides when the notice is on screen.
@@ -49,6 +50,7 @@ private:
     void takeRemedy();
     void sayNoResult();
     void sayNoKeys();
+    void showSimilarNames();
     void say(const QString &title, const QString &text, Remedy remedy, const QString &button = {});
 
     KeySpace &m_keys;
@@ -56,6 +58,7 @@ private:
     QuerySearch &m_values;
     SearchBar &m_search;
     EmptyView &m_view;
+    SimilarNames *m_similar;
     QString m_refusal;
     Remedy m_remedy = Remedy::None;
     bool m_writable = true;

@@ -64,6 +64,7 @@ etcdscope_room(
   query
   edit
   preferences
+  profiles
   tables
   session
   models

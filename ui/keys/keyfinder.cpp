@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/profiles/pastedkey.h"
 #include "core/store/keystore.h"
 #include "ui/text/query/keptqueries.h"
 #include "ui/workspace/workspace.h"
@@ -20,7 +21,11 @@ KeyFinder::KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> 
     , m_separator(keys.index().separator())
     , m_open(std::move(open))
 {
-    connect(&m_search, &WordSearch::progressed, this, &Finder::progressed);
+    connect(&m_search, &WordSearch::progressed, this, [this] {
+        if (!m_search.isActive() && m_search.hits().empty() && !m_readings.empty())
+            searchNextReading();
+        emit progressed();
+    });
 }
 
 QString KeyFinder::title() const
@@ -30,7 +35,18 @@ QString KeyFinder::title() const
 
 void KeyFinder::search(const QString &text)
 {
-    m_search.start(text);
+    m_typed = text;
+    m_readings = readingsOf({.text = text}, readPastedKey(text));
+    // A WordSearch finds the words of the exact text anyway.
+    std::erase_if(m_readings,
+                  [](const SearchReading &one) { return one.kind == SearchReading::Kind::Words; });
+    searchNextReading();
+}
+
+void KeyFinder::searchNextReading()
+{
+    m_search.start(m_readings.front().pattern);
+    m_readings.erase(m_readings.begin());
 }
 
 QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
@@ -52,7 +68,7 @@ QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
 /// The last part of a key says most: "limits" means /config/limits more than /limits/eu/1.
 QList<Finder::Found> KeyFinder::found() const
 {
-    const QString &typed = m_search.text();
+    const QString &typed = m_typed;
     QList<Found> best = foundQueries(typed);
     for (const KeyHit &hit : m_search.hits()) {
         const QString key = printable(hit.key);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/searchreading.h"
 #include "core/keys/wordsearch.h"
 #include "ui/workspace/finder.h"
 
@@ -25,10 +26,13 @@ public:
     [[nodiscard]] QList<Found> found() const override;
 
 private:
+    void searchNextReading();
     [[nodiscard]] QList<Found> foundQueries(const QString &typed) const;
 
     KeySpace &m_keys;
     WordSearch m_search;
+    QString m_typed;
+    std::vector<SearchReading> m_readings; // those that were not tried yet
     const char m_separator;
     const std::function<void(const QByteArray &key)> m_open;
 };

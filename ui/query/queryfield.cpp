@@ -119,6 +119,8 @@ void QueryField::readText()
         return;
     typed.pattern.text = text();
     typed.isLiteral = false;
+    if (typed.pattern.kind == KeyPattern::Kind::Wildcard || typed.pattern.kind == KeyPattern::Kind::Words)
+        typed.pattern.kind = KeyPattern::Kind::Substring; // no button shows these two
     typed.numbers = QLocale();
     take(typed);
     m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);

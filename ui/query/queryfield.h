@@ -33,10 +33,13 @@ public:
     ~QueryField() override;
 
     [[nodiscard]] const Query &query() const { return m_query; }
+    /// The query that is saved: query(), unless the owner of the field has read the text in another way.
+    [[nodiscard]] const Query &reading() const { return m_reading ? *m_reading : m_query; }
+    void setReading(const std::optional<Query> &reading) { m_reading = reading; }
     /// The place of the mistake. None while the user is only typing on at the end.
     [[nodiscard]] std::optional<QuerySpan> underlined() const;
-    /// Takes the text and the options. QueryText::isLiteral holds until the user edits the text. Numbers that
-    /// the language of the window would misread are respelled.
+    /// Takes the text and the options. QueryText::isLiteral, wildcards and words hold until the user edits
+    /// the text. Numbers that the language of the window would misread are respelled.
     void setQuery(const QueryText &text);
     /// Takes all but the text and the language of numbers.
     void setOptions(const QueryText &options);
@@ -70,6 +73,7 @@ private:
     void stopCompleting();
 
     Query m_query;
+    std::optional<Query> m_reading;
     FieldCatalog m_catalog;
     QPointer<CompletionPopup> m_popup; // a child of the window, made when it is first needed
     QPointer<QueryStar> m_star;

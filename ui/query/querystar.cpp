@@ -60,7 +60,7 @@ QString QueryStar::currentName() const
 {
     if (m_kept.isEmpty())
         return {};
-    const QJsonObject current = m_field.query().text().toJson();
+    const QJsonObject current = m_field.reading().text().toJson();
     for (const KeptQuery &kept : m_kept) {
         if (kept.text.toJson() == current || Query(kept.text).inLanguage(QLocale()).toJson() == current)
             return kept.name;
@@ -89,7 +89,7 @@ void QueryStar::showChoices()
     menu->setAccessibleName(accessibleName());
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
-    const Query query = m_field.query();
+    const Query query = m_field.reading();
     const QString current = currentName();
     if (current.isEmpty()) {
         QAction *const keep = menu->addAction(tr("&Save Query…"), this, [this, query] {

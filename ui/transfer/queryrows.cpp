@@ -112,6 +112,10 @@ void QueryRows::showOptions()
         sentences += tr("The text is a regular expression.");
     if (text.pattern.kind == KeyPattern::Kind::Fuzzy)
         sentences += tr("The text is a fuzzy pattern.");
+    if (text.pattern.kind == KeyPattern::Kind::Wildcard)
+        sentences += tr("The text is a pattern with * and ?.");
+    if (text.pattern.kind == KeyPattern::Kind::Words)
+        sentences += tr("The words may come in any order.");
     if (text.pattern.matchCase)
         sentences += tr("The search is case-sensitive.");
     m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Names Only")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/emptyview.h"
 
+#include "ui/widgets/flatstyle.h"
+
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -47,6 +49,36 @@ EmptyView::EmptyView(QWidget *parent)
     }
     layout->addWidget(m_button, 0, Qt::AlignHCenter);
     layout->addStretch(3);
+}
+
+void EmptyView::setLinks(const QString &heading, const QStringList &names)
+{
+    if (names == m_linkNames)
+        return;
+    m_linkNames = names;
+    if (m_links) {
+        m_links->hide();
+        m_links->deleteLater(); // one of its buttons may be sending a signal
+    }
+    m_links = new QWidget(this);
+    m_links->setSizePolicy(QSizePolicy::Ignored,
+                           QSizePolicy::Preferred); // a long name must not widen the view
+    auto *const column = new QVBoxLayout(m_links);
+    column->setSpacing(2);
+    column->addWidget(new QLabel(heading, m_links), 0, Qt::AlignHCenter);
+    for (qsizetype index = 0; index < names.size(); ++index) {
+        QString shown = fontMetrics().elidedText(names[index], Qt::ElideLeft, width() - 96);
+        auto *const link = new QPushButton(shown.replace(u'&', QLatin1String("&&")), m_links);
+        link->setObjectName(QStringLiteral("emptyLink"));
+        link->setAccessibleName(names[index]);
+        link->setAutoDefault(false);
+        setButtonRole(*link, ButtonRole::Link);
+        column->addWidget(link, 0, Qt::AlignHCenter);
+        connect(link, &QPushButton::clicked, this, [this, index] { emit linkActivated(index); });
+    }
+    auto *const rows = static_cast<QVBoxLayout *>(layout());
+    rows->insertWidget(rows->indexOf(m_button) + 1, m_links);
+    m_links->setVisible(!names.isEmpty());
 }
 
 void EmptyView::setContent(const QString &title, const QString &explanation, const QString &button)

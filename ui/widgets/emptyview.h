@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QStringList>
 #include <QWidget>
 
 class QLabel;
@@ -20,6 +21,9 @@ public:
     /// All texts are plain text. If `button` is empty, there is no button.
     void setContent(const QString &title, const QString &explanation, const QString &button = {});
 
+    /// Shows a link for each name, below `heading`. Without names, nothing is shown.
+    void setLinks(const QString &heading, const QStringList &names);
+
     [[nodiscard]] QString title() const;
     [[nodiscard]] QString explanation() const;
     /// Gives the focus to the button, if there is one.
@@ -28,11 +32,14 @@ public:
 signals:
     /// The user pressed the button.
     void activated();
+    void linkActivated(qsizetype index);
 
 private:
     QLabel *m_title;
     QLabel *m_explanation;
     QPushButton *m_button;
+    QWidget *m_links = nullptr;
+    QStringList m_linkNames;
 };
 
 } // namespace etcdscope

@@ -16,6 +16,7 @@ etcdscope_tests(
   query
   edit
   session
+  profiles
   commands
   models
   widgets
@@ -41,6 +42,7 @@ etcdscope_test_classes(
   keytree
   keywords
   largevalues
+  searchreadings
   searchresults
   treerows
   treeselection

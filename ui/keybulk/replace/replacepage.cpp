@@ -125,7 +125,10 @@ void ReplacePage::setScope(const QByteArray &prefix, const std::optional<Replace
     m_limited->setToolTip(plainToolTip(pattern.text));
     m_limited->setChecked(limit.has_value());
     m_limited->setVisible(limit.has_value());
-    if (m_limit.query.inValues && Query(m_limit.query).kind() == Query::Kind::Plain)
+    // Words or wildcards do not say which text to replace.
+    const bool isOneText =
+        pattern.kind != KeyPattern::Kind::Wildcard && pattern.kind != KeyPattern::Kind::Words;
+    if (isOneText && m_limit.query.inValues && Query(m_limit.query).kind() == Query::Kind::Plain)
         m_text->setSearch({.text = pattern.text,
                            .replacement = m_replacement->text(),
                            .matchCase = pattern.matchCase,

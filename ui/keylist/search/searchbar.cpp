@@ -7,6 +7,7 @@
 #include "core/models/searchresults.h"
 #include "core/models/valuematches.h"
 #include "core/preferences/preferences.h"
+#include "core/profiles/pastedkey.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/searchnote.h"
 #include "ui/keylist/search/switchbutton.h"
@@ -28,6 +29,7 @@
 #include <QToolTip>
 
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -105,7 +107,14 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
         focusText();
     });
     connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleValueSearch);
+    connect(m_note, &SearchNote::exactTextRequested, this, [this] {
+        QueryText exact = m_field->query().text();
+        exact.isLiteral = true;
+        setQuery(exact, false);
+        focusEnd();
+    });
     const auto progressed = [this] {
+        tryNextReading();
         updateScope();
         emit changed();
     };
@@ -215,6 +224,11 @@ QString SearchBar::text() const
     return m_field->text();
 }
 
+bool SearchBar::isChoosingReading() const
+{
+    return m_readings.size() > 1 && m_results.isSearching() && m_results.search().matches() == 0;
+}
+
 bool SearchBar::isCondition() const
 {
     return m_query.text().pattern.kind == KeyPattern::Kind::Substring &&
@@ -224,10 +238,20 @@ bool SearchBar::isCondition() const
 void SearchBar::setQuery(const QueryText &text, bool runs)
 {
     m_address.reset();
+    m_fixedText = text.pattern.text;
     m_field->setQuery(text);
     startSearch();
     if (runs)
         m_conditions.run();
+}
+
+void SearchBar::goTo(const QByteArray &name)
+{
+    QueryText text = m_field->query().text();
+    text.pattern = {.text = printable(name), .matchCase = text.pattern.matchCase};
+    text.isLiteral = true;
+    setQuery(text, false);
+    emit entered(false);
 }
 
 bool SearchBar::stopReading()
@@ -272,7 +296,10 @@ void SearchBar::focusAddress(const QByteArray &key)
 
 TypedKey SearchBar::typedKey() const
 {
-    return readTypedKey(m_field->text());
+    if (reading() == SearchReading::Kind::Pasted && !m_pasted->bytes.isEmpty())
+        return readTypedKey(printable(m_pasted->bytes));
+    return readTypedKey(reading() == SearchReading::Kind::Trimmed ? m_query.text().pattern.text
+                                                                  : m_field->text());
 }
 
 void SearchBar::showProblem(const QString &problem)
@@ -296,8 +323,11 @@ void SearchBar::takeModes()
 {
     QueryText options = m_field->query().text();
     options.pattern.matchCase = m_case->isChecked();
+    const KeyPattern::Kind former = options.pattern.kind;
+    const bool hasNoButton = former == KeyPattern::Kind::Wildcard || former == KeyPattern::Kind::Words;
     options.pattern.kind = m_expression->isChecked() ? KeyPattern::Kind::RegularExpression
                            : m_fuzzy->isChecked()    ? KeyPattern::Kind::Fuzzy
+                           : hasNoButton             ? former
                                                      : KeyPattern::Kind::Substring;
     options.inValues = m_values->isChecked();
     m_field->setOptions(options);
@@ -321,9 +351,49 @@ void SearchBar::startSearch()
         text.pattern.text.clear();
     if (m_field->text().isEmpty())
         m_sample->forget();
+    if (m_fixedText != m_field->text())
+        m_fixedText.reset();
+    if (std::exchange(m_typed, text) != text || m_fixedText) {
+        m_pasted = m_fixedText || text.pattern.kind != KeyPattern::Kind::Substring
+                       ? std::nullopt
+                       : readPastedKey(text.pattern.text);
+        const Query typed(text);
+        // "a or b" gets a link to the query that it probably means.
+        const bool isOnlyExact =
+            m_fixedText ||
+            (!m_pasted && (typed.kind() != Query::Kind::Plain || !typed.wordByWord().isEmpty()));
+        m_readings = isOnlyExact ? std::vector<SearchReading>{{.pattern = text.pattern}}
+                                 : readingsOf(text.pattern, m_pasted);
+        m_reading = 0;
+        m_hasMatched = false;
+    }
+    searchReading();
+    tryNextReading(); // after a change of mode, the names may be searched already
+}
+
+void SearchBar::tryNextReading()
+{
+    if (m_hasMatched || m_reading + 1 == m_readings.size() || m_results.isSearching() ||
+        m_results.source() == SearchResults::Source::Server)
+        return;
+    const QuerySearch &values = m_valueMatches.search();
+    m_hasMatched = m_results.rowCount() > 0 || (searchesValues() && values.rowCount() > 0);
+    if (m_hasMatched || (searchesValues() && values.state() != QuerySearch::State::Complete))
+        return;
+    ++m_reading;
+    searchReading();
+}
+
+void SearchBar::searchReading()
+{
+    QueryText text = m_typed;
+    text.pattern = m_readings[m_reading].pattern;
+    text.isLiteral |= m_reading > 0 || m_pasted;
+    text.inValues &= !m_pasted;
     const bool isSamePattern =
         text.pattern == m_query.text().pattern && text.isLiteral == m_query.text().isLiteral;
     m_query = Query(text);
+    m_field->setReading(m_reading > 0 ? std::optional(m_query) : std::nullopt);
     updateLook();
     const KeyPattern names =
         isCondition() && !m_query.couldBeText() ? KeyPattern() : withDnsRecords(text.pattern, m_keys);
@@ -411,7 +481,11 @@ void SearchBar::updateScope()
         m_keys.store().features().changes)
         text = tr("values as of %1, F5 reloads · %2")
                    .arg(positionText(m_keys.store().features(), values.position().value), text);
+    const bool hasRows = m_results.rowCount() > 0 || values.rowCount() > 0;
+    if (const QString how = readingText(reading(), m_query.text().pattern); !how.isEmpty() && !isServer)
+        text = how + QStringLiteral(" · ") + text;
     m_note->setScope(text);
+    m_note->setOffersExactText(m_reading > 0 && hasRows && !isServer);
     if (isServer)
         m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
     else if (canSearchServer())

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/searchreading.h"
 #include "core/query/query.h"
 #include "ui/text/keytext.h"
 
 #include <QWidget>
 
 #include <optional>
+#include <vector>
 
 class QToolButton;
 
@@ -23,6 +25,9 @@ class ValueMatches;
 
 /// The one field for finding keys. The user types a part of a name or value to search for it, a condition, or
 /// a whole key to go there. In the field are the modes of the search.
+///
+/// Typed text is tried in each of its readings (see readingsOf()) until one has a match. That reading then
+/// stays until the text or a mode changes.
 class SearchBar final : public QWidget
 {
     Q_OBJECT
@@ -41,11 +46,18 @@ public:
     /// Whether the user searches for something, so that the results should be visible.
     [[nodiscard]] bool isActive() const;
     [[nodiscard]] QString text() const;
-    [[nodiscard]] const Query &query() const { return m_query; } ///< empty unless isActive()
+    /// The text as it is read. Empty unless isActive().
+    [[nodiscard]] const Query &query() const { return m_query; }
+    [[nodiscard]] SearchReading::Kind reading() const { return m_readings.at(m_reading).kind; }
+    /// Whether the names are still being searched to find out which reading has a match.
+    [[nodiscard]] bool isChoosingReading() const;
     /// Whether the text is read as a condition, also as one with a mistake.
     [[nodiscard]] bool isCondition() const;
-    /// Types the text for the user, and sets the modes. With `runs`, a condition does not wait for Enter.
+    /// Types the text for the user, and sets the modes. With `runs`, a condition does not wait for Enter. No
+    /// other reading is tried, so a saved query keeps its meaning.
     void setQuery(const QueryText &text, bool runs);
+    /// Types this key or folder, and opens it.
+    void goTo(const QByteArray &name);
     /// Stops a search that reads. False if there is none.
     bool stopReading();
     void clear();
@@ -97,6 +109,8 @@ private:
     [[nodiscard]] QByteArray serverPrefix() const;
     void takeModes();
     void startSearch();
+    void searchReading();
+    void tryNextReading();
     void updateCatalog();
     void startValueSearch();
     void actOnServer();
@@ -109,6 +123,12 @@ private:
     ConditionSearch &m_conditions;
     CatalogSample *m_sample;
     Query m_query;
+    QueryText m_typed;
+    std::vector<SearchReading> m_readings{SearchReading()}; // of m_typed
+    size_t m_reading = 0;
+    bool m_hasMatched = false;          // in this reading
+    std::optional<QString> m_fixedText; // it was given by setQuery()
+    std::optional<NamedKey> m_pasted;
     KeyPattern m_namePattern;         // what the names are searched for
     KeyPattern m_valuePattern;        // what the values are searched for
     std::optional<QString> m_address; // what focusAddress() put into the field

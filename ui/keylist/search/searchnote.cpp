@@ -19,6 +19,7 @@ SearchNote::SearchNote(QWidget *parent)
     , m_fault(new CutLabel(this))
     , m_scope(new CutLabel(this))
     , m_progress(new QProgressBar(this))
+    , m_exact(new QPushButton(tr("Exact Text"), this))
     , m_stop(new QPushButton(this))
     , m_server(new QPushButton(this))
     , m_back(new QPushButton(tr("Loaded Keys"), this))
@@ -31,6 +32,10 @@ SearchNote::SearchNote(QWidget *parent)
     m_progress->setTextVisible(false);
     m_progress->setRange(0, 1'000);
     m_progress->setFixedSize(80, 4);
+    m_exact->setObjectName(QStringLiteral("searchExactText"));
+    m_exact->setAccessibleName(m_exact->text());
+    m_exact->setToolTip(tr("Searches for the text exactly as you typed it"));
+    m_exact->hide();
     m_stop->setObjectName(QStringLiteral("searchStop"));
     m_server->setObjectName(QStringLiteral("searchServer"));
     m_back->setObjectName(QStringLiteral("searchLoaded"));
@@ -40,11 +45,12 @@ SearchNote::SearchNote(QWidget *parent)
     parts().addWidget(m_fault, 1);
     parts().addWidget(m_scope, 1);
     parts().addWidget(m_progress);
-    for (QPushButton *button : {m_stop, m_server, m_back}) {
+    for (QPushButton *button : {m_exact, m_stop, m_server, m_back}) {
         setButtonRole(*button, ButtonRole::Link);
         button->setAutoDefault(false);
         parts().addWidget(button);
     }
+    connect(m_exact, &QPushButton::clicked, this, &SearchNote::exactTextRequested);
     connect(m_stop, &QPushButton::clicked, this, &SearchNote::valuesToggled);
     connect(m_server, &QPushButton::clicked, this, &SearchNote::serverRequested);
     connect(m_back, &QPushButton::clicked, this, &SearchNote::loadedRequested);
@@ -59,6 +65,11 @@ void SearchNote::setScope(const QString &text)
     if (text != m_scope->text())
         announce(*m_scope, text);
     m_scope->setText(text);
+}
+
+void SearchNote::setOffersExactText(bool isOffered)
+{
+    m_exact->setVisible(isOffered);
 }
 
 void SearchNote::setFault(const QString &text)

@@ -23,6 +23,7 @@ public:
     explicit SearchNote(QWidget *parent = nullptr);
 
     void setScope(const QString &text);
+    void setOffersExactText(bool isOffered);
     /// An empty text means that there is no fault.
     void setFault(const QString &text);
 
@@ -40,6 +41,7 @@ public:
     void setProgress(const std::optional<Progress> &progress);
 
 signals:
+    void exactTextRequested();
     void serverRequested();
     void loadedRequested();
     /// The user stops the search in values, or lets it go on.
@@ -54,6 +56,7 @@ private:
     CutLabel *m_fault;
     CutLabel *m_scope;
     QProgressBar *m_progress;
+    QPushButton *m_exact;
     QPushButton *m_stop;
     QPushButton *m_server;
     QPushButton *m_back;

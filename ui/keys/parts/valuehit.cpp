@@ -2,6 +2,7 @@
 #include "ui/keys/parts/valuehit.h"
 
 #include "core/edit/openkey.h"
+#include "core/keys/searchreading.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
@@ -42,7 +43,7 @@ void ValueHit::update()
     m_isPending = false;
     m_key = m_open.key();
     m_finder = &m_page.editor().finder();
-    const KeyPattern pattern = m_browser.search().query().text().pattern;
+    const KeyPattern pattern = patternInValue(m_browser.search().query().text().pattern);
     m_finder->showHit({.text = pattern.text,
                        .matchCase = pattern.matchCase,
                        .isRegex = pattern.kind == KeyPattern::Kind::RegularExpression});

@@ -198,6 +198,10 @@ QString meaningOfText(const QueryText &text)
         return QueryWords::tr("%1 matches the expression %2").arg(place, typed);
     if (text.pattern.kind == KeyPattern::Kind::Substring)
         return QueryWords::tr("%1 contains %2").arg(place, typed);
+    if (text.pattern.kind == KeyPattern::Kind::Wildcard)
+        return QueryWords::tr("%1 matches the pattern %2").arg(place, typed);
+    if (text.pattern.kind == KeyPattern::Kind::Words)
+        return QueryWords::tr("%1 contains all words of %2").arg(place, typed);
     QString fuzzy = QueryWords::tr("the key has the letters %1 in this order").arg(typed);
     if (!text.inValues)
         return fuzzy;
@@ -382,11 +386,14 @@ QString requestQueryMeaning(const Query &query)
     const KeyPattern &pattern = query.text().pattern;
     const QString place = query.text().inValues ? QueryWords::tr("a key, value, user or other name")
                                                 : QueryWords::tr("a key, user or other name");
-    const QString meaning = (pattern.kind == KeyPattern::Kind::Substring ? QueryWords::tr("%1 contains %2")
-                             : pattern.kind == KeyPattern::Kind::RegularExpression
-                                 ? QueryWords::tr("%1 matches the expression %2")
-                                 : QueryWords::tr("%1 has the letters %2 in this order"))
-                                .arg(place, inQuotes(pattern.text));
+    const QString meaning =
+        (pattern.kind == KeyPattern::Kind::Substring ? QueryWords::tr("%1 contains %2")
+         : pattern.kind == KeyPattern::Kind::RegularExpression
+             ? QueryWords::tr("%1 matches the expression %2")
+         : pattern.kind == KeyPattern::Kind::Wildcard ? QueryWords::tr("%1 matches the pattern %2")
+         : pattern.kind == KeyPattern::Kind::Words    ? QueryWords::tr("%1 contains all words of %2")
+                                                      : QueryWords::tr("%1 has the letters %2 in this order"))
+            .arg(place, inQuotes(pattern.text));
     return pattern.matchCase ? QueryWords::tr("%1, matching case").arg(meaning) : meaning;
 }
 

@@ -121,6 +121,19 @@ QString shortPrefix(const QByteArray &prefix)
     return shortenedSearch(printable(prefix));
 }
 
+QString readingText(SearchReading::Kind reading, const KeyPattern &pattern)
+{
+    if (reading == SearchReading::Kind::Pasted)
+        return SearchWords::tr("Looked up “%1” in this connection").arg(shortenedSearch(pattern.text));
+    if (pattern.kind == KeyPattern::Kind::Wildcard)
+        return SearchWords::tr("Pattern “%1”").arg(shortenedSearch(pattern.text));
+    if (pattern.kind == KeyPattern::Kind::Words)
+        return SearchWords::tr("All words, in any order");
+    return reading == SearchReading::Kind::Trimmed
+               ? SearchWords::tr("Read as “%1”").arg(shortenedSearch(pattern.text))
+               : QString();
+}
+
 QString scopeText(KeySpace &keys, const SearchResults &results)
 {
     return results.source() == SearchResults::Source::Server

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/searchreading.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -30,5 +32,8 @@ class SearchResults;
 [[nodiscard]] QString hiddenKeysText();
 /// What @ttl means at the last revision of a snapshot; empty if the query has no @ttl.
 [[nodiscard]] QString snapshotTimeText(const Query &query);
+
+/// How the typed text was understood; empty if it is searched as it is.
+[[nodiscard]] QString readingText(SearchReading::Kind reading, const KeyPattern &pattern);
 
 } // namespace etcdscope

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/searchreading.h"
+
+#include "core/keys/wildcardpattern.h"
+
+#include <QRegularExpression>
+#include <QStringList>
+
+namespace etcdscope {
+
+namespace {
+
+QString withoutSpacesAndQuotes(const QString &text)
+{
+    static const QStringList pairs{QStringLiteral("\"\""), QStringLiteral("''"), QStringLiteral("``"),
+                                   QStringLiteral("“”"),   QStringLiteral("„“"), QStringLiteral("‘’")};
+    const QString trimmed = text.trimmed();
+    const bool isQuoted = trimmed.size() > 2 && pairs.contains(QString(trimmed.front()) + trimmed.back());
+    return isQuoted ? trimmed.sliced(1, trimmed.size() - 2) : trimmed;
+}
+
+} // namespace
+
+std::vector<SearchReading> readingsOf(const KeyPattern &typed, const std::optional<NamedKey> &pasted)
+{
+    using Kind = SearchReading::Kind;
+    std::vector<SearchReading> readings{{Kind::Exact, typed}};
+    const auto add = [&](Kind kind, KeyPattern::Kind patternKind, const QString &text) {
+        readings.push_back({kind, {text, patternKind, typed.matchCase}});
+    };
+    const QString bare = withoutSpacesAndQuotes(typed.text);
+    if (typed.kind != KeyPattern::Kind::Substring || bare.isEmpty())
+        return readings;
+    if (pasted) {
+        const QString key = WildcardPattern::escaped(pasted->bytes);
+        readings.push_back(
+            {Kind::Pasted, {pasted->isPrefix ? QString(key + u'*') : key, KeyPattern::Kind::Wildcard, true}});
+        return readings;
+    }
+    if (bare != typed.text)
+        add(Kind::Trimmed, KeyPattern::Kind::Substring, bare);
+    const bool hasWildcards = WildcardPattern::hasWildcards(bare);
+    if (hasWildcards)
+        add(Kind::Pattern, KeyPattern::Kind::Wildcard, bare);
+    // "app*.json" means a name in any folder, as in a file manager.
+    if (hasWildcards && !bare.startsWith(u'*') && !bare.startsWith(u'/'))
+        add(Kind::Pattern, KeyPattern::Kind::Wildcard, u'*' + bare);
+    // Quotes keep the words together.
+    if (bare == typed.text.trimmed() && bare.simplified().contains(u' '))
+        add(Kind::Words, KeyPattern::Kind::Words, bare);
+    return readings;
+}
+
+KeyPattern patternInValue(const KeyPattern &pattern)
+{
+    using enum KeyPattern::Kind;
+    if (pattern.kind == Wildcard)
+        return {WildcardPattern::lineExpression(pattern.text), RegularExpression, pattern.matchCase};
+    if (pattern.kind != Words)
+        return pattern;
+    QStringList words = pattern.words();
+    for (QString &word : words)
+        word = QRegularExpression::escape(word);
+    return {words.join(u'|'), RegularExpression, pattern.matchCase};
+}
+
+} // namespace etcdscope

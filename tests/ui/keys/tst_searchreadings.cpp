@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/profiles/pastedkey.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/keys/keysfixture.h"
+#include "ui/keylist/search/searchbar.h"
+
+#include <QApplication>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTest>
+#include <QTreeView>
+
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// How the search field reads what people type or paste.
+class TestSearchReadings : public QObject
+{
+    Q_OBJECT
+
+    void search(const QString &text)
+    {
+        f->press(Qt::Key_F, Qt::ControlModifier);
+        f->find<QLineEdit>("keyFilter")->insert(text);
+    }
+    [[nodiscard]] SearchBar &bar() const { return *f->find<SearchBar>("searchBar"); }
+    [[nodiscard]] QString note() const { return f->find<QLabel>("filterNote")->text(); }
+    [[nodiscard]] QString results() const
+    {
+        const QAbstractItemModel *const model = f->find<QTreeView>("searchResults")->model();
+        QStringList names;
+        for (int row = 0; row < model->rowCount(); ++row)
+            names += model->index(row, 0).data().toString();
+        return names.join(u'|');
+    }
+
+    std::unique_ptr<KeysFixture> f;
+
+private slots:
+    void init()
+    {
+        f = std::make_unique<KeysFixture>();
+        for (const char *key :
+             {"/db/indexes.yml", "/flags/dark", "/odd/a*b", "/odd/axb", "/odd/two words", "/odd/words two",
+              "/payments/app.yaml", "/payments/timeout", "/sess/1", "/sess/22"})
+            f->store->put(key, "x");
+        f->store->put("/shop/app.json", R"({"retries": 3, "host": "pg-1.internal"})");
+        f->show();
+    }
+    void cleanup() { f.reset(); }
+
+    void theFirstReadingWithAMatchIsUsed_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("found");
+        QTest::addColumn<QString>("said");
+        const auto row = [](const char *typed, const char *found, const char *said) {
+            QTest::newRow(typed) << QString::fromUtf8(typed) << QString::fromUtf8(found)
+                                 << QString::fromUtf8(said);
+        };
+        row("*.yaml", "/payments/app.yaml", "Pattern “*.yaml”");
+        row("/sess/*", "/sess/1|/sess/22", "Pattern “/sess/*”");
+        row("/sess/?", "/sess/1", "Pattern");
+        row("APP.*", "/payments/app.yaml|/shop/app.json", "Pattern “*APP.*”");
+        row("timeout payments", "/payments/timeout", "All words");
+        row("\"/flags/dark\"", "/flags/dark", "Read as “/flags/dark”");
+        row("/flags/dark ", "/flags/dark", "Read as");
+        row("a*b", "/odd/a*b", "1 of");
+        row("two words", "/odd/two words", "1 of");
+        row("etcd://elsewhere:2379?prefix=/sess/", "/sess/1|/sess/22",
+            "Looked up “/sess/*” in this connection");
+        row("etcd://h:2379//odd/a*b", "/odd/a*b", "Looked up");
+        row("etcdctl --endpoints=h:2379 get /flags --prefix", "/flags/dark", "Looked up");
+    }
+
+    void theFirstReadingWithAMatchIsUsed()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, found);
+        QFETCH(QString, said);
+        search(typed);
+        QTRY_COMPARE(results(), found);
+        QTRY_VERIFY2(note().startsWith(said), qPrintable(note()));
+    }
+
+    void aReadingStaysUnderItsResults()
+    {
+        search(u"/sess/*"_s);
+        QTRY_COMPARE(results(), u"/sess/1|/sess/22"_s);
+        f->store->put("/sess/*", "x");
+        QTRY_COMPARE(results(), u"/sess/*|/sess/1|/sess/22"_s);
+        const QueryText shown = bar().query().text();
+        QCOMPARE(QueryText::fromJson(shown.toJson()).pattern,
+                 (KeyPattern{u"/sess/*"_s, KeyPattern::Kind::Wildcard}));
+
+        f->click("searchExactText");
+        QTRY_COMPARE(results(), u"/sess/*"_s);
+        bar().setQuery(shown, true);
+        QTRY_COMPARE(results(), u"/sess/*|/sess/1|/sess/22"_s);
+    }
+
+    void aQueryThatWasSavedAsTextStaysText()
+    {
+        bar().setQuery({.pattern = {u"*.yaml"_s}}, true);
+        QTRY_VERIFY(f->isShown("browserEmpty"));
+        QCOMPARE(bar().query().text().pattern.kind, KeyPattern::Kind::Substring);
+    }
+
+    void valuesAreSearchedInEachReading()
+    {
+        search(u"internal retries"_s);
+        bar().searchValuesToo();
+        QTRY_VERIFY2(note().startsWith(u"All words") && note().contains(u"1 of 11 values match"),
+                     qPrintable(note()));
+        search(u"pg-*.internal"_s);
+        QTRY_VERIFY2(note().startsWith(u"Pattern") && note().contains(u"1 of 11 values match"),
+                     qPrintable(note()));
+    }
+
+    void enterOpensAPastedKey_data()
+    {
+        QTest::addColumn<QString>("pasted");
+        QTest::newRow("link") << u"etcd://h:2379//sess/22"_s;
+        QTest::newRow("command") << u"$ etcdctl get -w json '/sess/22' | jq ."_s;
+        QTest::newRow("quoted") << u"'/sess/22'"_s;
+        QTest::newRow("pattern") << u"/sess/??"_s;
+    }
+
+    void enterOpensAPastedKey()
+    {
+        QFETCH(QString, pasted);
+        f->press(Qt::Key_L, Qt::ControlModifier);
+        f->find<QLineEdit>("keyFilter")->insert(pasted);
+        f->press(Qt::Key_Return);
+        QTRY_COMPARE(f->workspace->current().key(), "/sess/22");
+    }
+
+    void onlyAGetOfOneKeyOrPrefixIsACommand()
+    {
+        for (const char *text :
+             {"etcdctl del /a", "etcdctl get /a /b", "etcdctl get --from-key /a", "etcdctl get $KEY",
+              "etcdctl", "/bin/etcdctl", "etcd://user:secret@h:2379//a"})
+            QVERIFY2(!readPastedKey(QString::fromUtf8(text)), text);
+        QCOMPARE(readPastedKey(u"ETCDCTL_API=3 /usr/bin/etcdctl --user a:b get -- -odd"_s).value().bytes,
+                 "-odd");
+    }
+
+    void aMistypedNameLeadsToSimilarOnes()
+    {
+        search(u"paymnets"_s);
+        QTRY_VERIFY(f->isShown("emptyLink"));
+        QCOMPARE(f->find<QPushButton>("emptyLink")->accessibleName(), u"/payments/"_s);
+        search(u"/db/index.yaml"_s);
+        QTRY_VERIFY(f->isShown("emptyLink") &&
+                    f->find<QPushButton>("emptyLink")->text() == u"/db/indexes.yml");
+        f->click("emptyLink");
+        QTRY_COMPARE(f->workspace->current().key(), "/db/indexes.yml");
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestSearchReadings, QApplication)
+#include "tst_searchreadings.moc"
