@@ -10,6 +10,7 @@
 #include <QCheckBox>
 #include <QColorDialog>
 #include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
@@ -88,15 +89,14 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
 
     auto *environmentRow = new QHBoxLayout;
     environmentRow->setSpacing(8);
-    environmentRow->addWidget(m_kind);
     environmentRow->addWidget(m_label, 1);
     environmentRow->addWidget(m_colourButton);
     environmentRow->addWidget(m_chip);
     auto *layout = new FormLayout(this);
     layout->addRow(tr("&Folder:"), m_folder);
-    auto *kindLabel = new QLabel(tr("&Environment:"), this);
-    kindLabel->setBuddy(m_kind);
-    layout->addRow(kindLabel, environmentRow);
+    auto *labelTitle = new QLabel(tr("Environment l&abel:"), this);
+    labelTitle->setBuddy(m_label);
+    layout->addRow(labelTitle, environmentRow);
     layout->addRow(QString(), m_readOnly);
     layout->addRow(QString(), m_autoOpen);
     layout->addRow(QString(), m_keepWork);
@@ -178,7 +178,16 @@ void GeneralGroup::focusName()
 
 void GeneralGroup::addNameTo(FormLayout &layout)
 {
-    layout.addRow(tr("&Name:"), m_name);
+    auto *const nameLabel = new QLabel(tr("&Name:"), this);
+    nameLabel->setBuddy(m_name);
+    auto *const kindLabel = new QLabel(tr("&Environment:"), this);
+    kindLabel->setBuddy(m_kind);
+    auto *const row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(m_name, 1);
+    row->addWidget(kindLabel);
+    row->addWidget(m_kind);
+    layout.addRow(nameLabel, row);
 }
 
 void GeneralGroup::setNamePlaceholder(const QString &text)

@@ -28,7 +28,7 @@ public:
     void apply(Profile &profile) const override;
     void focusFirst() override;
 
-    /// The name stands below the pages of the form.
+    /// The name and the environment stand below the pages of the form.
     void addNameTo(FormLayout &layout);
     void focusName();
     /// Sets the text that is shown while the name is empty.

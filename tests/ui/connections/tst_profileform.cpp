@@ -121,6 +121,12 @@ void TestProfileForm::itBeginsWithAddressTlsAndLogin()
         top = place.y();
     }
     QVERIFY(!part<QWidget>("form.domain")->isVisible() && !part<QWidget>("form.folder")->isVisible());
+
+    QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
+    const auto *const environment = part<QWidget>("form.environment");
+    QVERIFY(environment->isVisible() && environment->hasFocus());
+    const QRect name = part<QWidget>("form.name")->geometry();
+    QVERIFY(environment->x() > name.right() && std::abs(environment->y() - name.y()) < name.height() / 2);
 }
 
 void TestProfileForm::enterSavesAndOpens()
