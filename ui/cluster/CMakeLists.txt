@@ -6,6 +6,7 @@ etcdscope_room(
   chartgridpainting.cpp
   chartlegend.cpp
   chartlegend.h
+  clusteractions.cpp
   clusteractions.h
   clusterboard.cpp
   clusterboard.h

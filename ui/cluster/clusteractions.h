@@ -17,6 +17,9 @@ struct ClusterActions
     QAction *replace = nullptr;
     QAction *remove = nullptr;
     QAction *showMember = nullptr;
+    QAction *copyId = nullptr;
+    QAction *copyClientUrl = nullptr;
+    QAction *copyPeerUrl = nullptr;
     QAction *showBoard = nullptr;
     QAction *compareHashes = nullptr;
     QAction *findDifferingKeys = nullptr;
@@ -46,6 +49,12 @@ struct ClusterActions
     {
         return {defragmentMember, moveLeader, promote, update, replace, remove};
     }
+
+    // The entries of the menus, with new separators between their groups.
+    [[nodiscard]] QList<QAction *> memberPageMenu() const;
+    [[nodiscard]] QList<QAction *> memberRowMenu() const;
+    /// The groups are members, checks, charts and recovery.
+    [[nodiscard]] QList<QAction *> clusterMenu() const;
 };
 
 } // namespace etcdscope

@@ -106,7 +106,7 @@ void ClusterBoard::buildMembers(const ClusterActions &actions)
     ColumnPolicy::of(*m_members)->setRule(revision, {.min = columns[revision].digits, .priority = 1});
     m_members->setObjectName(QStringLiteral("clusterMembers"));
     m_members->setAccessibleName(tr("Members"));
-    m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
+    m_members->setMenuActions(actions.memberRowMenu());
     m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
@@ -161,18 +161,8 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(m_summary, 1);
     for (QAction *action : {actions.snapshot, actions.compact, actions.defragment})
         head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
-    head->parts().addWidget(newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"),
-                                          {actions.alarms,        actions.moveLeader,
-                                           actions.add,           actions.showMember,
-                                           actions.promote,       actions.update,
-                                           actions.replace,       actions.remove,
-                                           actions.recoverQuorum, actions.space,
-                                           actions.downgrade,     actions.showWork,
-                                           actions.compareHashes, actions.findDifferingKeys,
-                                           actions.readLocally,   actions.metrics,
-                                           actions.pause,         actions.exportCsv,
-                                           actions.exportPng,     actions.saveReport},
-                                          head));
+    head->parts().addWidget(
+        newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"), actions.clusterMenu(), head));
 
     auto *const lower = new QWidget;
     m_lower = newColumn(lower);

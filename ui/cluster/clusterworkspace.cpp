@@ -131,6 +131,16 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
             return file.data();
         });
     };
+    const auto addCopy = [&](const QByteArray &verb, const QString &text,
+                             QStringList (*partsOf)(const Member &)) {
+        return add(verb, text, Local, [this, partsOf] {
+            if (!selected())
+                return;
+            const QString copied = partsOf(selected()->member).join(u',');
+            QGuiApplication::clipboard()->setText(copied);
+            emit messageRequested(tr("Copied %1").arg(copied));
+        });
+    };
     m_actions = {
         .add = add("add", tr("&Add Member…"), Writes,
                    [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
@@ -140,6 +150,12 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         .replace = add("replace", tr("R&eplace Member…"), Writes, [this] { replaceMember(); }),
         .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
         .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
+        .copyId = addCopy("copyId", tr("Copy &ID"),
+                          [](const Member &one) { return QStringList{QString::number(one.id, 16)}; }),
+        .copyClientUrl = addCopy("copyClientUrl", tr("Copy &Client URL"),
+                                 [](const Member &one) { return one.clientUrls; }),
+        .copyPeerUrl =
+            addCopy("copyPeerUrl", tr("Copy Peer &URL"), [](const Member &one) { return one.peerUrls; }),
         .showBoard = add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
         .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
         .findDifferingKeys =
@@ -353,7 +369,11 @@ void ClusterWorkspace::updateActions()
                                          tr("Remove the learner, and add a new one.")},
                                         {state().voterCount() < 2, tr("There is no other voting member.")}});
     offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
-    offer(m_actions.showMember, {nobody});
+    for (QAction *action : {m_actions.showMember, m_actions.copyId, m_actions.copyPeerUrl})
+        offer(action, {nobody});
+    offer(m_actions.copyClientUrl, {nobody,
+                                    {selected() && selected()->member.clientUrls.isEmpty(),
+                                     tr("A member has no client URL until it has started.")}});
     offer(m_actions.recoverQuorum, {v2});
     offer(m_actions.compareHashes, {v2,
                                     unopened,

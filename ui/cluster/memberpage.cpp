@@ -17,9 +17,12 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAction>
+#include <QClipboard>
 #include <QFrame>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLocale>
@@ -48,7 +51,7 @@ QString metricNumberText(double value, int significantDigits)
 } // namespace
 
 MemberPage::MemberPage(ClusterMonitor &monitor, const ClusterActions &actions)
-    : ItemPage(QStringLiteral("memberDetails"), nullptr, actions.ofMember())
+    : ItemPage(QStringLiteral("memberDetails"), nullptr, actions.memberPageMenu())
     , m_monitor(monitor)
     , m_note(new NoteLine(Glyph::Information, QStringLiteral("memberStart"), this))
     , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("memberMetricsNote"), this))
@@ -60,6 +63,7 @@ MemberPage::MemberPage(ClusterMonitor &monitor, const ClusterActions &actions)
         GroupedList::Lines::One, std::bind_front(&MemberPage::cell, this), this);
     m_table->setObjectName(QStringLiteral("memberFigures"));
     m_table->setAccessibleName(tr("Metrics"));
+    addCopyActions();
     heading().setAccessibleName(tr("Member"));
     addBackButton(actions.showBoard);
     m_note->setContentsMargins(16, 6, 12, 6);
@@ -98,6 +102,28 @@ void MemberPage::buildFilter(QAction *setMetricsUrls)
     connect(m_filter, &FilterField::listRequested, this, focusTable);
     connect(m_filter, &FilterField::left, this, focusTable);
     connect(m_metricsNote, &NoteLine::linkClicked, setMetricsUrls, &QAction::trigger);
+}
+
+/// A list copies its current cell by itself, and here that would mostly be a label.
+void MemberPage::addCopyActions()
+{
+    const auto add = [this](const QString &text, const char *name, int column) {
+        auto *const action = new QAction(text, m_table);
+        action->setObjectName(QLatin1String(name));
+        connect(action, &QAction::triggered, this, [this, column] {
+            const QString copied = cell(m_table->current(), column).text;
+            if (copied.isEmpty())
+                return;
+            QGuiApplication::clipboard()->setText(copied);
+            Workspace::say(this, tr("Copied %1").arg(copied));
+        });
+        return action;
+    };
+    QAction *const copyValue = add(tr("Copy &Value"), "memberCopyValue", 1);
+    copyValue->setShortcut(QKeySequence::Copy);
+    copyValue->setShortcutContext(Qt::WidgetShortcut);
+    m_table->addAction(copyValue);
+    m_table->setMenuActions({copyValue, add(tr("Copy &Name"), "memberCopyName", 0)});
 }
 
 void MemberPage::showMember(const ClusterState &state, const MemberState &one, Maintenance *v2,

@@ -42,6 +42,7 @@ protected:
 
 private:
     void buildFilter(QAction *setMetricsUrls);
+    void addCopyActions();
     void parseSeries(quint64 memberId, const QByteArray &text);
     void forgetSeries();
     void showRows();

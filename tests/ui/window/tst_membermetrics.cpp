@@ -7,6 +7,9 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QClipboard>
+#include <QContextMenuEvent>
+#include <QMenu>
 #include <QTest>
 #include <QTimer>
 
@@ -19,6 +22,16 @@ using namespace Qt::StringLiterals;
 class TestMemberMetrics : public QObject, ClusterFixture
 {
     Q_OBJECT
+
+    /// The entries of the open menu, with "|" for a separator.
+    static QString menuEntries()
+    {
+        QStringList texts;
+        const QWidget *const menu = QApplication::activePopupWidget();
+        for (const QAction *action : menu ? menu->actions() : QList<QAction *>())
+            texts += action->isSeparator() ? u"|"_s : action->text().remove(u'&');
+        return texts.join(u' ');
+    }
 
 private slots:
     void cleanup() { w.reset(); }
@@ -50,6 +63,42 @@ private slots:
         QCOMPARE(w->row("memberFigures", "has_leader"), "etcd_server_has_leader|1||");
         server.kill();
         ETCDSCOPE_SOON(w->says("memberMetricsNote", "reachable again") && table->model()->rowCount() == 0);
+    }
+
+    void idAndUrlsAreCopiedAsEtcdctlListsThem()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        const QStringList listed = QString::fromUtf8(server.etcdctl({"member", "list"})).split(u", "_s);
+        const QClipboard *const clipboard = QGuiApplication::clipboard();
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|"));
+        QContextMenuEvent event(QContextMenuEvent::Keyboard, {5, 5}, {5, 5});
+        QApplication::sendEvent(w->part<QAbstractItemView>("clusterMembers")->viewport(), &event);
+        QCOMPARE(menuEntries(),
+                 u"Show Member | Copy ID Copy Client URL Copy Peer URL | Move Leader… Promote… "
+                 u"Defragment Member… Update Peer URLs… | Replace Member… Remove Member…"_s);
+        QApplication::activePopupWidget()->close();
+        for (const auto &[id, field] :
+             {std::pair{"cluster.copyId", 0}, {"cluster.copyPeerUrl", 3}, {"cluster.copyClientUrl", 4}}) {
+            QVERIFY(w->trigger(id));
+            QCOMPARE(clipboard->text(), listed.value(field));
+        }
+
+        QVERIFY(w->click("clusterMore"));
+        const QStringList groups = menuEntries().split(u" | "_s);
+        QCOMPARE(QApplication::activePopupWidget()->actions().size(), 20 + 3);
+        QVERIFY(groups.size() == 4 && groups[0].contains(u"Add Member") && groups[1].contains(u"Hashes") &&
+                groups[2].contains(u"Pause Charts") && groups[3].contains(u"Lost Quorum"));
+        QApplication::activePopupWidget()->close();
+
+        w->window.activateWindow();
+        QVERIFY(w->trigger("cluster.showMember") && w->select("memberFigures", "ID|"));
+        ETCDSCOPE_SOON(w->part("memberFigures")->hasFocus());
+        QTest::keySequence(w->part("memberFigures"), QKeySequence::Copy);
+        QCOMPARE(clipboard->text(), listed.first());
+        w->part("memberFigures")->findChild<QAction *>(u"memberCopyName"_s)->trigger();
+        QCOMPARE(clipboard->text(), u"ID"_s);
     }
 
     void aMemberWithoutMetricsLeadsToTheirUrls()

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/clusteractions.h"
+
+#include <QAction>
+
+namespace etcdscope {
+
+namespace {
+
+/// The separators belong to the owner of the actions.
+QList<QAction *> joinWithSeparators(const QList<QList<QAction *>> &groups)
+{
+    QList<QAction *> entries;
+    for (const QList<QAction *> &group : groups) {
+        if (!entries.isEmpty()) {
+            entries += new QAction(entries.first()->parent());
+            entries.last()->setSeparator(true);
+        }
+        entries += group;
+    }
+    return entries;
+}
+
+} // namespace
+
+QList<QAction *> ClusterActions::memberPageMenu() const
+{
+    return joinWithSeparators({{copyId, copyClientUrl, copyPeerUrl},
+                               {moveLeader, promote, defragmentMember, update},
+                               {replace, remove}});
+}
+
+QList<QAction *> ClusterActions::memberRowMenu() const
+{
+    return joinWithSeparators({{showMember}, memberPageMenu()});
+}
+
+QList<QAction *> ClusterActions::clusterMenu() const
+{
+    return joinWithSeparators({{showMember, add, moveLeader, promote, update, replace, remove},
+                               {alarms, compareHashes, findDifferingKeys, space, saveReport},
+                               {pause, metrics, exportCsv, exportPng},
+                               {recoverQuorum, readLocally, downgrade, showWork}});
+}
+
+} // namespace etcdscope
