@@ -151,6 +151,8 @@ add_library(
   tabs/arrival.h
   tabs/linkopener.cpp
   tabs/linkopener.h
+  tabs/linksocket.cpp
+  tabs/linksocket.h
   tabs/productionoffer.cpp
   tabs/productionoffer.h
   tabs/rememberedtabs.cpp

@@ -5,6 +5,7 @@
 #include "app/common/language.h"
 #include "app/common/processstart.h"
 #include "app/measure/measurement.h"
+#include "app/tabs/linksocket.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/verbs.h"
 #include "app/window/application.h"
@@ -73,6 +74,12 @@ ProgramSettings savedSettings(const CommandLine &commandLine)
                : ProgramSettings::read(QSettings(settingsFileIn(folder), QSettings::IniFormat));
 }
 
+/// A link can be combined with no other options than these two.
+bool hasOnlyALink(const CommandLine &commandLine)
+{
+    return !commandLine.link.isEmpty() && !commandLine.theme && !commandLine.size.isValid();
+}
+
 int run(QApplication &application, const CommandLine &commandLine)
 {
     // An errand neither depends on what a person has arranged nor changes it.
@@ -80,6 +87,9 @@ int run(QApplication &application, const CommandLine &commandLine)
     const QString folder = commandLine.runsAnErrand()
                                ? scratch.emplace().path()
                                : QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
+    const QString linkSocket = commandLine.runsAnErrand() ? QString() : linkSocketName(folder);
+    if (hasOnlyALink(commandLine) && sendLinkToRunningProgram(linkSocket, commandLine.link))
+        return 0;
 #ifdef Q_OS_WIN
     // The state lies in this folder too, and all that is created in it inherits its rights.
     (void)makeOwnerOnlyFolder(folder);
@@ -92,6 +102,7 @@ int run(QApplication &application, const CommandLine &commandLine)
     Application program(commandLine, settings, state, commandLine.runsAnErrand() ? nullptr : &keychain);
     if (!commandLine.measure.isEmpty())
         new Measurement(program, commandLine);
+    program.listenForLinks(linkSocket);
     program.start();
     return application.exec();
 }

@@ -10,6 +10,7 @@
 #include "app/storage/workshelf.h"
 #include "app/tabs/arrival.h"
 #include "app/tabs/linkopener.h"
+#include "app/tabs/linksocket.h"
 #include "app/tabs/productionoffer.h"
 #include "app/tabs/sessionrestore.h"
 #include "app/tabs/tabconnections.h"
@@ -165,6 +166,17 @@ void Application::buildLinks()
                          .openByAddress = open});
 }
 
+void Application::listenForLinks(const QString &socketName)
+{
+    m_linkServer = std::make_unique<LinkServer>(socketName);
+    connect(m_linkServer.get(), &LinkServer::linkReceived, this, [this](const QString &link) {
+        m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
+        m_window->raise();
+        m_window->activateWindow();
+        m_links->ask(link);
+    });
+}
+
 void Application::buildStartList()
 {
     m_startList =
@@ -187,6 +199,7 @@ void Application::buildStartList()
 
 Application::~Application()
 {
+    m_linkServer.reset(); // closing can take a while, and a link should not wait for it
     m_startList.reset();
     m_reopener.reset();
     m_files.reset();

@@ -19,6 +19,7 @@ namespace etcdscope {
 class Arrival;
 class CacheShelf;
 class LinkOpener;
+class LinkServer;
 class MainWindow;
 class PlaygroundLauncher;
 class ConnectionFinder;
@@ -54,6 +55,8 @@ public:
 
     /// Shows the window and does what the command line asks for. Call it once.
     void start();
+    /// Opens the links that later starts of the program send to this socket; see linkSocketName().
+    void listenForLinks(const QString &socketName);
     /// Ends the program's event loop, even if it has not started yet.
     void end(int exitCode);
     [[nodiscard]] MainWindow &window() { return *m_window; }
@@ -117,6 +120,7 @@ private:
     std::unique_ptr<FileOpener> m_files;
     std::unique_ptr<FileReopener> m_reopener;
     std::unique_ptr<LinkOpener> m_links;
+    std::unique_ptr<LinkServer> m_linkServer;
     std::unique_ptr<StartList> m_startList;
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem;          // from loading the connections; still to be shown

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tabs/linksocket.h"
+
+#include "core/base/owneronly.h"
+#include "core/net/etcdlink.h"
+
+#include <QCryptographicHash>
+#include <QDeadlineTimer>
+#include <QDir>
+#include <QGuiApplication>
+#include <QLocalSocket>
+#include <QTimer>
+
+#ifdef Q_OS_WIN
+#include <qt_windows.h>
+#endif
+
+#include <chrono>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr char linkGreeting[] = "etcdscope links 1\n";
+constexpr char linkConfirmation[] = "ok\n";
+constexpr qint64 maxLinkMessageBytes = 256 * 1024; // the longest valid link fits, whatever its characters
+constexpr std::chrono::seconds linkTimeout(3);
+
+bool receivesReply(QLocalSocket &socket, QByteArrayView expected, const QDeadlineTimer &deadline)
+{
+    while (socket.bytesAvailable() < expected.size()) {
+        if (!socket.waitForReadyRead(int(deadline.remainingTime())))
+            return false;
+    }
+    return socket.read(expected.size()) == expected.toByteArray();
+}
+
+#ifdef Q_OS_WIN
+/// Pipes have no folder, so another user of the machine could have created one with our name.
+bool isServerOnThisDesktop(const QLocalSocket &socket)
+{
+    const auto pipe = reinterpret_cast<HANDLE>(socket.socketDescriptor());
+    ULONG serverSession = 0;
+    DWORD ownSession = 0;
+    return ::GetNamedPipeServerSessionId(pipe, &serverSession) &&
+           ::ProcessIdToSessionId(::GetCurrentProcessId(), &ownSession) && serverSession == ownSession;
+}
+#endif
+
+} // namespace
+
+QString linkSocketName(const QString &configFolder)
+{
+    // With the display, a link from a remote login does not open on a screen that the user cannot see.
+    const QByteArray identity = QDir::cleanPath(configFolder).toUtf8() + '\n' + qgetenv("DISPLAY") + '\n' +
+                                qgetenv("WAYLAND_DISPLAY");
+    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex().left(16);
+    QString name = QLatin1String("etcdscope-links-") + QLatin1String(hash);
+#ifdef Q_OS_WIN
+    return name;
+#else
+    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
+    return QDir::isAbsolutePath(runtime) && isOwnerOnly(runtime) ? QDir(runtime).filePath(name) : QString();
+#endif
+}
+
+bool sendLinkToRunningProgram(const QString &socketName, const QString &link)
+{
+    const QByteArray message = link.toUtf8() + '\0';
+    if (socketName.isEmpty() || message.size() > maxLinkMessageBytes)
+        return false;
+    const QDeadlineTimer deadline(linkTimeout);
+    QLocalSocket socket;
+    socket.setReadBufferSize(sizeof linkGreeting);
+    socket.connectToServer(socketName);
+    // Without the greeting, a frozen program would find the link when it wakes up, and open it a second time.
+    if (!socket.waitForConnected(int(deadline.remainingTime())) ||
+        !receivesReply(socket, linkGreeting, deadline))
+        return false;
+#ifdef Q_OS_WIN
+    if (!isServerOnThisDesktop(socket))
+        return false;
+    ::AllowSetForegroundWindow(ASFW_ANY); // only the program that the user has just started has this right
+#endif
+    socket.write(message);
+    return receivesReply(socket, linkConfirmation, deadline);
+}
+
+LinkServer::LinkServer(const QString &socketName, QObject *parent)
+    : QObject(parent)
+    , m_name(socketName)
+    , m_lock(socketName + QLatin1String(".lock"))
+{
+    if (m_name.isEmpty())
+        return;
+    m_lock.setStaleLockTime(0); // it is stale only when its process has ended
+    m_server.setSocketOptions(QLocalServer::UserAccessOption);
+    connect(&m_server, &QLocalServer::newConnection, this, [this] {
+        while (QLocalSocket *const client = m_server.nextPendingConnection())
+            serveClient(client);
+    });
+    connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, &LinkServer::listenIfFree);
+    listenIfFree();
+}
+
+void LinkServer::listenIfFree()
+{
+    if (m_server.isListening())
+        return;
+#ifdef Q_OS_WIN // a pipe ends with its process, and several programs can listen on it
+    m_server.listen(m_name);
+#else
+    // listen() would replace the socket of a running program too, so the lock decides whose it is.
+    if (!m_lock.tryLock(0))
+        return;
+    QLocalServer::removeServer(m_name); // left by a program that was killed
+    if (!m_server.listen(m_name))
+        m_lock.unlock();
+#endif
+}
+
+void LinkServer::serveClient(QLocalSocket *client)
+{
+    client->setReadBufferSize(maxLinkMessageBytes);
+    QTimer::singleShot(linkTimeout, client, &QObject::deleteLater);
+    connect(client, &QLocalSocket::disconnected, client, &QObject::deleteLater);
+    connect(client, &QLocalSocket::readyRead, this, [this, client] { readLink(*client); });
+    client->write(linkGreeting);
+}
+
+void LinkServer::readLink(QLocalSocket &client)
+{
+    const QByteArray message = client.peek(maxLinkMessageBytes);
+    const qsizetype end = message.indexOf('\0');
+    if (end < 0 && message.size() < maxLinkMessageBytes)
+        return;
+    client.disconnect(this); // one link for each connection
+    const QString link = end < 0 ? QString() : QString::fromUtf8(message.first(end));
+    if (!EtcdLink::isLink(link))
+        return client.deleteLater();
+    client.write(linkConfirmation);
+    client.flush();
+    emit linkReceived(link);
+}
+
+} // namespace etcdscope
