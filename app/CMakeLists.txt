@@ -181,8 +181,12 @@ add_library(
   tour/troublemenu.h
   window/application.cpp
   window/application.h
+  window/copydiffcommand.cpp
+  window/copydiffcommand.h
   window/programdialogs.cpp
   window/programdialogs.h
+  window/recentkeyfinder.cpp
+  window/recentkeyfinder.h
   window/theme.cpp
   window/theme.h
   window/userdefinitions.cpp

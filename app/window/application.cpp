@@ -17,7 +17,9 @@
 #include "app/tabs/tabhandover.h"
 #include "app/tour/playgroundlauncher.h"
 #include "app/verbs/streams.h"
+#include "app/window/copydiffcommand.h"
 #include "app/window/programdialogs.h"
+#include "app/window/recentkeyfinder.h"
 #include "app/window/userdefinitions.h"
 #include "core/base/filepaths.h"
 #include "core/base/ownturn.h"
@@ -99,6 +101,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });
     m_window->addFinder(m_finder.get());
+    m_window->addFinder(new RecentKeyFinder(*m_window));
+    addCopyDiffCommand(*m_window);
     connect(m_window.get(), &MainWindow::startPageMade, this, &Application::fillStartPage);
     connect(&m_profiles->connections, &Connections::sessionRequested, this,
             [this](const SessionSettings &requested) { openSettings(requested, Prompting::Allowed); });

@@ -19,6 +19,7 @@
 #include <QTreeView>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 Q_DECLARE_METATYPE(std::function<void()>)
@@ -32,6 +33,12 @@ constexpr int margin = 8; // around the parts and between them
 constexpr int ActionRole = Qt::UserRole;
 constexpr int FinderRole = Qt::UserRole + 1;
 constexpr int OpenRole = Qt::UserRole + 2;
+constexpr qsizetype maxRecentCommands = 5;
+
+// These continue the ranks of matchRank().
+constexpr int termRank = 3;        // a term that contains the text is no better than a name that does
+constexpr int groupRank = 5;       // some of the words are only in the name of the command's group
+constexpr int unavailableRank = 6; // is added for a command that cannot run
 
 /// Rows with some air between them.
 class RowDelegate final : public QStyledItemDelegate
@@ -67,6 +74,37 @@ bool hasWords(const QString &text, const QString &typed)
     const QStringList words = typed.split(u' ', Qt::SkipEmptyParts);
     return std::ranges::all_of(
         words, [&text](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+}
+
+struct CommandMatch
+{
+    QAction *action = nullptr;
+    int rank = 0;
+    QString term = {}; ///< by which it was found, if not by its name
+};
+
+/// The best way in which the name, a term or the group of the action has all typed words.
+std::optional<CommandMatch> matchCommand(QAction *action, const QStringList &terms, const QString &typed)
+{
+    const QString name = ActionRegistry::fullTextOf(action).remove(u'…');
+    const QString groupAndName = ActionRegistry::groupOf(action) + u' ' + name;
+    if (typed.isEmpty() || matchRank(groupAndName, typed) == 0)
+        return CommandMatch{action};
+    std::optional<CommandMatch> best;
+    const auto keepIfBetter = [&](int rank, const QString &term) {
+        if (!best || rank < best->rank)
+            best = CommandMatch{action, rank, term};
+    };
+    if (hasWords(groupAndName, typed))
+        keepIfBetter(hasWords(name, typed) ? matchRank(name, typed) : groupRank, {});
+    for (const QString &term : terms) {
+        const int rank = matchRank(term, typed);
+        if (hasWords(name + u' ' + term, typed))
+            keepIfBetter(rank == 0 ? 0 : std::max(rank, termRank), term);
+        else if (hasWords(groupAndName + u' ' + term, typed))
+            keepIfBetter(groupRank, term);
+    }
+    return best;
 }
 
 } // namespace
@@ -149,41 +187,36 @@ void CommandPalette::endSearch()
     m_finders.clear();
 }
 
-CommandPalette::Group CommandPalette::matchingActions() const
+QList<QAction *> CommandPalette::recentActions() const
 {
-    const QString typed = m_field->text().trimmed();
-    struct Match
-    {
-        bool isDisabled;
-        int rank;
-        QAction *action;
-        QString term; // by which it was found, if not by its name
-    };
-    const QHash<QByteArray, QStringList> allTerms = paletteTerms();
-    std::vector<Match> matches;
-    for (QAction *action : m_actions) {
-        if (!action)
-            continue;
-        QString name = ActionRegistry::fullTextOf(action);
-        const QString words = ActionRegistry::groupOf(action) + u' ' + name;
-        if (hasWords(words, typed)) {
-            name.remove(u'…');
-            matches.push_back(
-                {!action->isEnabled(), typed.isEmpty() ? 0 : matchRank(name, typed), action, {}});
-            continue;
+    QList<QAction *> recent;
+    for (const QByteArray &id : m_recentIds) {
+        for (QAction *action : m_actions) {
+            if (action && action->isEnabled() && ActionRegistry::idOf(action) == id)
+                recent += action;
         }
+    }
+    return recent.mid(0, maxRecentCommands);
+}
+
+CommandPalette::Group CommandPalette::matchingActions(const QList<QAction *> &actions,
+                                                      const QString &title) const
+{
+    const QString typed = m_field->text().remove(u'…').trimmed();
+    const QHash<QByteArray, QStringList> allTerms = paletteTerms();
+    std::vector<CommandMatch> matches;
+    for (QAction *action : actions) {
         const QStringList terms =
             ActionRegistry::termsOf(action) + allTerms.value(ActionRegistry::idOf(action));
-        const auto term = std::ranges::find_if(
-            terms, [&](const QString &one) { return hasWords(words + u' ' + one, typed); });
-        if (term != terms.end()) // a name that has the words fits better
-            matches.push_back({!action->isEnabled(), std::max(matchRank(*term, typed), 3), action, *term});
+        if (std::optional<CommandMatch> match = matchCommand(action, terms, typed)) {
+            // What cannot be done is worth knowing, but after all that can.
+            match->rank += action->isEnabled() ? 0 : unavailableRank;
+            matches.push_back(*match);
+        }
     }
-    // What cannot be done is worth knowing, but after all that can.
-    std::ranges::stable_sort(matches, {},
-                             [](const Match &one) { return std::pair(one.isDisabled, one.rank); });
-    Group group{.rank = matches.empty() ? 0 : matches.front().rank, .title = tr("Commands"), .rows = {}};
-    for (const Match &match : matches) {
+    std::ranges::stable_sort(matches, {}, &CommandMatch::rank);
+    Group group{.rank = matches.empty() ? 0 : matches.front().rank, .title = title, .rows = {}};
+    for (const CommandMatch &match : matches) {
         const QAction *action = match.action;
         QString own = ActionRegistry::fullTextOf(action);
         if (action->isCheckable() && !action->actionGroup())
@@ -234,15 +267,24 @@ void CommandPalette::textChanged(const QString &text)
 void CommandPalette::fill()
 {
     const QString selected = m_hasMoved ? m_list->currentIndex().data().toString() : QString();
-    std::vector<Group> groups{matchingActions()};
+    const bool hasText = !m_field->text().trimmed().isEmpty();
+    const QList<QAction *> recent = hasText ? QList<QAction *>() : recentActions();
+    QList<QAction *> others;
+    for (QAction *action : std::as_const(m_actions)) {
+        if (action && !recent.contains(action))
+            others += action;
+    }
+    std::vector<Group> groups{matchingActions(recent, tr("Recent commands"))};
     for (Finder *finder : std::as_const(m_finders)) {
         if (finder)
             groups.push_back(matchesOf(*finder));
     }
+    // Among equal matches a command wins. Without a text, the long list would hide the recent keys.
+    groups.insert(hasText ? groups.begin() : groups.end(), matchingActions(others, tr("Commands")));
     std::erase_if(groups, [](const Group &group) { return group.rows.empty(); });
     std::ranges::stable_sort(groups, {}, &Group::rank);
     m_model->removeRows(0, m_model->rowCount());
-    const bool hasHeadings = m_finders.size() > 0 && !m_field->text().trimmed().isEmpty();
+    const bool hasHeadings = groups.size() > 1 || (hasText && !m_finders.isEmpty());
     for (const Group &group : groups) {
         if (hasHeadings) {
             auto *heading = new QStandardItem(group.title);
@@ -300,6 +342,8 @@ void CommandPalette::choose()
     const auto openFound = name.data(OpenRole).value<std::function<void()>>();
     close();
     if (action && action->isEnabled()) {
+        m_recentIds.removeOne(ActionRegistry::idOf(action));
+        m_recentIds.prepend(ActionRegistry::idOf(action));
         emit chosen(action);
     } else if (finder) {
         emit foundChosen(finder);

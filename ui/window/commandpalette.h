@@ -3,6 +3,7 @@
 
 #include "ui/workspace/finder.h"
 
+#include <QByteArrayList>
 #include <QFrame>
 #include <QPointer>
 
@@ -18,7 +19,8 @@ class QTreeView;
 namespace etcdscope {
 
 /// A list of actions in which the user searches by typing. Finders add other things to it, such as keys. Each
-/// kind is a group; the group with the best match comes first, and so does the best match in a group.
+/// kind is a group; the group with the best match comes first, and so does the best match in a group. Until
+/// the user types, the commands that were last chosen here come first.
 ///
 /// The palette is a child of its window and not a window itself, so that it has the same position on every
 /// platform. Escape, a click outside and the loss of the focus close it. Then the focus returns to where it
@@ -56,7 +58,8 @@ private:
     void place();
     void textChanged(const QString &text);
     void fill();
-    [[nodiscard]] Group matchingActions() const;
+    [[nodiscard]] QList<QAction *> recentActions() const;
+    [[nodiscard]] Group matchingActions(const QList<QAction *> &actions, const QString &title) const;
     [[nodiscard]] Group matchesOf(Finder &finder) const;
     void selectFirstAvailable();
     void choose();
@@ -70,6 +73,7 @@ private:
     QStandardItemModel *m_model;
     QList<QPointer<QAction>> m_actions;
     QList<QPointer<Finder>> m_finders;
+    QByteArrayList m_recentIds; // of the chosen actions, the newest first
     QPointer<QWidget> m_focusBefore;
     bool m_hasMoved = false; // the user has selected a row
 };

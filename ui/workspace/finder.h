@@ -36,7 +36,8 @@ public:
 
     /// Starts to search for `text`; an empty text ends the search.
     virtual void search(const QString &text) = 0;
-    /// The best results so far, the best first; no more than `most`.
+    /// The best results so far, the best first; no more than `most`. Without a text, these are the things
+    /// that the palette opens on; most finders have none.
     [[nodiscard]] virtual QList<Found> found() const = 0;
 
 signals:

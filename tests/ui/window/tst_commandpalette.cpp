@@ -70,6 +70,7 @@ private slots:
     void openingAgainStartsAfresh();
     void actionsThatVanishAreNotRun();
     void theBestMatchComesFirst();
+    void namesAndTermsComeBeforeGroups();
     void otherThingsAreFoundInGroupsOfTheirOwn();
     void lateResultsKeepTheSelectedRow();
 
@@ -293,6 +294,33 @@ void TestCommandPalette::theBestMatchComesFirst()
     QTest::keyClicks(m_field, QStringLiteral("log"));
     QCOMPARE(column(0), (QStringList{QStringLiteral("Log…"), QStringLiteral("Log Below"),
                                      QStringLiteral("Read the Log"), QStringLiteral("Show Catalogue")}));
+}
+
+void TestCommandPalette::namesAndTermsComeBeforeGroups()
+{
+    const auto add = [this](const char *text, const char *group, const char *term) {
+        return m_registry->add(m_window.get(), {.id = text,
+                                                .text = QLatin1String(text),
+                                                .group = QLatin1String(group),
+                                                .terms = {QLatin1String(term)}});
+    };
+    ActionRegistry::setUnavailable(add("Peers", "View", "none"), QStringLiteral("no"));
+    add("Recover", "Peers", "none");
+    add("Map", "View", "links of peers");
+    add("All Peers", "View", "none");
+    add("Cluster", "View", "peers");
+    FixedFinder keys({QStringLiteral("/old/peers")});
+    m_palette->open(m_registry->actions(), {&keys});
+    m_field->setText(QStringLiteral("peers"));
+    QCOMPARE(column(0).join(u'|'),
+             QStringLiteral("Commands|Cluster · peers|All Peers|Map · links of peers|Recover|"
+                            "Peers (not available: no)|Keys|/old/peers"));
+
+    // A key comes before commands of which none can run.
+    ActionRegistry::setUnavailable(m_save, QStringLiteral("no"));
+    keys.names = QStringList{QStringLiteral("/unsaved")};
+    m_field->setText(QStringLiteral("save"));
+    QCOMPARE(column(0).join(u'|'), QStringLiteral("Keys|/unsaved|Commands|Save (not available: no)"));
 }
 
 void TestCommandPalette::otherThingsAreFoundInGroupsOfTheirOwn()
