@@ -132,7 +132,8 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
         const auto &[connected, disconnected] = reports[index];
         if (connected.empty() == (link.lostBy != 0))
             link.state = connected.empty() ? State::Down : State::Up;
-        if (disconnected.size() != 1)
+        // A witness that has lost its leader is the likelier one to be at fault.
+        if (disconnected.size() != 1 || m_nodes[indexOf(disconnected.front()).value_or(0)].hasLeader == false)
             continue;
         const quint64 other = link.ends.first == disconnected.front() ? link.ends.second : link.ends.first;
         if (std::ranges::count(connected, other) > 0)

@@ -81,15 +81,15 @@ SilentPeers silentPeersOf(const MemberState &follower)
         return {};
     if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
         return {.needsMoreTime = true};
-    double sent = qInf();
+    double sent = 0; // the most, so that a link with a heartbeat fewer cannot hide a silent peer
     for (const auto &[id, counters] : now.peers) {
         const PeerCounters then = before.peer(id);
         if (counters.active != then.active || counters.losses != then.losses)
             return {.needsMoreTime = true};
         if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
-            sent = std::min(sent, counters.sentBytes - then.sentBytes);
+            sent = std::max(sent, counters.sentBytes - then.sentBytes);
     }
-    if (qIsInf(sent))
+    if (sent == 0)
         return {};
     const double heard = (now.heartbeatBytes - before.heartbeatBytes) / sent;
     if (!distant)

@@ -255,6 +255,15 @@ private slots:
         QCOMPARE(ifStopped(), "yny");
     }
 
+    void aMemberThatHearsNobodyDoesNotBlameTheLeader()
+    {
+        run(12);
+        m_servers[3].hangingPeers = {1, 2};
+        m_servers[3].leaderId = 0;
+        run(12);
+        QVERIFY(m_everSeen.contains(CutOff) && !m_everSeen.contains(PeerUrlUnreachable));
+    }
+
     void aMemberAtANewPeerAddressIsFound_data()
     {
         QTest::addColumn<bool>("isForwarded");
