@@ -149,6 +149,8 @@ add_library(
   storage/workshelf.h
   tabs/arrival.cpp
   tabs/arrival.h
+  tabs/closedtabs.cpp
+  tabs/closedtabs.h
   tabs/linkopener.cpp
   tabs/linkopener.h
   tabs/linksocket.cpp

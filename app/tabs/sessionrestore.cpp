@@ -270,19 +270,31 @@ RememberedTab SessionRestore::tabOf(SessionView &view)
     return tab;
 }
 
+std::optional<RememberedTab> SessionRestore::rememberedTabOf(QWidget &tab) const
+{
+    if (auto *const view = qobject_cast<SessionView *>(&tab); view && !m_leftOut.contains(view))
+        return tabOf(*view);
+    const auto page = m_pages.constFind(&tab);
+    return page == m_pages.cend() ? std::nullopt : std::optional(*page);
+}
+
+void SessionRestore::reopen(const RememberedTab &tab)
+{
+    addPage(tab);
+    // The states have names of keys. They are saved only once the session says that they may be.
+    m_pages[m_window.tabs().constLast()].workspaces = {};
+    m_window.showTab(int(m_window.tabs().size()) - 1);
+}
+
 RememberedTabs SessionRestore::current() const
 {
     RememberedTabs remembered;
     const auto tabs = m_window.tabs();
     for (QWidget *widget : tabs) {
-        auto *view = qobject_cast<SessionView *>(widget);
-        const auto page = m_pages.constFind(widget);
-        if (view && !m_leftOut.contains(view))
-            remembered.tabs.append(tabOf(*view));
-        else if (page != m_pages.cend())
-            remembered.tabs.append(*page);
-        else
+        const std::optional<RememberedTab> found = rememberedTabOf(*widget);
+        if (!found)
             continue;
+        remembered.tabs.append(*found);
         // A tab has the settings with which it was opened.
         RememberedTab &tab = remembered.tabs.last();
         if (const auto profile = m_profiles ? m_profiles->profile(tab.profile) : std::nullopt;

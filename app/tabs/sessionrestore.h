@@ -12,6 +12,9 @@
 #include <QTimer>
 
 #include <memory>
+#include <optional>
+
+class QWidget;
 
 namespace etcdscope {
 
@@ -65,6 +68,10 @@ public:
     void sessionShown(SessionView &view);
     /// Takes key names and watches out of the tabs that were not shown yet, because nothing may be kept.
     void forgetWorkspaces();
+    /// Returns what is saved of this tab of the window; nothing for a tab that is not saved.
+    [[nodiscard]] std::optional<RememberedTab> rememberedTabOf(QWidget &tab) const;
+    /// Opens the session of a closed tab in a new tab in front, as if the user had shown a restored one.
+    void reopen(const RememberedTab &tab);
 
 signals:
     /// A restored tab is shown for the first time: open its session in the tab. `prompting` is Never if

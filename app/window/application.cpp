@@ -9,6 +9,7 @@
 #include "app/storage/workkeyring.h"
 #include "app/storage/workshelf.h"
 #include "app/tabs/arrival.h"
+#include "app/tabs/closedtabs.h"
 #include "app/tabs/linkopener.h"
 #include "app/tabs/linksocket.h"
 #include "app/tabs/productionoffer.h"
@@ -144,6 +145,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
         m_restore->heedConsentIn(m_profiles->store);
         connect(m_restore.get(), &SessionRestore::openRequested, this, &Application::openRemembered);
         connect(m_restore.get(), &SessionRestore::failed, this, &Application::tellOfTabs);
+        new ClosedTabs(*m_window, *m_restore);
     }
 }
 

@@ -37,6 +37,8 @@ etcdscope_room(
   leasenote.h
   leasepanel.cpp
   leasepanel.h
+  locationrow.cpp
+  locationrow.h
   locknote.cpp
   locknote.h
   newkeypage.cpp

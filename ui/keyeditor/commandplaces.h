@@ -23,7 +23,11 @@ enum class CommandPlace {
     ResultsMenu,       ///< below the results of a search
     FolderMenu,        ///< above the table of a folder
     TabMenu,
+    EmptySpaceMenu, ///< the context menu below the last row of the tree
     // Buttons, links and switches, with exactly one command each.
+    Back,
+    Forward,
+    ParentFolder,
     NewKey,
     NewKeyHere,
     NewDirectory,

@@ -16,8 +16,10 @@
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
 #include "ui/keyeditor/keymessages.h"
+#include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/leasenote.h"
 #include "ui/keyeditor/leasepanel.h"
+#include "ui/keyeditor/locationrow.h"
 #include "ui/keyeditor/locknote.h"
 #include "ui/keyeditor/objectpanel.h"
 #include "ui/keyeditor/savesheet.h"
@@ -54,11 +56,12 @@
 namespace etcdscope {
 
 KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions,
-                 Link &link, QWidget *parent)
+                 Link &link, const KeyTabBar &tabs, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
+    , m_tabs(tabs)
     , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_history(newHeadButton(actions.actionAt(CommandPlace::History), this))
     , m_title(new KeyLabel(this))
@@ -138,6 +141,11 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     });
     connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
     connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
+    connect(&tabs, &KeyTabBar::opened, this, [this](const QByteArray &name) {
+        if (name == m_key.key())
+            coverSecret();
+    });
+    connect(m_title, &KeyLabel::folderClicked, this, &KeyPage::folderRequested);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
     connect(&key, &OpenKey::draftReplaced, this, [this] {
@@ -179,8 +187,8 @@ void KeyPage::buildLayout(Link &link)
 
     m_title->setObjectName(QStringLiteral("keyTitle"));
     m_title->setSeparator(m_key.keys().index().separator());
-    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
-    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
+    m_title->linkFolders();
+    FrameRow *const facts = newLocationRow(m_actions, this);
     facts->parts().addWidget(m_title);
     facts->parts().addWidget(m_facts->label(), 1);
 
@@ -356,15 +364,9 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 void KeyPage::coverSecret()
 {
     const bool isInUse = m_editors->isVisible() && m_editors->isAncestorOf(window()->focusWidget());
-    m_cover->maskAllSecrets(m_key.key() == m_previewKey && !isInUse);
+    m_cover->maskAllSecrets(m_tabs.isOnlyPreviewed(m_key.key()) && !isInUse);
     if (m_key.hasValue())
         m_cover->present(m_key.value(), m_format->encoding());
-}
-
-void KeyPage::setPreviewKey(const QByteArray &key)
-{
-    if (std::exchange(m_previewKey, key) == m_key.key() && key.isEmpty())
-        coverSecret();
 }
 
 void KeyPage::showFacts()
@@ -535,6 +537,7 @@ void KeyPage::setResolving(bool isResolving)
 {
     m_isResolving = isResolving;
     updateRefusals();
+    emit refusalsChanged();
 }
 
 void KeyPage::editTimeToLive()
@@ -601,7 +604,7 @@ void KeyPage::focusValue(bool unmasks)
 {
     m_unmasksWhenRead = unmasks;
     if (m_body->currentIndex() == EditorPage) {
-        if ((!unmasks || m_key.key() == m_previewKey) && m_cover->focusMasked())
+        if ((!unmasks || m_tabs.isOnlyPreviewed(m_key.key())) && m_cover->focusMasked())
             return;
         m_cover->uncover();
         return m_editor->focusViewer();

@@ -22,6 +22,7 @@ class KeyFooter;
 class KeyFormat;
 class KeyLabel;
 class KeyMessages;
+class KeyTabBar;
 class LeaseNote;
 class LeasePanel;
 class Link;
@@ -59,7 +60,7 @@ public:
 
     /// All are borrowed. The key is of this link.
     KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
-            QWidget *parent = nullptr);
+            const KeyTabBar &tabs, QWidget *parent = nullptr);
 
     /// The owner puts the key tabs at its start.
     [[nodiscard]] FrameRow &header() const { return *m_header; }
@@ -73,6 +74,7 @@ public:
     void revert();
     /// While another page resolves the conflicts of the edit, this one neither saves nor discards it.
     void setResolving(bool isResolving);
+    [[nodiscard]] bool isResolving() const { return m_isResolving; }
     void backToEditor();
     /// Goes back to the editor, and types there; see TypingGuard.
     void resumeTyping(const QString &text);
@@ -86,8 +88,6 @@ public:
     void findInValue();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
-    /// The secrets of the key in the preview tab are masked; empty = there is no such tab.
-    void setPreviewKey(const QByteArray &key);
     /// The tab of this key was closed. Its draft stays.
     void releaseEditor(const QByteArray &key);
     /// Adds a notice, for the messages of another feature. The page owns it.
@@ -98,6 +98,7 @@ public:
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
 signals:
+    /// Also emitted when isResolving() changes.
     void refusalsChanged();
     /// editor() is another one now.
     void editorChanged();
@@ -110,6 +111,8 @@ signals:
     void released(const QByteArray &key);
     /// The person wants to create the key, which does not exist.
     void createRequested(const QByteArray &key);
+    /// The user has clicked a folder in the path of the key.
+    void folderRequested(const QByteArray &prefix);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -141,9 +144,9 @@ private:
     OpenKey &m_key;
     WriteTarget &m_target;
     const CommandPlaces &m_actions;
+    const KeyTabBar &m_tabs;
     Refusals m_refusals;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
-    QByteArray m_previewKey;
     bool m_focusWhenRead = false;
     bool m_unmasksWhenRead = true;
     bool m_isResolving = false;

@@ -73,7 +73,7 @@ void KeyTabBar::select(const QByteArray &key)
         pin(key);
     } else if (indexOf(key) < 0) {
         const QByteArray former = std::exchange(m_preview, key);
-        emit previewChanged(key);
+        m_isPreviewOpened = false;
         if (former.isEmpty()) {
             append(key);
         } else {
@@ -90,12 +90,18 @@ void KeyTabBar::pin(const QByteArray &key)
 {
     if (key == m_preview) {
         m_preview.clear();
-        emit previewChanged({});
+        emit opened(key);
     }
     if (const int index = indexOf(key); index >= 0)
         describe(index);
     else if (!key.isEmpty())
         append(key);
+}
+
+void KeyTabBar::markOpened(const QByteArray &key)
+{
+    if (key == m_preview && !std::exchange(m_isPreviewOpened, true))
+        emit opened(key);
 }
 
 void KeyTabBar::append(const QByteArray &key)
@@ -110,7 +116,7 @@ void KeyTabBar::remove(const QByteArray &key)
 {
     const QScopedValueRollback changing(m_isChanging, true);
     if (key == m_preview)
-        pin(key); // tells the page that there is no preview any more
+        pin(key); // the page stops masking it, in case it is reopened
     removeTab(indexOf(key));
     updateTitles();
     emit released(key);

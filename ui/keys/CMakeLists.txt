@@ -14,6 +14,7 @@ etcdscope_room(
   commands/copycommands.cpp
   commands/editcommands.cpp
   commands/findcommands.cpp
+  commands/gocommands.cpp
   commands/inspectcommands.cpp
   commands/keycommand.cpp
   commands/keycommand.h
@@ -46,6 +47,8 @@ etcdscope_room(
   parts/keyplaces.h
   parts/keytabs.cpp
   parts/keytabs.h
+  parts/location.cpp
+  parts/location.h
   parts/replacelauncher.cpp
   parts/replacelauncher.h
   parts/valuehit.cpp

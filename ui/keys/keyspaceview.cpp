@@ -40,6 +40,9 @@
 #include <QAction>
 #include <QApplication>
 #include <QHeaderView>
+#include <QMenu>
+#include <QMouseEvent>
+#include <QShortcut>
 #include <QSplitter>
 
 #include <algorithm>
@@ -113,8 +116,8 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
 void KeySpaceView::makeHelpers(OpenTabs &openTabs)
 {
     KeyPage &page = m_panel->page();
-    auto *const tabs = new KeyTabs(*m_panel, *m_openKey, *m_commands, this);
-    m_navigator = new KeyNavigator(*m_openKey, *m_browser, *m_panel, *tabs, *m_parts, this);
+    m_tabs = new KeyTabs(*m_panel, *m_openKey, *m_commands, this);
+    m_navigator = new KeyNavigator(*m_openKey, *m_browser, *m_panel, *m_tabs, *m_parts, this);
     m_conflicts = new ConflictResolver(*m_openKey, *m_navigator, this);
     m_external = new ExternalEditor(m_session, m_link, *m_openKey, page, *m_target, this);
     auto *const copier = new KeyCopier(m_session, m_link, this);
@@ -136,7 +139,7 @@ void KeySpaceView::makeHelpers(OpenTabs &openTabs)
                       .browser = *m_browser,
                       .panel = *m_panel,
                       .page = page,
-                      .tabs = *tabs,
+                      .tabs = *m_tabs,
                       .copier = *copier,
                       .places = *places,
                       .conflicts = *m_conflicts,
@@ -153,6 +156,25 @@ void KeySpaceView::placeCommands()
         m_browser->resultBar().addActions(m_commands->actionsAt(CommandPlace::ResultsMenu));
     connect(m_browser, &KeyBrowser::everythingRequested, m_commands->actionAt(CommandPlace::LoadOnDemand),
             &QAction::trigger);
+    auto *const backspace = new QShortcut(Qt::Key_Backspace, &tree());
+    backspace->setContext(Qt::WidgetShortcut);
+    connect(backspace, &QShortcut::activated, m_commands->actionAt(CommandPlace::ParentFolder),
+            &QAction::trigger);
+    connect(&tree(), &KeyTreeView::emptySpaceMenuRequested, this,
+            [this](const QPoint &position) { m_commands->makeEmptySpaceMenu(this)->popup(position); });
+    qApp->installEventFilter(this); // lists and editors do not pass on the mouse buttons that they ignore
+}
+
+bool KeySpaceView::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::MouseButtonPress && event->type() != QEvent::MouseButtonDblClick)
+        return false;
+    const Qt::MouseButton button = static_cast<QMouseEvent *>(event)->button();
+    if ((button != Qt::BackButton && button != Qt::ForwardButton) ||
+        !isAncestorOf(qobject_cast<QWidget *>(watched)))
+        return false;
+    m_commands->actionAt(button == Qt::BackButton ? CommandPlace::Back : CommandPlace::Forward)->trigger();
+    return true;
 }
 
 void KeySpaceView::connectParts()

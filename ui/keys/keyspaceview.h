@@ -18,6 +18,7 @@ class KeyCommandActions;
 class KeyNavigator;
 class KeyPanel;
 class KeySpace;
+class KeyTabs;
 class KeyTreeView;
 class Link;
 class ListAndPage;
@@ -54,6 +55,7 @@ public:
     [[nodiscard]] const OpenKey &current() const { return *m_openKey; }
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] KeyPanel &panel() const { return *m_panel; }
+    [[nodiscard]] KeyTabs &tabs() const { return *m_tabs; }
     [[nodiscard]] KeyNavigator &navigator() const { return *m_navigator; }
     [[nodiscard]] KeyCommandActions &commands() const { return *m_commands; }
     [[nodiscard]] ConflictResolver &conflicts() const { return *m_conflicts; }
@@ -69,6 +71,9 @@ signals:
     void messageRequested(const QString &text);
     void unlockRequested();
     void signInRequested();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void buildLayout(ActionRegistry &registry);
@@ -89,6 +94,7 @@ private:
     KeyPanel *m_panel;
     ChangeMarks *m_marks = nullptr;
     ListAndPage *m_parts = nullptr;
+    KeyTabs *m_tabs = nullptr;
     KeyNavigator *m_navigator = nullptr;
     ConflictResolver *m_conflicts = nullptr;
     ExternalEditor *m_external = nullptr;

@@ -18,6 +18,7 @@
 #include "ui/keys/parts/conflictresolver.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keytabs.h"
 #include "ui/keys/restoredtree.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
@@ -243,9 +244,21 @@ void KeysWorkspace::showJob(const Job &job)
 
 QJsonObject KeysWorkspace::saveState() const
 {
+    return treeStates(false);
+}
+
+QJsonObject KeysWorkspace::stateWithClosedKeys() const
+{
+    return treeStates(true);
+}
+
+QJsonObject KeysWorkspace::treeStates(bool withClosedKeys) const
+{
     QJsonArray trees;
     for (const KeySpaceView *one : m_views) {
         TreePlace place = TreePlace::of(*one, one == &openView());
+        if (withClosedKeys)
+            place.closed = one->tabs().closedKeys();
         for (const RestoredTree *restoring : m_restoring) {
             if (restoring)
                 restoring->addRemaining(place);

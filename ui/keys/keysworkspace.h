@@ -44,6 +44,8 @@ public:
     [[nodiscard]] Finder *finder() const override;
     [[nodiscard]] int unsavedCount() const override;
     [[nodiscard]] QJsonObject saveState() const override;
+    /// saveState() with the keys that can be reopened, for a connection that may be reopened in this run.
+    [[nodiscard]] QJsonObject stateWithClosedKeys() const;
     void restoreState(const QJsonObject &state) override;
     /// A state for restoreState(): the person stands on this key of the API that opened the session.
     [[nodiscard]] static QJsonObject stateAt(const QByteArray &key);
@@ -65,6 +67,7 @@ protected:
     bool eventFilter(QObject *tab, QEvent *event) override;
 
 private:
+    [[nodiscard]] QJsonObject treeStates(bool withClosedKeys) const;
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
     void travel(const ToPast &destination);

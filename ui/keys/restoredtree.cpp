@@ -6,6 +6,7 @@
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keytabs.h"
 #include "ui/keytree/keytreeview.h"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ void RestoredTree::look()
     m_view = m_workspace.viewOf((*link)->keys());
     for (const QByteArray &key : std::as_const(m_place.tabs))
         m_view->panel().tabBar().pin(key);
+    m_view->tabs().addClosedKeys(m_place.closed);
     const LiveFeed &feed = m_view->keys().feed();
     connect(&feed, &LiveFeed::stateChanged, this, &RestoredTree::proceed, Qt::QueuedConnection);
     connect(&feed, &LiveFeed::applied, this, &RestoredTree::proceed, Qt::QueuedConnection);

@@ -23,6 +23,14 @@ QString base64(const QByteArray &bytes)
     return QString::fromLatin1(bytes.toBase64());
 }
 
+QJsonArray base64Array(const QByteArrayList &keys)
+{
+    QJsonArray array;
+    for (const QByteArray &key : keys)
+        array.append(base64(key));
+    return array;
+}
+
 QByteArray bytesIn(const QJsonValue &value)
 {
     return QByteArray::fromBase64(value.toString().toLatin1());
@@ -46,19 +54,15 @@ TreePlace TreePlace::of(const KeySpaceView &view, bool isOpen)
 
 QJsonObject TreePlace::toJson() const
 {
-    QJsonArray prefixes;
-    for (const QByteArray &prefix : expanded)
-        prefixes.append(base64(prefix));
-    QJsonObject object{{QStringLiteral("expanded"), prefixes}, {QStringLiteral("open"), isOpen}};
+    QJsonObject object{{QStringLiteral("expanded"), base64Array(expanded)}, {QStringLiteral("open"), isOpen}};
     if (api)
         object.insert(QStringLiteral("api"), int(*api));
     if (key)
         object.insert(QStringLiteral("key"), base64(*key));
-    QJsonArray open;
-    for (const QByteArray &tab : tabs)
-        open.append(base64(tab));
-    if (!open.isEmpty())
-        object.insert(QStringLiteral("tabs"), open);
+    if (!tabs.isEmpty())
+        object.insert(QStringLiteral("tabs"), base64Array(tabs));
+    if (!closed.isEmpty())
+        object.insert(QStringLiteral("closed"), base64Array(closed));
     return object;
 }
 
@@ -76,6 +80,9 @@ TreePlace TreePlace::fromJson(const QJsonObject &object)
     const auto open = object.value(QLatin1String("tabs")).toArray();
     for (qsizetype i = std::max<qsizetype>(open.size() - maxRestoredTabs, 0); i < open.size(); ++i)
         place.tabs += bytesIn(open[i]);
+    const auto closed = object.value(QLatin1String("closed")).toArray();
+    for (const QJsonValue &key : closed)
+        place.closed += bytesIn(key);
     return place;
 }
 

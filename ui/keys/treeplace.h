@@ -19,8 +19,9 @@ struct TreePlace
     std::optional<Api> api = {};  ///< nothing: the API that opened the session
     QByteArrayList expanded = {}; ///< prefixes of open directories, outer ones first
     std::optional<QByteArray> key = {};
-    bool isOpen = false;      ///< among the key spaces of the session
-    QByteArrayList tabs = {}; ///< the keys of the pinned tabs
+    bool isOpen = false;        ///< among the key spaces of the session
+    QByteArrayList tabs = {};   ///< the keys of the pinned tabs
+    QByteArrayList closed = {}; ///< see KeyTabs::closedKeys(); of() leaves it empty
 
     [[nodiscard]] static TreePlace of(const KeySpaceView &view, bool isOpen);
     /// Keys go in as base64: they can be any bytes.

@@ -164,6 +164,7 @@ std::optional<QAbstractItemView::CursorAction> KeyTreeView::moveOf(const QKeyEve
 
 void KeyTreeView::keyPressEvent(QKeyEvent *event)
 {
+    const QScopedValueRollback stepping(m_isStepping, true);
     if (typesWithAltGr(*event)) {
         keyboardSearch(event->text());
         return;
@@ -245,6 +246,12 @@ bool KeyTreeView::handleTreeKey(const QKeyEvent &event)
 
 void KeyTreeView::mousePressEvent(QMouseEvent *event)
 {
+    if (event->button() == Qt::MiddleButton) {
+        const KeyTarget target =
+            targetAt(indexAt(event->position().toPoint()).siblingAtColumn(KeyTreeModel::NameColumn));
+        if (target.isKey())
+            emit tabRequested(target.bytes);
+    }
     if (event->button() != Qt::LeftButton)
         return; // the menu chooses its row by itself
     executeDelayedItemsLayout();
@@ -307,6 +314,8 @@ void KeyTreeView::contextMenuEvent(QContextMenuEvent *event)
     } else if (const QModelIndex under = indexAt(event->pos()).siblingAtColumn(KeyTreeModel::NameColumn);
                under.isValid()) {
         goTo(under, m_selection->holds(m_model.rowAt(under)) ? Reach::Move : Reach::Only);
+    } else {
+        return emit emptySpaceMenuRequested(place);
     }
     emit menuRequested(place);
 }

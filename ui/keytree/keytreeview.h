@@ -79,6 +79,8 @@ public:
     [[nodiscard]] KeyTarget targetAt(const QModelIndex &index) const;
     /// The current row if it is selected, or else the nearest selected row.
     [[nodiscard]] KeyTarget currentTarget() const;
+    /// Whether a key press is being handled, so that a targetChanged() comes from the keyboard.
+    [[nodiscard]] bool isStepping() const { return m_isStepping; }
     /// Opens what is above this key, or directory that exists by itself, selects it and brings it on screen.
     /// With `names`, also a directory that is only part of the names of keys. False when it is not loaded.
     bool reveal(const QByteArray &key, bool names = false);
@@ -102,7 +104,11 @@ signals:
     void targetChanged(const etcdscope::KeyTarget &target);
     /// Enter or a double click on a key.
     void keyActivated(const QByteArray &key);
+    /// A middle click on a key.
+    void tabRequested(const QByteArray &key);
     void menuRequested(const QPoint &globalPosition);
+    /// A right click below the last row.
+    void emptySpaceMenuRequested(const QPoint &globalPosition);
     /// The user has begun to drag the selected rows.
     void dragRequested();
 
@@ -207,6 +213,7 @@ private:
     std::optional<QPoint> m_dragStart;
     QPersistentModelIndex m_pressed; // a selected row, whose click waits for the release
     Reach m_pressedReach = Reach::Only;
+    bool m_isStepping = false;
     bool m_extending = false;
     bool m_removing = false;
     bool m_leftBehind = false; // the current row was removed, and the user has not gone elsewhere

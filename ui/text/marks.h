@@ -52,6 +52,8 @@ enum class Glyph {
     Edit,
     Search,
     GoTo,
+    ArrowLeft,
+    ArrowRight,
     Copy,
     Star,
     Columns,

@@ -322,6 +322,10 @@ QPainterPath pathOf(Glyph glyph)
         return strokes({{{1.5, 12}, {6, 7}, {9, 10}, {14.5, 4.5}}, {{10.5, 4.5}, {14.5, 4.5}, {14.5, 8.5}}});
     case Glyph::Check:
         return strokes({{{3, 8.5}, {6.5, 12}, {13, 4}}});
+    case Glyph::ArrowLeft:
+        return strokes({{{13, 8}, {3, 8}}, {{7, 4}, {3, 8}, {7, 12}}});
+    case Glyph::ArrowRight:
+        return strokes({{{3, 8}, {13, 8}}, {{9, 4}, {13, 8}, {9, 12}}});
     case Glyph::Download:
         return strokes({{{8, 2}, {8, 10}},
                         {{4.8, 7}, {8, 10.2}, {11.2, 7}},

@@ -11,8 +11,12 @@
 #include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QStyleOptionFocusRect>
+
+#include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -37,6 +41,7 @@ void KeyLabel::setKey(const QByteArray &key)
 {
     m_key = key;
     m_text = printable(key);
+    setHovered(-1);
     setToolTip(plainToolTip(m_text));
     setAccessibleName(tr("Key %1").arg(m_text));
     updateGeometry();
@@ -47,6 +52,12 @@ void KeyLabel::setSeparator(char separator)
 {
     m_separator = separator;
     update();
+}
+
+void KeyLabel::linkFolders()
+{
+    m_linksFolders = true;
+    setMouseTracking(true);
 }
 
 QSize KeyLabel::sizeHint() const
@@ -75,22 +86,106 @@ bool KeyLabel::event(QEvent *event)
     return QWidget::event(event);
 }
 
-void KeyLabel::paintTitle(QPainter &painter, const QRect &place) const
+qsizetype KeyLabel::nameStart() const
 {
-    constexpr int flags = Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine;
     // The name of a folder ends with the separator.
-    const qsizetype last = m_text.size() < 2 ? 0 : m_text.lastIndexOf(QLatin1Char(m_separator), -2) + 1;
+    return m_text.size() < 2 ? 0 : m_text.lastIndexOf(QLatin1Char(m_separator), -2) + 1;
+}
+
+QFont KeyLabel::nameFont() const
+{
     QFont bold = font();
     bold.setBold(true);
-    const QFontMetrics strong(bold);
-    const QString name = strong.elidedText(m_text.sliced(last), Qt::ElideMiddle, place.width());
-    const int room = place.width() - strong.horizontalAdvance(name);
-    const QString above = fontMetrics().elidedText(m_text.first(last), Qt::ElideMiddle, room);
-    painter.setPen(toneText(palette(), Tone::Muted, QPalette::Window));
-    painter.drawText(place, flags, above);
+    return bold;
+}
+
+QList<KeyLabel::PathPart> KeyLabel::pathParts() const
+{
+    const QLatin1Char separator(m_separator);
+    const QFontMetrics metrics = fontMetrics();
+    const int room =
+        width() - 2 * margin - QFontMetrics(nameFont()).horizontalAdvance(m_text.sliced(nameStart()));
+    const QString whole = m_text.first(nameStart());
+    const QString shown = metrics.elidedText(whole, Qt::ElideMiddle, std::max(room, 0));
+    const qsizetype ellipsis = std::ranges::mismatch(shown, whole).in1 - shown.begin();
+    const qsizetype hiddenFolders = whole.count(separator) - shown.count(separator);
+    QList<PathPart> parts;
+    for (qsizetype start = 0; start < shown.size();) {
+        const qsizetype found = shown.indexOf(separator, start);
+        const qsizetype end = found < 0 ? shown.size() : found + 1;
+        const QString text = shown.sliced(start, end - start);
+        const bool isWhole = ellipsis < start || ellipsis >= end;
+        const bool isLink = m_linksFolders && isWhole && found > start;
+        parts += PathPart{.text = text,
+                          .place = QRect(margin + metrics.horizontalAdvance(shown, int(start)), 0,
+                                         metrics.horizontalAdvance(text), height()),
+                          .depth = isLink ? parts.size() + (ellipsis < start ? hiddenFolders : 0) : -1};
+        start = end;
+    }
+    return parts;
+}
+
+qsizetype KeyLabel::linkAt(const QPoint &position) const
+{
+    const QList<PathPart> parts = m_linksFolders ? pathParts() : QList<PathPart>();
+    for (const PathPart &part : parts) {
+        if (part.place.contains(position))
+            return part.depth;
+    }
+    return -1;
+}
+
+void KeyLabel::paintTitle(QPainter &painter, const QRect &place) const
+{
+    constexpr int flags = int(Qt::AlignVCenter | Qt::AlignLeft) | Qt::TextSingleLine | Qt::TextDontClip;
+    QRect rest = place;
+    for (const PathPart &part : pathParts()) {
+        const QString link = part.depth < 0 ? QString() : part.text.chopped(1);
+        QFont linkFont = font();
+        linkFont.setUnderline(part.depth == m_hovered);
+        painter.setFont(linkFont);
+        painter.setPen(palette().color(QPalette::Link));
+        painter.drawText(part.place, flags, link);
+        painter.setFont(font());
+        painter.setPen(toneText(palette(), Tone::Muted, QPalette::Window));
+        painter.drawText(part.place.adjusted(fontMetrics().horizontalAdvance(link), 0, 0, 0), flags,
+                         part.text.sliced(link.size()));
+        rest.setLeft(part.place.right() + 1);
+    }
     painter.setPen(palette().color(QPalette::WindowText));
-    painter.setFont(bold);
-    painter.drawText(place.adjusted(fontMetrics().horizontalAdvance(above), 0, 0, 0), flags, name);
+    painter.setFont(nameFont());
+    painter.drawText(
+        rest, flags,
+        QFontMetrics(nameFont()).elidedText(m_text.sliced(nameStart()), Qt::ElideMiddle, place.width()));
+}
+
+void KeyLabel::mousePressEvent(QMouseEvent *event)
+{
+    const qsizetype depth = event->button() == Qt::LeftButton ? linkAt(event->position().toPoint()) : -1;
+    if (depth < 0)
+        return QWidget::mousePressEvent(event);
+    qsizetype size = 0;
+    for (qsizetype i = 0; i <= depth; ++i)
+        size = m_key.indexOf(m_separator, size) + 1;
+    emit folderClicked(m_key.first(size));
+}
+
+void KeyLabel::mouseMoveEvent(QMouseEvent *event)
+{
+    setHovered(linkAt(event->position().toPoint()));
+}
+
+void KeyLabel::leaveEvent(QEvent *)
+{
+    setHovered(-1);
+}
+
+void KeyLabel::setHovered(qsizetype depth)
+{
+    if (std::exchange(m_hovered, depth) == depth)
+        return;
+    depth < 0 ? unsetCursor() : setCursor(Qt::PointingHandCursor);
+    update();
 }
 
 void KeyLabel::paintEvent(QPaintEvent *)

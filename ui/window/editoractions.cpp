@@ -13,7 +13,7 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
     : QObject(&window)
     , m_window(window)
 {
-    MenuSection section = MenuSection::EditorNavigation; // of the actions that are added next
+    MenuSection section = MenuSection::GoInValue; // of the actions that are added next
     const auto add = [&](EditorCommand command, const char *id, const QString &text) {
         const QKeySequence keys = shortcutOf(command);
         // As with Undo, the shortcut is only shown: the window itself never has the focus.
@@ -29,8 +29,9 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
         return action;
     };
     add(EditorCommand::GoToLine, "editor.goToLine", tr("Go to &Line…"));
-    add(EditorCommand::GoToError, "editor.goToError", tr("Go to Next &Problem"));
-    add(EditorCommand::GoToBracket, "editor.goToBracket", tr("Go to &Bracket"));
+    add(EditorCommand::GoToError, "editor.goToError", tr("Go to Next Pr&oblem"));
+    add(EditorCommand::GoToBracket, "editor.goToBracket", tr("Go to B&racket"));
+    section = MenuSection::EditorNavigation;
     add(EditorCommand::Fold, "editor.fold", tr("&Fold"));
     add(EditorCommand::Unfold, "editor.unfold", tr("U&nfold"));
     section = MenuSection::EditorChanges;

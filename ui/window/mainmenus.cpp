@@ -17,6 +17,7 @@
 #include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QSettings>
+#include <QShortcut>
 #include <QToolButton>
 
 #include <algorithm>
@@ -71,9 +72,10 @@ QAction *actionAtFocus(const QWidget *focus, const QKeySequence &keys)
 
 void MainWindow::buildMenus()
 {
-    const std::array<std::pair<MainMenu, QString>, 6> titles{{{MainMenu::File, tr("&File")},
+    const std::array<std::pair<MainMenu, QString>, 7> titles{{{MainMenu::File, tr("&File")},
                                                               {MainMenu::Edit, tr("&Edit")},
                                                               {MainMenu::View, tr("&View")},
+                                                              {MainMenu::Go, tr("&Go", "the menu")},
                                                               {MainMenu::Key, tr("&Key")},
                                                               {MainMenu::Cluster, tr("&Cluster")},
                                                               {MainMenu::Help, tr("&Help")}}};
@@ -100,10 +102,18 @@ void MainWindow::addFileActions()
     QAction *file =
         add("file.openFile", tr("Open &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
     QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Open);
-    QAction *closeTab = add("file.closeTab", tr("&Close Tab"), MenuSection::Tabs, Qt::CTRL | Qt::Key_W);
-#ifdef Q_OS_WIN
-    closeTab->setShortcuts({closeTab->shortcut(), Qt::CTRL | Qt::Key_F4});
-#endif
+    QAction *closeTab = m_actions.add(this, {.id = "file.closeTab",
+                                             .text = tr("Close Connec&tion"),
+                                             .group = tr("File"),
+                                             .shortcuts = {Qt::CTRL | Qt::SHIFT | Qt::Key_W},
+                                             .context = Qt::WindowShortcut,
+                                             .section = MenuSection::CloseConnection,
+                                             .terms = {tr("Close Tab")}});
+    closeTab->setAutoRepeat(false);
+    auto *const closeKey = new QShortcut(this);
+    closeKey->setKeys({Qt::CTRL | Qt::Key_W, Qt::CTRL | Qt::Key_F4});
+    closeKey->setAutoRepeat(false); // a key that is held down must not run through to the connection
+    connect(closeKey, &QShortcut::activated, this, &MainWindow::closeKeyOrTab);
     m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Tabs);
     m_restores->setCheckable(true);
     m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
@@ -146,8 +156,10 @@ void MainWindow::addEditActions()
     add("edit.copy", tr("&Copy"), MenuSection::Clipboard, QKeySequence::Copy);
     m_paste = add("edit.paste", tr("&Paste"), MenuSection::Clipboard, QKeySequence::Paste);
     add("edit.selectAll", tr("Select &All"), MenuSection::Clipboard, QKeySequence::SelectAll);
-    const auto edit = std::ranges::find(m_menus, MainMenu::Edit, &FilledMenu::id);
-    connect(edit->menu, &QMenu::aboutToShow, this, &MainWindow::updateEditActions);
+    for (const MainMenu id : {MainMenu::Edit, MainMenu::Go}) {
+        connect(std::ranges::find(m_menus, id, &FilledMenu::id)->menu, &QMenu::aboutToShow, this,
+                &MainWindow::updateEditActions);
+    }
     // Who opens a menu with the keyboard has moved it to the menu bar.
     connect(qApp, &QApplication::focusChanged, this, [this, bar = menuBar()](QWidget *before, QWidget *now) {
         if (now == bar)
@@ -224,7 +236,7 @@ void MainWindow::addHelpActions()
         return addWindowAction(id, text, tr("Help"), section, keys);
     };
     QAction *palette = add("help.palette", tr("Command &Palette"), MenuSection::Help, Qt::CTRL | Qt::Key_K);
-    palette->setShortcuts({palette->shortcut(), Qt::CTRL | Qt::Key_P});
+    palette->setShortcuts({palette->shortcut(), Qt::CTRL | Qt::Key_P, Qt::CTRL | Qt::SHIFT | Qt::Key_P});
     QAction *shortcuts = add("help.shortcuts", tr("&Shortcuts"), MenuSection::Help, Qt::CTRL | Qt::Key_Slash);
     QAction *about = add("help.about", tr("&About Etcdscope"), MenuSection::About);
     about->setMenuRole(QAction::AboutRole);

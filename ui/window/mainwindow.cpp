@@ -136,7 +136,10 @@ void MainWindow::replaceTab(SessionView &former, SessionView &next)
     m_tabs->bar().moveTab(m_tabs->indexOf(&next), m_tabs->indexOf(&former));
     if (m_tabs->currentWidget() == &former)
         m_tabs->setCurrentWidget(&next);
-    closeTab(m_tabs->indexOf(&former));
+    confirmLoss({&former}, [this, tab = QPointer<QWidget>(&former)] {
+        if (tab)
+            removeTab(tab);
+    });
 }
 
 SessionView *MainWindow::insertView(int place, SessionView *view)
@@ -345,14 +348,30 @@ void MainWindow::closeTab(int index)
     QPointer<QWidget> tab = m_tabs->widget(index);
     auto *view = qobject_cast<SessionView *>(tab);
     confirmLoss(view ? QList<SessionView *>{view} : QList<SessionView *>{}, [this, tab] {
-        if (tab)
-            removeTab(tab);
+        if (!tab)
+            return;
+        emit tabClosing(tab);
+        removeTab(tab);
     });
 }
 
 void MainWindow::closeCurrentTab()
 {
     closeTab(m_tabs->currentIndex());
+}
+
+/// An open key keeps its connection open even if another page or key space is in front. The key's page then
+/// comes to the front, as for any chosen action.
+void MainWindow::closeKeyOrTab()
+{
+    const SessionView *const view = currentSession();
+    QList<QAction *> actions = reachableActions();
+    if (view)
+        actions += view->findChildren<QAction *>(QStringLiteral("keys.closeTab"));
+    const auto closeKey = std::ranges::find_if(actions, [](const QAction *action) {
+        return ActionRegistry::sectionOf(action) == MenuSection::CloseKey && action->isEnabled();
+    });
+    closeKey == actions.end() ? closeCurrentTab() : (*closeKey)->trigger();
 }
 
 void MainWindow::removeTab(QWidget *tab)

@@ -104,6 +104,8 @@ signals:
     void themeChosen(etcdscope::ThemeChoice theme);
     /// Tabs were added or removed, or another tab is in front.
     void tabsChanged();
+    /// The user is closing this tab, which still exists. Not emitted for a tab that another one replaces.
+    void tabClosing(QWidget *tab);
     /// The window is about to close; all tabs still exist.
     void closing();
 
@@ -134,6 +136,7 @@ private:
     void requestPlayground();
     void closeTab(int index);
     void closeCurrentTab();
+    void closeKeyOrTab();
     SessionView *insertView(int place, SessionView *view);
     void removeTab(QWidget *tab);
     void tabChanged();

@@ -25,10 +25,12 @@ MainMenu menuOf(MenuSection section)
 {
     if (section < MenuSection::Undo)
         return MainMenu::File;
-    if (section < MenuSection::Workspaces)
+    if (section < MenuSection::Viewers)
         return MainMenu::Edit;
-    if (section < MenuSection::NewKey)
+    if (section < MenuSection::Locations)
         return MainMenu::View;
+    if (section < MenuSection::NewKey)
+        return MainMenu::Go;
     if (section < MenuSection::Connection)
         return MainMenu::Key;
     return section < MenuSection::Help ? MainMenu::Cluster : MainMenu::Help;
@@ -97,7 +99,7 @@ void fillMenu(QMenu &menu, QList<QAction *> actions)
     for (QAction *action : std::as_const(actions)) {
         const QString title = submenuTitleOf(action);
         if (title.isEmpty()) {
-            if (section && *section != ActionRegistry::sectionOf(action))
+            if (section && *section != ActionRegistry::sectionOf(action) && *section != MenuSection::CloseKey)
                 menu.addSeparator();
             section = ActionRegistry::sectionOf(action);
             menu.addAction(action);

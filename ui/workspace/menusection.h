@@ -10,13 +10,15 @@ class QMenu;
 namespace etcdscope {
 
 /// The menus of the menu bar, from left to right.
-enum class MainMenu { File, Edit, View, Key, Cluster, Help };
+enum class MainMenu { File, Edit, View, Go, Key, Cluster, Help };
 
 /// The sections of all menus, from top to bottom. Every action is in one of them, see ActionRegistry::Spec.
 /// Context menus use the same sections, so actions have the same order everywhere.
 enum class MenuSection {
     // File
     Open,
+    CloseKey, ///< without a line between it and the next
+    CloseConnection,
     Tabs,
     Quit,
     // Edit
@@ -26,13 +28,17 @@ enum class MenuSection {
     EditorNavigation, ///< a submenu, with the next
     EditorChanges,
     // View
-    Workspaces,
     Viewers,
     EditorView, ///< a submenu
     Panels,
     Theme, ///< a submenu
     OtherTab,
     KeyTabs,
+    // Go
+    Locations,
+    GoToKey,
+    GoInValue,
+    Workspaces,
     // Key
     NewKey,
     SaveKey,

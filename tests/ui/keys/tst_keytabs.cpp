@@ -137,9 +137,9 @@ private slots:
     {
         edit("/a/db", u"two"_s);
         edit("/b/db", u"three"_s);
-        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        m_f->action("keys.closeTab")->trigger();
         QCOMPARE(m_f->text()->bytes(), "two");
-        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        m_f->action("keys.closeTab")->trigger();
         QVERIFY(!bar().isVisible() && m_f->isShown("panelEmpty"));
         m_f->select("/a/db");
         QCOMPARE(m_f->text()->bytes(), "two");
@@ -176,7 +176,7 @@ private slots:
                 m_f->press(key, Qt::ControlModifier);
             QCOMPARE(m_f->text()->bytes(), key == Qt::Key_Z ? "one" : "two more");
         }
-        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        m_f->action("keys.closeTab")->trigger();
         m_f->action("keys.undoDiscard")->trigger();
         QCOMPARE(m_f->text()->bytes(), "two more");
     }

@@ -66,6 +66,8 @@ class TestRandomWalk : public QObject, walk::WalkSelection
         for (const Act &act : acts())
             drawn += QByteArrayList(act.weight * 3, act.name);
         for (const KeyCommand &command : KeyCommands::all({})) {
+            if (command.section == MenuSection::Locations)
+                continue;
             const bool isCommon = command.id == "keys.save" || command.id == "keys.stage";
             const bool edits =
                 command.effect == ActionRegistry::Effect::Writes || command.id == "keys.history";

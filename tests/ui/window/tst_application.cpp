@@ -292,7 +292,7 @@ void TestApplication::thePaletteOpensConnectionsOrShowsTheirTab()
     QVERIFY(write(path("profiles.json"), oneConnection(deafAddress())));
     ProgramRun run(*m_folder);
     const auto menus = run.window->menuBar()->actions();
-    QVERIFY(menus[4]->isEnabled()); // "Cluster" has what can be done with connections
+    QVERIFY(menus[5]->isEnabled()); // "Cluster" has what can be done with connections
     run.window->activateWindow();
     const auto choose = [&run] {
         run.window->findChild<QAction *>(QStringLiteral("help.palette"))->trigger();

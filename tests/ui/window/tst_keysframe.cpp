@@ -99,7 +99,8 @@ private slots:
         QFETCH(QByteArray, part);
         if (key == podKey && realObject("Pod").isEmpty())
             QSKIP("no data set of Kubernetes objects");
-        QVERIFY(goTo("/other/name") && goTo(key) && (command.isEmpty() || w->trigger(command.constData())));
+        QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo(key) &&
+                (command.isEmpty() || w->trigger(command.constData())));
         QVERIFY(key != podKey || tells("objectOwner", "Owned by"));
         const int top = topOf(part.constData());
         QVERIFY2(top > 0 && top <= 170, QByteArray::number(top).constData());
@@ -109,7 +110,7 @@ private slots:
 
     void oneHeaderHasTheTabsAndTheViewChoice()
     {
-        QVERIFY(goTo("/other/name") && goTo("/shop/limits"));
+        QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo("/shop/limits"));
         for (const char *name : {"keyTabs", "valueAsHex", "keys.historyButton", "keyMore"})
             QVERIFY2(w->part("keyHeader")->isAncestorOf(w->part(name)), name);
         QVERIFY(w->part("keyFooter")->isAncestorOf(w->part("valueFormat")));
@@ -119,7 +120,8 @@ private slots:
 
     void theTabsKeepTheFocusFromPageToPage()
     {
-        QVERIFY(goTo("/other/name") && goTo("/shop/limits") && w->trigger("keys.history"));
+        QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo("/shop/limits") &&
+                w->trigger("keys.history"));
         w->part("keyTabs")->setFocus();
         press(Qt::Key_Left);
         ETCDSCOPE_SOON(textOf("valueText") == "plain");

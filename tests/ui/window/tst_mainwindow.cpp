@@ -183,7 +183,7 @@ void TestMainWindow::menusFollowTheTab()
     QStringList titles;
     for (const QAction *one : menus)
         titles += ActionRegistry::plainTextOf(one);
-    QCOMPARE(titles.join(u' '), QStringLiteral("File Edit View Key Cluster Help"));
+    QCOMPARE(titles.join(u' '), QStringLiteral("File Edit View Go Key Cluster Help"));
     const auto entries = [&menus](int menu) {
         QStringList found;
         const auto actions = menus[menu]->menu()->actions();
@@ -192,17 +192,17 @@ void TestMainWindow::menusFollowTheTab()
         return found.join(u'|');
     };
     QCOMPARE(entries(0), QStringLiteral("New Connection…|Open Connection…|Open File…|Open Playground|-|"
-                                        "Close Tab|Restore Tabs at Startup|-|Quit"));
-    QVERIFY(!menus[4]->isEnabled()); // there is no cluster
+                                        "Close Connection|-|Restore Tabs at Startup|-|Quit"));
+    QVERIFY(!menus[5]->isEnabled()); // there is no cluster
     addSession();
-    QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
+    QCOMPARE(entries(5), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
                                         "Update Endpoints from Member List|"
                                         "Save This Connection…|Sign In As…|-|Read-Only|"
                                         "Use v2 Quorum Reads|Allow v2 Writes…"));
-    QVERIFY(menus[4]->isEnabled());
+    QVERIFY(menus[5]->isEnabled());
     m_window->showStartPage();
-    QCOMPARE(entries(4), QString());
-    QVERIFY(!menus[4]->isEnabled());
+    QCOMPARE(entries(5), QString());
+    QVERIFY(!menus[5]->isEnabled());
     QCOMPARE(m_window->menuBar()->actions(), menus);
 }
 
@@ -306,7 +306,7 @@ void TestMainWindow::shortcutSheetListsThem()
         return !list->findItems(QString::fromLatin1(text), Qt::MatchExactly | Qt::MatchRecursive, 1)
                     .isEmpty();
     };
-    for (const auto *keys : {"Ctrl+Q", "Ctrl+K; Ctrl+P", "F5", "Ctrl+1", "Ctrl+/"})
+    for (const auto *keys : {"Ctrl+Q", "Ctrl+K; Ctrl+P; Ctrl+Shift+P", "F5", "Ctrl+1", "Ctrl+/"})
         QVERIFY2(shows(keys), keys);
     QCOMPARE(namelessWidgets(*list->window()), QString());
     QTest::keyClick(list, Qt::Key_Escape);

@@ -95,7 +95,7 @@ private slots:
         for (const QAction *const menu : menus)
             count(*menu->menu(), 0);
         qInfo() << commands << "commands in the menu bar";
-        QVERIFY(commands > 50 && commands <= 110);
+        QVERIFY(commands > 50 && commands <= 118);
     }
 
     void thePaletteFindsFormerNames()

@@ -179,7 +179,7 @@ private:
     void visit(const QByteArray &key)
     {
         m_key = key;
-        QVERIFY(goTo(key));
+        QVERIFY(goTo(key) && w->trigger("keys.pinTab"));
     }
     void restart()
     {

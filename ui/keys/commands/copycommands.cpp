@@ -155,7 +155,7 @@ QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
          .scope = Scope::Lists,
          .effect = Effect::Writes,
          .section = MenuSection::CopyKey,
-         .places = {RowMenu},
+         .places = {RowMenu, EmptySpaceMenu},
          .run = pasteRows},
         copyStoredAs(&KeyCopier::copyValues,
                      {.id = "keys.copyValue", .text = tr("&Value"), .places = {MenuBar, KeyMenus}}),

@@ -2,6 +2,7 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/conflictresolver.h"
@@ -77,7 +78,7 @@ QList<KeyCommand> KeyCommands::editing()
          .shortcut = Qt::CTRL | Qt::Key_N,
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {MenuBar, NewKey},
+         .places = {MenuBar, EmptySpaceMenu, NewKey},
          .run =
              [](const KeyContext &c) {
                  c.keys().drafts().newKey().isEmpty() ? startNewKeyHere(c, false)
@@ -94,7 +95,7 @@ QList<KeyCommand> KeyCommands::editing()
          .text = tr("New D&irectory…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {MenuBar, KeyMenus, NewDirectory},
+         .places = {MenuBar, KeyMenus, EmptySpaceMenu, NewDirectory},
          .isListed = [](const KeyContext &c) { return c.features().explicitDirectories; },
          .whyNot =
              [](const KeyContext &c) {
@@ -183,7 +184,11 @@ QList<KeyCommand> KeyCommands::editing()
                      return unchangeableText();
                  return c.key.hasValue() ? QString() : tr("No value is open.");
              },
-         .run = [](const KeyContext &c) { c.external.open(); }},
+         .run =
+             [](const KeyContext &c) {
+                 c.panel.tabBar().pin(c.key.key()); // the file ends with the tab
+                 c.external.open();
+             }},
     };
 }
 

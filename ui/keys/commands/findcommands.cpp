@@ -38,6 +38,7 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("&Go to Key…"),
          .shortcut = Qt::CTRL | Qt::Key_L,
          .effect = Effect::Reads,
+         .section = MenuSection::GoToKey,
          .places = {MenuBar},
          .run =
              [](const KeyContext &c) { c.navigator.turnToList().focusAddress(c.navigator.shown().bytes); }},
@@ -45,7 +46,8 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Favorites and Recent &Keys…"),
          .terms = tr("Favourites and Recent Keys"),
          .shortcut = Qt::CTRL | Qt::Key_E,
-         .places = {ListMenu},
+         .section = MenuSection::GoToKey,
+         .places = {MenuBar, ListMenu},
          .run = [](const KeyContext &c) { c.places.showMenu(); }},
         {.id = "keys.favourite",
          .text = tr("Fav&orite"),

@@ -10,7 +10,8 @@ namespace etcdscope {
 
 QList<KeyCommand> KeyCommands::all(const StoreFeatures &features)
 {
-    return finding() + viewing() + editing() + copying(features) + inspecting() + transferring() + tabbing();
+    return finding() + viewing() + editing() + copying(features) + inspecting() + transferring() + tabbing() +
+           going();
 }
 
 QString KeyCommands::needsRow(const KeyContext &context)

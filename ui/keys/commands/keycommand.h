@@ -24,7 +24,8 @@ namespace etcdscope {
 /// from this value; see KeyCommandActions.
 struct KeyCommand
 {
-    enum class Scope { View, Lists };
+    /// The main window handles a shortcut with the scope Window. The action only shows it.
+    enum class Scope { View, Lists, Window };
     enum class Toggle { None, Off, OnAndRemembered };
 
     QByteArray id = {}; ///< "keys.save"
@@ -70,6 +71,7 @@ private:
     static QList<KeyCommand> inspecting();
     static QList<KeyCommand> transferring();
     static QList<KeyCommand> tabbing();
+    static QList<KeyCommand> going();
 
     // Common values of KeyCommand::whyNot.
     static QString needsRow(const KeyContext &context);

@@ -34,6 +34,8 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
              .group = KeyCommands::tr("Keys"),
              .effect = command.effect,
              .shortcuts = command.shortcut.isEmpty() ? QList<QKeySequence>() : QList{command.shortcut},
+             .context = command.scope == KeyCommand::Scope::Window ? Qt::WidgetShortcut
+                                                                   : Qt::WidgetWithChildrenShortcut,
              .section = command.section,
              .isRare = !command.places.contains(CommandPlace::MenuBar),
              .terms = command.terms.split(QLatin1String(", "), Qt::SkipEmptyParts)});
@@ -56,6 +58,7 @@ void KeyCommandActions::bind(const KeyContext &context)
 {
     m_context.emplace(context);
     connect(&context.navigator, &KeyNavigator::announced, this, &KeyCommandActions::update);
+    connect(&context.navigator, &KeyNavigator::directionsChanged, this, &KeyCommandActions::update);
     connect(&context.key, &OpenKey::opened, this, &KeyCommandActions::update);
     connect(&context.key, &OpenKey::factsChanged, this, &KeyCommandActions::update);
     connect(&context.page, &KeyPage::refusalsChanged, this, &KeyCommandActions::update);
@@ -130,6 +133,15 @@ QMenu *KeyCommandActions::makeRowMenu(QWidget *parent) const
 {
     QMenu *const menu = makeMenu(parent, {CommandPlace::RowMenu});
     menu->insertActions(actionAt(CommandPlace::Delete), listedAt(CommandPlace::RowMenuOverDelete));
+    return menu;
+}
+
+QMenu *KeyCommandActions::makeEmptySpaceMenu(QWidget *parent) const
+{
+    auto *const menu = new QMenu(parent);
+    menu->setObjectName(QStringLiteral("emptySpaceMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    fillMenu(*menu, listedAt(CommandPlace::EmptySpaceMenu));
     return menu;
 }
 

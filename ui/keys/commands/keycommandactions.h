@@ -45,6 +45,8 @@ public:
                                               const QList<CommandPlace> &more) const override;
     /// The context menu of the list.
     [[nodiscard]] QMenu *makeRowMenu(QWidget *parent) const;
+    /// The context menu below the last row.
+    [[nodiscard]] QMenu *makeEmptySpaceMenu(QWidget *parent) const;
 
 private:
     [[nodiscard]] QList<QAction *> listedAt(CommandPlace place) const;

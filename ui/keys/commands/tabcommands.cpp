@@ -22,6 +22,13 @@ QString needsOpenKey(const KeyContext &context)
     return context.key.state() != OpenKey::State::Nothing ? QString() : KeyCommands::tr("No key is open.");
 }
 
+/// While the panel shows a folder, this is the key that was shown last.
+void closeCurrentKey(const KeyContext &context)
+{
+    const KeyTabBar &bar = context.panel.tabBar();
+    context.tabs.close({bar.keyAt(bar.currentIndex())});
+}
+
 void closeOtherTabs(const KeyContext &context)
 {
     QByteArrayList others = context.panel.tabBar().keys();
@@ -37,11 +44,15 @@ QList<KeyCommand> KeyCommands::tabbing()
         {.id = "keys.nextTab",
          .text = tr("&Next Key"),
          .shortcut = Qt::CTRL | Qt::Key_PageDown,
+         .section = MenuSection::GoToKey,
+         .places = {MenuBar},
          .whyNot = needsTab,
          .run = [](const KeyContext &c) { c.tabs.step(1); }},
         {.id = "keys.previousTab",
          .text = tr("&Previous Key"),
          .shortcut = Qt::CTRL | Qt::Key_PageUp,
+         .section = MenuSection::GoToKey,
+         .places = {MenuBar},
          .whyNot = needsTab,
          .run = [](const KeyContext &c) { c.tabs.step(-1); }},
         {.id = "keys.pinTab",
@@ -51,9 +62,12 @@ QList<KeyCommand> KeyCommands::tabbing()
          .run = [](const KeyContext &c) { c.panel.tabBar().pin(c.key.key()); }},
         {.id = "keys.closeTab",
          .text = tr("&Close Key"),
-         .places = {TabMenu},
-         .whyNot = needsOpenKey,
-         .run = [](const KeyContext &c) { c.tabs.close({c.key.key()}); }},
+         .shortcut = Qt::CTRL | Qt::Key_W,
+         .scope = Scope::Window,
+         .section = MenuSection::CloseKey,
+         .places = {MenuBar, TabMenu},
+         .whyNot = needsTab,
+         .run = closeCurrentKey},
         {.id = "keys.closeOtherTabs",
          .text = tr("Close &Other Keys"),
          .places = {TabMenu},
@@ -66,7 +80,6 @@ QList<KeyCommand> KeyCommands::tabbing()
          .run = [](const KeyContext &c) { c.tabs.close(c.panel.tabBar().keys()); }},
         {.id = "keys.reopenTab",
          .text = tr("&Reopen Closed Key"),
-         .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_T,
          .places = {TabMenu},
          .whyNot =
              [](const KeyContext &c) { return c.tabs.canReopen() ? QString() : tr("No key was closed."); },

@@ -6,6 +6,7 @@
 #include "core/preferences/preferences.h"
 #include "ui/keyeditor/applinks.h"
 #include "ui/keyeditor/commandplaces.h"
+#include "ui/keyeditor/locationrow.h"
 #include "ui/keys/parts/directorypage.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/apppanel.h"
@@ -97,12 +98,13 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
 
     m_title->setObjectName(QStringLiteral("folderTitle"));
     m_title->setSeparator(m_keys.index().separator());
+    m_title->linkFolders();
+    connect(m_title, &KeyLabel::folderClicked, this, &FolderPage::folderRequested);
     m_facts->setObjectName(QStringLiteral("folderFacts"));
     m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_facts->setMinimumWidth(6 * fontMetrics().height());
-    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
+    FrameRow *const facts = newLocationRow(actions, this);
     m_slot->setFixedHeight(facts->height() - 1);
-    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
     facts->parts().addWidget(m_slot);
     facts->parts().addWidget(m_title);
     facts->parts().addWidget(m_facts, 1);

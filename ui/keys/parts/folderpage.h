@@ -53,6 +53,8 @@ public:
 signals:
     /// Escape: back to the list.
     void left();
+    /// The user has clicked a folder in the path.
+    void folderRequested(const QByteArray &prefix);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

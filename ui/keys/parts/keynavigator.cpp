@@ -5,6 +5,7 @@
 #include "core/edit/openkey.h"
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
+#include "core/tables/slots.h"
 #include "ui/keybulk/bulktext.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
@@ -21,6 +22,7 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QScopedValueRollback>
 
 #include <chrono>
 #include <optional>
@@ -58,6 +60,7 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
     connect(&panel, &KeyPanel::renaming, this, [this](const QByteArray &newName) { m_renamed = newName; });
     connect(&panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &name) { startNewKey(name); });
     connect(&panel, &KeyPanel::tableRequested, this, &KeyNavigator::showTable);
+    connect(&panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
     connect(&panel, &KeyPanel::openRequested, this, [this](const QByteArray &name) {
         goToKey(name);
         if (!m_parts.isAncestorOf(
@@ -66,20 +69,20 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
     });
     connect(&key, &OpenKey::opened, this, &KeyNavigator::openFolderInstead, Qt::QueuedConnection);
     connectTabs();
+    connectSearch();
     followKeys();
 }
 
 void KeyNavigator::connectTabs()
 {
     connect(&m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
-        m_isOffList = m_browser.search().isActive(); // revealing the key would end the search
-        m_isOffList ? openKey(key) : goToKey(key);
+        m_browser.search().isActive() ? openKey(key) : goToKey(key); // revealing it would end the search
         m_parts.turnToPage();
         if (focusesValue) // passing a Secret's tab is no request to see its values
             m_panel.page().focusValue(false);
     });
     connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
-        m_isOffList = false;
+        visit(locationOf({})); // first, or the list would open its current result when it gets the focus
         focusList();
         show({});
         announceCurrent();
@@ -93,9 +96,33 @@ void KeyNavigator::connectTabs()
                     Qt::SingleShotConnection);
         }
     });
+    connect(&m_browser.tree(), &KeyTreeView::tabRequested, &m_panel.tabBar(), &KeyTabBar::pin);
+}
+
+void KeyNavigator::connectSearch()
+{
+    const SearchBar *const search = &m_browser.search();
+    // The search also reports new results, which must not lead away from a key that was opened meanwhile.
+    connect(search, &SearchBar::changed, this, [this, search, former = QueryText()]() mutable {
+        const QueryText query =
+            search->isActive() && !search->isAddress() ? search->query().text() : QueryText();
+        if (std::exchange(former, query) != query && !query.isEmpty())
+            visit({.kind = Location::Kind::Search, .query = query});
+    });
+    // Queued, because going to a key ends the search before that key is shown.
+    const auto leaveEndedSearch = [this, search] {
+        if (!search->isActive() && m_history.current().kind == Location::Kind::Search)
+            visit(locationOf(m_shown));
+    };
+    connect(search, &SearchBar::changed, this, leaveEndedSearch, Qt::QueuedConnection);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, const QWidget *now) {
-        if (m_isOffList && m_browser.isAncestorOf(now))
-            show(m_browser.currentTarget());
+        if (!isKeyOverSearch() || !m_browser.isAncestorOf(now) || m_browser.search().isAddress())
+            return;
+        const KeyTarget row = m_browser.currentTarget();
+        if (row.bytes != m_shown.bytes)
+            return show(row);
+        visit(locationOf(row));
+        announceCurrent();
     });
 }
 
@@ -131,12 +158,18 @@ void KeyNavigator::followKeys()
 
 // --- which keys are meant ---
 
+/// The user has gone to a key while the results of a search stay in the list.
+bool KeyNavigator::isKeyOverSearch() const
+{
+    return m_history.current().kind == Location::Kind::Key && m_browser.search().isActive();
+}
+
 bool KeyNavigator::isOffList() const
 {
     // The open key stays beside the matches of a text until one of them is chosen.
     const bool isBesideMatches = m_browser.search().isActive() && !m_browser.isWide() && !hasSeveral() &&
                                  m_browser.currentTarget().kind == KeyTarget::Kind::None;
-    return m_isOffList || m_browser.isElsewhere() || isBesideMatches;
+    return isKeyOverSearch() || m_browser.isElsewhere() || isBesideMatches;
 }
 
 bool KeyNavigator::actsOnPanel() const
@@ -201,17 +234,24 @@ void KeyNavigator::actOnResults(ResultAction action)
 
 void KeyNavigator::show(const KeyTarget &target)
 {
-    m_isOffList = false;
+    using enum LocationHistory::Arrival;
     m_shown = target;
+    visit(locationOf(target), m_browser.tree().isStepping() ? Step : Choice);
     announce(target);
     if (target.isKey())
-        return openKey(target.bytes);
+        return showKeyInPanel(target.bytes);
     m_panel.page().flush();
     m_key.close();
     target.isDirectory() ? m_panel.showDirectory(target) : m_panel.showNothing();
 }
 
 void KeyNavigator::openKey(const QByteArray &key)
+{
+    visit({.kind = key.isEmpty() ? Location::Kind::Nowhere : Location::Kind::Key, .name = key});
+    showKeyInPanel(key);
+}
+
+void KeyNavigator::showKeyInPanel(const QByteArray &key)
 {
     m_shown = {.kind = KeyTarget::Kind::Key, .bytes = key};
     announceCurrent();
@@ -241,7 +281,25 @@ void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
     }
     m_maybeFolder = exactly ? QByteArray() : key;
     goToKey(key);
-    focusValue();
+    m_parts.turnToPage();
+    m_panel.tabBar().markOpened(key);
+    m_panel.focusValue();
+}
+
+void KeyNavigator::goToFolder(const QByteArray &prefix)
+{
+    const QByteArray slot =
+        slotOf(prefix); // a separator in the key of a typed table is a byte like any other
+    showFolder(slot.isEmpty() ? prefix : slot);
+    focusList();
+}
+
+void KeyNavigator::showFolder(const QByteArray &prefix)
+{
+    if (m_browser.openFolder(prefix))
+        return show(currentTarget());
+    m_browser.reveal(prefix);
+    show({.kind = KeyTarget::Kind::Directory, .bytes = prefix, .isExplicit = isDirectory(prefix)});
 }
 
 /// Somebody may go to a folder without the separator at its end, or before it is loaded.
@@ -253,6 +311,8 @@ void KeyNavigator::openFolderInstead()
     const QByteArray folder = directoryNamed(key, m_keys.index().separator());
     if (!m_keys.index().findDirectory(folder))
         return;
+    if (isDirectory(folder) || key == m_maybeFolder)
+        visit({.kind = Location::Kind::Folder, .name = folder}, LocationHistory::Arrival::Redirect);
     if (isDirectory(folder)) {
         goToKey(folder);
     } else if (key == m_maybeFolder) {
@@ -285,15 +345,12 @@ void KeyNavigator::showHistory(const QByteArray &key)
 
 void KeyNavigator::showTable(const QByteArray &prefix, bool isSlot)
 {
-    if (m_browser.openFolder(prefix)) {
-        show(currentTarget());
-    } else if (isSlot) { // an empty one has no row in the tree
+    if (isSlot && !m_browser.openFolder(prefix)) { // an empty one has no row in the tree
         m_browser.reveal(prefix);
         show({});
         m_panel.showSlot(prefix);
     } else {
-        m_browser.reveal(prefix);
-        show({.kind = KeyTarget::Kind::Directory, .bytes = prefix, .isExplicit = isDirectory(prefix)});
+        showFolder(prefix);
     }
     focusValue();
 }
@@ -319,8 +376,80 @@ void KeyNavigator::selectRenamed()
     if (!m_panel.showsRun() || !row.isValid())
         return; // the user has gone elsewhere
     m_browser.opener().open(row.parent().data(KeyTreeModel::KeyBytesRole).toByteArray(), false);
+    const bool hadFocus = m_panel.isAncestorOf(m_panel.window()->focusWidget());
     m_browser.tree().setCurrentIndex(row);
     m_browser.tree().scrollTo(row);
+    if (hadFocus && !m_browser.search().isActive())
+        focusList();
+}
+
+// --- the history ---
+
+/// The user stays at a search while moving through its results.
+Location KeyNavigator::locationOf(const KeyTarget &row) const
+{
+    if (m_browser.search().isActive())
+        return {.kind = Location::Kind::Search, .query = m_browser.search().query().text()};
+    if (row.bytes.isEmpty())
+        return {};
+    return {.kind = row.isKey() ? Location::Kind::Key : Location::Kind::Folder, .name = row.bytes};
+}
+
+void KeyNavigator::visit(const Location &location, LocationHistory::Arrival arrival)
+{
+    if (m_isShowingLocation)
+        return;
+    const auto directions = [this] { return std::pair(m_history.canGoBack(), m_history.canGoForward()); };
+    const auto before = directions();
+    m_history.visit(location, arrival);
+    if (directions() != before)
+        emit directionsChanged();
+}
+
+void KeyNavigator::goBack()
+{
+    if (!m_history.canGoBack())
+        return;
+    m_history.goBack();
+    showLocation();
+}
+
+void KeyNavigator::goForward()
+{
+    if (!m_history.canGoForward())
+        return;
+    m_history.goForward();
+    showLocation();
+}
+
+/// Brings the list, the tabs and the panel to the current location.
+void KeyNavigator::showLocation()
+{
+    const QScopedValueRollback guard(m_isShowingLocation, true);
+    const Location location = m_history.current();
+    const bool isInList = m_browser.isAncestorOf(m_browser.window()->focusWidget());
+    SearchBar &search = m_browser.search();
+    if (location.kind == Location::Kind::Folder) {
+        goToFolder(location.name);
+    } else if (location.kind == Location::Kind::Search) {
+        if (!search.isActive() || search.query().text() != location.query)
+            search.setQuery(location.query, true);
+        turnToList();
+        if (const KeyTarget row = m_browser.currentTarget(); row.kind == KeyTarget::Kind::None) {
+            search.focusEnd();
+        } else {
+            show(row);
+            focusList();
+        }
+    } else if (isInList) {
+        goToKey(location.name);
+        focusList();
+    } else {
+        goToKey(location.name);
+        turnToPanel().page().focusValue(false); // passing a Secret is no request to see its values
+    }
+    emit directionsChanged();
+    announceCurrent();
 }
 
 KeyBrowser &KeyNavigator::turnToList()

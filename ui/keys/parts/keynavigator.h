@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/keylist/results/resultscope.h"
+#include "ui/keys/parts/location.h"
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
 
@@ -19,7 +20,8 @@ class ListAndPage;
 class OpenKey;
 
 /// Keeps the list, the tabs and the panel of a view on the same key, and knows which keys a command means.
-/// It hands the editor's keystrokes to the draft before the panel shows something else. The view owns it.
+/// It keeps the Location and its history. It hands the editor's keystrokes to the draft before the panel
+/// shows something else. The view owns it.
 class KeyNavigator final : public QObject
 {
     Q_OBJECT
@@ -44,6 +46,7 @@ public:
     [[nodiscard]] bool hasSeveral() const { return m_selectedRows > 1; }
     /// Whether the open key was not chosen in the list, or has no row there.
     [[nodiscard]] bool isOffList() const;
+    [[nodiscard]] const LocationHistory &history() const { return m_history; }
     /// Announces currentTarget().
     void announceCurrent() { announce(currentTarget()); }
 
@@ -53,8 +56,14 @@ public:
 
     /// Opens exactly this key, reading it alone, and shows it in the tree as soon as it is loaded.
     void goToKey(const QByteArray &key);
-    /// The same, but unless it is meant `exactly`, `key` may be the name of a folder.
+    /// The same, but unless it is meant `exactly`, `key` may be the name of a folder. A key without a tab
+    /// gets the preview tab.
     void openTyped(const QByteArray &key, bool exactly);
+    /// Selects the folder in the tree, and gives the tree the focus.
+    void goToFolder(const QByteArray &prefix);
+    /// These do nothing at the ends of the history.
+    void goBack();
+    void goForward();
     /// Goes on with the unsaved edit of this key. An empty key stands for the New Key form.
     void resumeEdit(const QByteArray &key);
     void showHistory(const QByteArray &key);
@@ -72,16 +81,25 @@ signals:
     void announced(const etcdscope::KeyTarget &target);
     /// For the status line.
     void noted(const QString &text);
+    /// Back or Forward may have become possible or impossible.
+    void directionsChanged();
 
 private:
     void connectTabs();
+    void connectSearch();
     void followKeys();
+    [[nodiscard]] bool isKeyOverSearch() const;
     [[nodiscard]] bool actsOnPanel() const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;
     void announce(const KeyTarget &target);
     void selectionSettled();
     void show(const KeyTarget &target);
     void openKey(const QByteArray &key);
+    void showKeyInPanel(const QByteArray &key);
+    void showFolder(const QByteArray &prefix);
+    [[nodiscard]] Location locationOf(const KeyTarget &row) const;
+    void visit(const Location &location, LocationHistory::Arrival arrival = LocationHistory::Arrival::Choice);
+    void showLocation();
     void openFolderInstead();
     void selectRenamed();
 
@@ -91,7 +109,8 @@ private:
     KeyPanel &m_panel;
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
-    bool m_isOffList = false; // a tab was chosen or closed, and the list has not followed
+    LocationHistory m_history;
+    bool m_isShowingLocation = false; // what the list and the tabs report meanwhile is no new location
     KeyTarget m_shown;
     KeyTarget m_announced;
     QByteArray m_maybeFolder; // was typed, and may be the name of a folder

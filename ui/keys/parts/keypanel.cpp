@@ -60,7 +60,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     , m_stack(new PageStack(this))
     , m_layer(new SheetLayer(*this))
     , m_empty(new EmptyView(this))
-    , m_page(new KeyPage(tab.openTabs, key, target, actions, link, this))
+    , m_page(new KeyPage(tab.openTabs, key, target, actions, link, *m_tabBar, this))
     , m_kept(new MessageBar(this))
     , m_note(new MessageBar(this))
 {
@@ -85,6 +85,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
         emit tableRequested(scope.prefix, scope.isSlot);
     });
     connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
+    connect(m_page, &KeyPage::folderRequested, this, &KeyPanel::folderRequested);
     connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested({}); });
     connect(&target, &WriteTarget::changed, this, [this] {
         if (front() == m_empty && m_several == 0)
@@ -211,6 +212,7 @@ FolderPage &KeyPanel::folderPage()
     updateTabBar();
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
+    connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
     connect(&m_folder->app(), &AppPanel::noted, this, &KeyPanel::noted);
     const auto openFolder = [this](const QByteArray &prefix) { emit tableRequested(prefix, false); };

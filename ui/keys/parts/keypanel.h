@@ -109,6 +109,8 @@ signals:
     void openRequested(const QByteArray &key);
     /// The user wants the table of this folder or slot.
     void tableRequested(const QByteArray &prefix, bool isSlot);
+    /// The user has clicked a folder in the path above a value or a table.
+    void folderRequested(const QByteArray &prefix);
     /// The selected row is being renamed or duplicated.
     void renaming(const QByteArray &newName);
     /// A sheet was left: what the list stands on is to be shown again.

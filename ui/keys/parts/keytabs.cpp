@@ -8,7 +8,6 @@
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/parts/keypanel.h"
 
-#include <QKeyEvent>
 #include <QMenu>
 
 namespace etcdscope {
@@ -33,10 +32,8 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
         menu->addActions(actions.actionsAt(CommandPlace::TabMenu));
         menu->popup(m_bar.mapToGlobal(place));
     });
-    panel.installEventFilter(this);
     connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
     connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
-    connect(&m_bar, &KeyTabBar::previewChanged, &panel.page(), &KeyPage::setPreviewKey);
     connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::update);
     connect(&m_bar, &KeyTabBar::released, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
@@ -79,9 +76,24 @@ void KeyTabs::update()
 
 void KeyTabs::reopen()
 {
-    const QByteArray key = m_closed.takeLast();
+    const QByteArray key = m_closed.takeLast().key;
     m_bar.pin(key);
     emit showRequested(key, true);
+    update();
+}
+
+QByteArrayList KeyTabs::closedKeys() const
+{
+    QByteArrayList keys;
+    for (const ClosedKey &closed : m_closed)
+        keys += closed.key;
+    return keys;
+}
+
+void KeyTabs::addClosedKeys(const QByteArrayList &keys)
+{
+    for (const QByteArray &key : keys)
+        m_closed += ClosedKey{key, Clock::now()};
     update();
 }
 
@@ -102,7 +114,7 @@ void KeyTabs::step(int offset)
 void KeyTabs::close(const QByteArrayList &keys)
 {
     const bool closesCurrent = keys.contains(m_key.key());
-    m_closed += keys;
+    addClosedKeys(keys);
     for (const QByteArray &key : keys)
         m_bar.remove(key);
     if (!closesCurrent)
@@ -132,23 +144,6 @@ void KeyTabs::undoDiscard()
     const QByteArray key = m_key.canBringBack() && !m_key.draft() ? m_key.key() : m_discarded.last();
     m_key.keys().drafts().undoDiscard(key);
     emit showRequested(key, true);
-}
-
-/// In the panel, Ctrl+W closes the key and not the cluster's tab. Two actions cannot share a shortcut.
-bool KeyTabs::eventFilter(QObject *watched, QEvent *event)
-{
-    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    if (!isKey || !m_bar.isActive())
-        return QObject::eventFilter(watched, event);
-    const auto *const press = static_cast<QKeyEvent *>(event);
-    if (press->modifiers() != Qt::ControlModifier ||
-        (press->key() != Qt::Key_W && press->key() != Qt::Key_F4))
-        return false;
-    event->accept();
-    // A key that is held down must not run through to the cluster's tab.
-    if (event->type() == QEvent::KeyPress && (!press->isAutoRepeat() || m_bar.count() > 1))
-        close({m_key.key()});
-    return true;
 }
 
 } // namespace etcdscope

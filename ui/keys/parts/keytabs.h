@@ -7,6 +7,7 @@
 #include <QHash>
 #include <QObject>
 
+#include <chrono>
 #include <optional>
 
 namespace etcdscope {
@@ -24,6 +25,8 @@ class KeyTabs final : public QObject
     Q_DISABLE_COPY_MOVE(KeyTabs)
 
 public:
+    using Clock = std::chrono::steady_clock;
+
     /// All are borrowed.
     KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QObject *parent);
 
@@ -34,7 +37,13 @@ public:
     void step(int offset);
     void close(const QByteArrayList &keys);
     [[nodiscard]] bool canReopen() const { return !m_closed.isEmpty(); }
+    /// When the key that reopen() brings back was closed. Requires canReopen().
+    [[nodiscard]] Clock::time_point lastClosedAt() const { return m_closed.last().time; }
     void reopen();
+    /// The keys that can be reopened, the latest last.
+    [[nodiscard]] QByteArrayList closedKeys() const;
+    /// Lets reopen() bring back these keys, as if they had just been closed.
+    void addClosedKeys(const QByteArrayList &keys);
     [[nodiscard]] bool canUndoDiscard() const { return !m_discarded.isEmpty(); }
     void undoDiscard();
 
@@ -45,17 +54,20 @@ signals:
     /// The tabs, canReopen() or canUndoDiscard() may have changed.
     void changed();
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
+    struct ClosedKey
+    {
+        QByteArray key;
+        Clock::time_point time;
+    };
+
     void update();
     void followRenames(const Stage::Renames &renames);
 
     OpenKey &m_key;
     KeyTabBar &m_bar;
     QHash<QByteArray, std::optional<Entry>> m_entries; // of the tabs, as they were read last
-    QByteArrayList m_closed;                           // the latest last
+    QList<ClosedKey> m_closed;                         // the latest last
     QByteArrayList m_discarded;                        // the same
 };
 

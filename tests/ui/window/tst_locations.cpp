@@ -1,0 +1,342 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/common/commandline.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/session/session.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/keyeditor/keytabbar.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/search/searchbar.h"
+#include "ui/keys/keyspaceview.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QClipboard>
+#include <QContextMenuEvent>
+#include <QMenu>
+#include <QMenuBar>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <memory>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// Going back, forward and up, and closing and reopening, in the whole program on a real etcd.
+class TestLocations : public QObject
+{
+    Q_OBJECT
+
+    [[nodiscard]] MainWindow &window() const { return *m_run->window; }
+    [[nodiscard]] KeySpaceView &view() const
+    {
+        return window().currentSession()->findChild<KeysWorkspace *>()->openView();
+    }
+    [[nodiscard]] bool isLoaded() const
+    {
+        const SessionView *const session = window().currentSession();
+        return session && session->workspace("cluster") && view().keys().feed().isComplete();
+    }
+    template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
+    {
+        const QList<T *> all = window().findChildren<T *>(QLatin1String(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+    /// The key or folder in the panel, if commands act on it too.
+    [[nodiscard]] QByteArray shown() const
+    {
+        const auto *const title =
+            part("keyTitle") ? part<KeyLabel>("keyTitle") : part<KeyLabel>("folderTitle");
+        const QByteArray name = title ? title->key() : QByteArray();
+        const QByteArray target = view().currentTarget().bytes;
+        return name == target ? name : QByteArray(name + ", but commands act on " + target);
+    }
+    [[nodiscard]] QByteArray tabs() const { return view().panel().tabBar().keys().join(' '); }
+    [[nodiscard]] static QString entriesOf(const QMenu &menu)
+    {
+        QStringList entries;
+        for (const QAction *const entry : menu.actions())
+            entries += entry->isSeparator() ? u"-"_s : ActionRegistry::plainTextOf(entry);
+        return entries.join(u'|');
+    }
+
+    void press(const char *keys) const
+    {
+        const QKeyCombination key = QKeySequence(QString::fromLatin1(keys))[0];
+        QTest::keyClick(window().focusWidget(), key.key(), key.keyboardModifiers());
+        QCoreApplication::processEvents();
+    }
+    void type(const char *text) const { QTest::keyClicks(window().focusWidget(), QString::fromLatin1(text)); }
+    void goTo(const char *name) const
+    {
+        press("Ctrl+L");
+        type(name);
+        press("Return");
+    }
+    void click(const QByteArray &key, Qt::MouseButton button = Qt::LeftButton) const
+    {
+        KeyTreeView &tree = view().tree();
+        view().openDirectory(key.first(key.lastIndexOf('/') + 1), false);
+        tree.doItemsLayout();
+        for (int line = 0; line < tree.lineCount(); ++line) {
+            const QModelIndex row = tree.indexOnLine(line);
+            if (tree.targetAt(row).bytes == key)
+                QTest::mouseClick(tree.viewport(), button, {}, tree.visualRect(row).center());
+        }
+        QCoreApplication::processEvents();
+    }
+    /// Clicks the character of the key's path that has this index.
+    void clickPath(int index) const
+    {
+        auto *const title = part<KeyLabel>("keyTitle");
+        const int x = title->fontMetrics().horizontalAdvance(title->text(), index) + 7;
+        QTest::mouseClick(title, Qt::LeftButton, {}, QPoint(x, title->height() / 2));
+    }
+
+    EtcdServer m_server;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ProgramRun> m_run;
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY(m_server.start());
+        for (const char *const key :
+             {"/app/a", "/app/b", "/app/c", "/app/d", "/app/web/e", "/other/f", "/z/g"})
+            m_server.etcdctl({"put", key, "one"});
+        m_server.etcdctl({"put", "/other/login", R"({"password":"hunter2"})"});
+    }
+
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        const QStringList arguments{u"etcdscope"_s, u"--endpoint"_s,
+                                    QString::fromLatin1(m_server.endpoint())};
+        m_run = std::make_unique<ProgramRun>(*m_folder, parseCommandLine(arguments, {}).commandLine);
+        window().resize(1'280, 800);
+        window().activateWindow();
+        ETCDSCOPE_SOON(isLoaded() && window().isActiveWindow());
+    }
+
+    void cleanup() { m_run.reset(); }
+
+    void backAndForwardWorkByKeyboardMouseAndArrows()
+    {
+        for (const char *const key : {"/app/a", "/other/f", "/z/g"})
+            click(key);
+        press("Alt+Left");
+        QCOMPARE(shown(), "/other/f");
+        QVERIFY(view().tree().hasFocus());
+        QTest::mouseClick(view().tree().viewport(), Qt::BackButton);
+        QCOMPARE(shown(), "/app/a");
+        QTest::mouseClick(part("keyTitle"), Qt::ForwardButton);
+        QCOMPARE(shown(), "/other/f");
+        press("Alt+Right");
+        QCOMPARE(shown(), "/z/g");
+        QVERIFY(!part("keys.forwardButton")->isEnabled());
+        QTest::mouseClick(part("keys.backButton"), Qt::LeftButton);
+        view().findChild<QAction *>(u"keys.copyKey"_s)->trigger();
+        ETCDSCOPE_SOON(QApplication::clipboard()->text() == u"/other/f");
+        click("/app/b");
+        QVERIFY(!part("keys.forwardButton")->isEnabled());
+    }
+
+    void steppingThroughRowsMakesOneEntry()
+    {
+        click("/app/a");
+        for (int i = 0; i < 3; ++i)
+            press("Down");
+        QCOMPARE(shown(), "/app/d");
+        press("Alt+Left");
+        QCOMPARE(shown(), "/app/a");
+        press("Alt+Right");
+        QCOMPARE(shown(), "/app/d");
+    }
+
+    void aTypedSearchMakesOneEntryAndAnAddressNone()
+    {
+        click("/app/a");
+        goTo("/z/g");
+        ETCDSCOPE_SOON(part("valueText") && part("valueText")->hasFocus());
+        press("Alt+Left");
+        QCOMPARE(shown(), "/app/a");
+
+        click("/app/b");
+        press("Ctrl+F");
+        type("other");
+        const QueryText query = view().browser().search().query().text();
+        press("Escape");
+        click("/z/g");
+        press("Alt+Left");
+        QCOMPARE(shown(), "/app/b");
+        press("Alt+Left");
+        QVERIFY(view().browser().search().query().text() == query && !part("keyTree"));
+        press("Alt+Left");
+        QCOMPARE(shown(), "/app/b");
+        QVERIFY(part("keyTree"));
+        press("Alt+Right");
+        QVERIFY(view().browser().search().query().text() == query && !part("keyTree"));
+    }
+
+    void aFolderTypedWithoutItsSeparatorIsOneEntry()
+    {
+        click("/z/g");
+        goTo("/app/web");
+        QCOMPARE(shown(), "/app/web/");
+        press("Alt+Left");
+        QCOMPARE(shown(), "/z/g");
+    }
+
+    void thePathAndTheKeysLeadUp()
+    {
+        click("/app/web/e");
+        press("Alt+Up");
+        QCOMPARE(shown(), "/app/web/");
+        press("Backspace");
+        QCOMPARE(shown(), "/app/");
+        press("Backspace");
+        QCOMPARE(shown(), "/app/");
+        for (const auto &[index, folder] : {std::pair(2, "/app/"), {6, "/app/web/"}, {9, "/app/web/e"}}) {
+            click("/app/web/e");
+            clickPath(index);
+            QCOMPARE(shown(), folder);
+        }
+    }
+
+    void anElidedPathLeadsToTheFolderUnderThePointer()
+    {
+        KeyLabel label;
+        label.setSeparator('/');
+        label.linkFolders();
+        label.setKey("/first/b/c/d/e/f/g/h/i/j/k/l/m/last/key");
+        label.resize(label.fontMetrics().horizontalAdvance(u'x') * 24, 20);
+        const QSignalSpy clicks(&label, &KeyLabel::folderClicked);
+        for (int x = 0; x < label.width(); ++x)
+            QTest::mouseClick(&label, Qt::LeftButton, {}, QPoint(x, 10));
+        QVERIFY(!clicks.isEmpty());
+        QCOMPARE(clicks.first().first().toByteArray(), "/first/");
+        QCOMPARE(clicks.last().first().toByteArray(), label.key().chopped(3));
+    }
+
+    void resolveConflictsKeepsItsShortcuts()
+    {
+        m_server.etcdctl({"put", "/z/conflict", "one"});
+        click("/app/a");
+        goTo("/z/conflict");
+        ETCDSCOPE_SOON(part("valueText") && part("valueText")->hasFocus());
+        type("mine");
+        view().panel().flush();
+        m_server.etcdctl({"put", "/z/conflict", "theirs"});
+        auto *const resolve = view().findChild<QAction *>(u"keys.resolve"_s);
+        ETCDSCOPE_SOON(resolve->isEnabled());
+        resolve->trigger();
+        ETCDSCOPE_SOON(part("resolveMine") && part("resolveMine")->isEnabled());
+        const QSignalSpy accepted(part<QAbstractButton>("resolveMine"), &QAbstractButton::clicked);
+        press("Alt+Left");
+        QCOMPARE(accepted.size(), 1);
+        QCOMPARE(view().current().key(), "/z/conflict");
+    }
+
+    void ctrlWClosesKeysFirstAndEverythingReopensInOrder()
+    {
+        const QByteArray stored = m_server.etcdctl({"get", "--prefix", "/", "-w", "fields"});
+        click("/other/f", Qt::MiddleButton);
+        click("/app/a");
+        QCOMPARE(tabs(), "/other/f /app/a");
+        press("Ctrl+W");
+        QCOMPARE(tabs(), "/other/f");
+        press("Ctrl+2"); // another page
+        press("Ctrl+W");
+        QVERIFY(window().currentSession() && view().isVisible() && tabs().isEmpty());
+        press("Ctrl+W");
+        QVERIFY(window().sessions().isEmpty());
+
+        press("Ctrl+Shift+T");
+        ETCDSCOPE_SOON(isLoaded() && view().tree().openDirectories(9).join(' ') == "/app/ /other/");
+        QCOMPARE(window().tabs().size(), 1);
+        press("Ctrl+Shift+T");
+        QCOMPARE(shown(), "/other/f");
+        press("Ctrl+Shift+T");
+        QCOMPARE(tabs(), "/other/f /app/a");
+        press("Ctrl+Shift+T");
+        QCOMPARE(m_run->said(), u"There is nothing to reopen."_s);
+        QCOMPARE(m_server.etcdctl({"get", "--prefix", "/", "-w", "fields"}), stored);
+    }
+
+    void aConnectionReopensWithItsTabsAndStaysReadOnly()
+    {
+        click("/other/f", Qt::MiddleButton);
+        click("/app/web/e");
+        window().currentSession()->session().setReadOnly(true);
+        press("Ctrl+Shift+W");
+        QVERIFY(window().sessions().isEmpty());
+        press("Ctrl+Shift+T");
+        ETCDSCOPE_SOON(isLoaded() && shown() == "/app/web/e");
+        QCOMPARE(tabs(), "/other/f /app/web/e");
+        QVERIFY(window().currentSession()->session().isReadOnly() && !QApplication::activeModalWidget());
+    }
+
+    void keysByNameShareThePreviewTabAndShowTheirSecrets()
+    {
+        for (const char *const key : {"/app/a", "/app/b", "/app/c", "/app/d", "/other/login"})
+            goTo(key);
+        QCOMPARE(tabs(), "/other/login");
+        ETCDSCOPE_SOON(part("valueText") && part("valueText")->hasFocus());
+        click("/app/a");
+        click("/other/login");
+        ETCDSCOPE_SOON(part("keyCoveredRows"));
+    }
+
+    void theTreeHasTheFocusAfterARename()
+    {
+        for (const char *const key : {"/z/rename/1", "/z/rename/3"})
+            m_server.etcdctl({"put", key, "one"});
+        ETCDSCOPE_SOON(view().keys().index().find("/z/rename/3"));
+        click("/z/rename/1");
+        press("F2");
+        press("Ctrl+A");
+        type("/z/rename/2");
+        ETCDSCOPE_SOON(part("renameConfirm") && part("renameConfirm")->isEnabled());
+        press("Return");
+        ETCDSCOPE_SOON(shown() == "/z/rename/2" && view().tree().hasFocus());
+        press("Down");
+        QCOMPARE(shown(), "/z/rename/3");
+    }
+
+    void theMenusHaveTheirCommands()
+    {
+        const QList<QAction *> menus = window().menuBar()->actions();
+        QVERIFY(entriesOf(*menus[0]->menu()).contains(u"|-|Close Key|Close Connection|Reopen Closed|-|"));
+        QCOMPARE(
+            entriesOf(*menus[3]->menu()),
+            u"Back|Forward|Parent Folder|-|Go to Key…|Favorites and Recent Keys…|Next Key|Previous Key|-|"
+            u"Go to Line…|Go to Next Problem|Go to Bracket|-|"
+            u"Keys|Watch|Leases|Locks|Changes|Cluster|Usage|Access|Transfer|Log"_s);
+
+        click("/app/a");
+        QWidget *const rows = view().tree().viewport();
+        const QPoint empty(20, rows->height() - 5);
+        QContextMenuEvent event(QContextMenuEvent::Mouse, empty, rows->mapToGlobal(empty));
+        QApplication::sendEvent(rows, &event);
+        auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+        QVERIFY(menu);
+        QCOMPARE(entriesOf(*menu), u"New Key…|-|Paste Keys"_s);
+        menu->close();
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestLocations, QApplication)
+#include "tst_locations.moc"
