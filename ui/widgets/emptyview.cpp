@@ -2,6 +2,7 @@
 #include "ui/widgets/emptyview.h"
 
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -65,7 +66,7 @@ void EmptyView::setLinks(const QString &heading, const QStringList &names)
                            QSizePolicy::Preferred); // a long name must not widen the view
     auto *const column = new QVBoxLayout(m_links);
     column->setSpacing(2);
-    column->addWidget(new QLabel(heading, m_links), 0, Qt::AlignHCenter);
+    column->addWidget(plainLabel(heading, m_links), 0, Qt::AlignHCenter);
     for (qsizetype index = 0; index < names.size(); ++index) {
         QString shown = fontMetrics().elidedText(names[index], Qt::ElideLeft, width() - 96);
         auto *const link = new QPushButton(shown.replace(u'&', QLatin1String("&&")), m_links);
