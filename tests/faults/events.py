@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The faults and the harmless events. Each acts on the cluster, or on the member that was drawn for it."""
+import contextlib
 import re
 import shutil
 import signal
@@ -242,6 +243,10 @@ class Events:
     def slow_disk_one(self, member):
         delay_calls(member, "fsync,fdatasync", 200)
         self.slow.add(member)
+        # It takes three slow fsyncs to suspect a disk, and the oracle's simultaneous writes can share theirs.
+        with contextlib.suppress(subprocess.SubprocessError):
+            for _ in range(2):
+                member.etcdctl("put", "/slow", "1", seconds=2)
 
     def slow_disk_all(self, _):
         for member in self.cluster.members:
