@@ -235,8 +235,10 @@ private:
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
         // A remote link has to be ruled out before a silent member counts as down.
         const qint64 allowance = state.link.isRemote ? 5'000 + 20 * qint64(state.link.roundTrip) : 0;
+        // An endpoint that keeps a request waiting is known only once that request has timed out.
+        const qint64 timeouts = state.isCheckingEndpoints && hasAnswer(state) ? 2 : 1;
         return (!isWaiting && isListSettled && hasAnswer(state)) ||
-               m_asking.elapsed() >= m_source->session().settings().callTimeout + allowance;
+               m_asking.elapsed() >= timeouts * m_source->session().settings().callTimeout + allowance;
     }
 
     [[nodiscard]] static bool hasAnswer(const ClusterState &state)
