@@ -4319,6 +4319,14 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
         <translation>Gibt nach jedem Schlüssel diese Felder aus, durch Tabulatoren getrennt: a,b,@modified</translation>
     </message>
+    <message>
+        <source>Treats the query as a pattern for the whole key, with * and ?.</source>
+        <translation>Behandelt die Abfrage als Muster für den ganzen Schlüssel, mit * und ?.</translation>
+    </message>
+    <message>
+        <source>Finds all words of the query, in any order.</source>
+        <translation>Findet alle Wörter der Abfrage, in beliebiger Reihenfolge.</translation>
+    </message>
 </context>
 <context>
     <name>FindFields</name>
@@ -4370,6 +4378,14 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>There are no such keys at revision %1.</source>
         <translation>Bei Revision %1 gibt es keine solchen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>To use * and ? as wildcards for the whole key, add --pattern.</source>
+        <translation>Mit --pattern sind * und ? Platzhalter für den ganzen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>To find all words in any order, add --words.</source>
+        <translation>Mit --words werden alle Wörter in beliebiger Reihenfolge gesucht.</translation>
     </message>
 </context>
 <context>
@@ -6999,6 +7015,17 @@ Lease %2, dezimal %3</translation>
         <source>encrypted with %1</source>
         <comment>a key and its provider</comment>
         <translation>verschlüsselt mit %1</translation>
+    </message>
+</context>
+<context>
+    <name>LocationRow</name>
+    <message>
+        <source>Go Back</source>
+        <translation>Zurückgehen</translation>
+    </message>
+    <message>
+        <source>Go Forward</source>
+        <translation>Vorwärts gehen</translation>
     </message>
 </context>
 <context>
@@ -9813,6 +9840,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Some values are not UTF-8. To search them fully, choose their character set in the format menu below the value. @format = binary lists them.</source>
         <translation>Einige Werte sind kein UTF-8. Um sie ganz zu durchsuchen, wählen Sie ihren Zeichensatz im Formatmenü unter dem Wert. @format = binary listet sie auf.</translation>
     </message>
+    <message>
+        <source>%1 matches the pattern %2</source>
+        <translation>%1 passt zum Muster %2</translation>
+    </message>
+    <message>
+        <source>%1 contains all words of %2</source>
+        <translation>%1 enthält alle Wörter von %2</translation>
+    </message>
 </context>
 <context>
     <name>QuorumText</name>
@@ -12532,6 +12567,22 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>The server had not responded yet.</source>
         <translation>Der Server hatte noch nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>Looked up “%1” in this connection</source>
+        <translation>„%1“ in dieser Verbindung gesucht</translation>
+    </message>
+    <message>
+        <source>Pattern “%1”</source>
+        <translation>Muster „%1“</translation>
+    </message>
+    <message>
+        <source>All words, in any order</source>
+        <translation>Alle Wörter, in beliebiger Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Read as “%1”</source>
+        <translation>Gelesen als „%1“</translation>
     </message>
 </context>
 <context>
@@ -17722,6 +17773,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ClosedTabs</name>
+    <message>
+        <source>Reopen C&amp;losed</source>
+        <translation>&amp;Geschlossenes wieder öffnen</translation>
+    </message>
+    <message>
+        <source>There is nothing to reopen.</source>
+        <translation>Es gibt nichts wieder zu öffnen.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -18092,6 +18154,26 @@ Nicht verfügbar: %2</translation>
         <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
         <translation>Zum Schutz des Quorums verlangt etcd, dass die stimmberechtigten Member seit fünf Sekunden verbunden sind.</translation>
     </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>%1 kopiert</translation>
+    </message>
+    <message>
+        <source>Copy &amp;ID</source>
+        <translation>&amp;ID kopieren</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Client URL</source>
+        <translation>&amp;Client-URL kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Peer &amp;URL</source>
+        <translation>Peer-&amp;URL kopieren</translation>
+    </message>
+    <message>
+        <source>A member has no client URL until it has started.</source>
+        <translation>Ein Member hat erst nach seinem Start eine Client-URL.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CodeEditor</name>
@@ -18167,10 +18249,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>learner</source>
         <translation>Learner</translation>
-    </message>
-    <message>
-        <source>health, charts, metrics, statistics, versions</source>
-        <translation>Zustand, Diagramme, Metriken, Statistiken, Versionen</translation>
     </message>
     <message>
         <source>users, roles, permissions, authentication</source>
@@ -18405,6 +18483,42 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Search commands, keys and connections</source>
         <translation>Befehle, Schlüssel und Verbindungen suchen</translation>
+    </message>
+    <message>
+        <source>Recent commands</source>
+        <translation>Letzte Befehle</translation>
+    </message>
+    <message>
+        <source>members, nodes, health, charts, metrics, statistics, versions</source>
+        <translation>Member, Mitglieder, Members, Knoten, Zustand, Diagramme, Metriken, Statistiken, Versionen</translation>
+    </message>
+    <message>
+        <source>refresh</source>
+        <translation>aktualisieren, Refresh</translation>
+    </message>
+    <message>
+        <source>disconnect</source>
+        <translation>trennen, Verbindung trennen, Disconnect</translation>
+    </message>
+    <message>
+        <source>add connection, add server</source>
+        <translation>Verbindung hinzufügen, Server hinzufügen</translation>
+    </message>
+    <message>
+        <source>new folder (as part of a key&apos;s name), add key, create key</source>
+        <translation>neuer Ordner (als Teil eines Schlüsselnamens), Schlüssel hinzufügen, Schlüssel anlegen, new folder (Teil des Namens)</translation>
+    </message>
+    <message>
+        <source>new folder, mkdir</source>
+        <translation>neuer Ordner, new folder, mkdir</translation>
+    </message>
+    <message>
+        <source>rollback, revert</source>
+        <translation>Rollback, zurückrollen, zurücksetzen</translation>
+    </message>
+    <message>
+        <source>patch, unified diff</source>
+        <translation>Patch, Unified Diff, copy diff</translation>
     </message>
 </context>
 <context>
@@ -19811,6 +19925,14 @@ Nicht verfügbar: %2</translation>
         <source>Copied the list of keys, without a diff</source>
         <translation>Liste der Schlüssel kopiert, ohne Diff</translation>
     </message>
+    <message>
+        <source>Open a diff first, for example in the history of a key.</source>
+        <translation>Öffnen Sie zuerst einen Diff, etwa im Verlauf eines Schlüssels.</translation>
+    </message>
+    <message>
+        <source>Click the diff that you want to copy first.</source>
+        <translation>Klicken Sie zuerst auf den Diff, den Sie kopieren möchten.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffList</name>
@@ -20263,10 +20385,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gehe zu &amp;Zeile…</translation>
     </message>
     <message>
-        <source>Go to &amp;Bracket</source>
-        <translation>Gehe zu K&amp;lammer</translation>
-    </message>
-    <message>
         <source>&amp;Fold</source>
         <translation>Ei&amp;nklappen</translation>
     </message>
@@ -20331,8 +20449,12 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Wert ist geöffnet.</translation>
     </message>
     <message>
-        <source>Go to Next &amp;Problem</source>
+        <source>Go to Next Pr&amp;oblem</source>
         <translation>Zum nächsten &amp;Problem</translation>
+    </message>
+    <message>
+        <source>Go to B&amp;racket</source>
+        <translation>Gehe zu K&amp;lammer</translation>
     </message>
 </context>
 <context>
@@ -22004,6 +22126,10 @@ Nicht verfügbar: %2</translation>
         <source>Remember the time and revision of visits</source>
         <translation>Zeit und Revision von Besuchen merken</translation>
     </message>
+    <message>
+        <source>Environment l&amp;abel:</source>
+        <translation>Be&amp;zeichnung der Umgebung:</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -23476,6 +23602,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select one key to set its TTL.</source>
         <translation>Wählen Sie einen einzelnen Schlüssel, um seine TTL zu setzen.</translation>
+    </message>
+    <message>
+        <source>Leave Resolve Conflicts first.</source>
+        <translation>Verlassen Sie zuerst „Konflikte lösen“.</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>Zurüc&amp;k</translation>
+    </message>
+    <message>
+        <source>There is nothing to go back to.</source>
+        <translation>Es geht nicht weiter zurück.</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>V&amp;orwärts</translation>
+    </message>
+    <message>
+        <source>There is nothing to go forward to.</source>
+        <translation>Es geht nicht weiter vorwärts.</translation>
+    </message>
+    <message>
+        <source>P&amp;arent Folder</source>
+        <translation>Über&amp;geordneter Ordner</translation>
+    </message>
+    <message>
+        <source>This is the top level.</source>
+        <translation>Dies ist die oberste Ebene.</translation>
     </message>
 </context>
 <context>
@@ -26148,10 +26302,6 @@ Nicht verfügbar: %2</translation>
         <translation>S&amp;pielwiese öffnen</translation>
     </message>
     <message>
-        <source>&amp;Close Tab</source>
-        <translation>&amp;Tab schließen</translation>
-    </message>
-    <message>
         <source>&amp;Quit</source>
         <translation>&amp;Beenden</translation>
     </message>
@@ -26278,6 +26428,19 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;New Connection…</source>
         <translation>&amp;Neue Verbindung…</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <comment>the menu</comment>
+        <translation>&amp;Gehe zu</translation>
+    </message>
+    <message>
+        <source>Close Connec&amp;tion</source>
+        <translation>Verbindung schl&amp;ießen</translation>
+    </message>
+    <message>
+        <source>Close Tab</source>
+        <translation>Tab schließen</translation>
     </message>
 </context>
 <context>
@@ -26885,6 +27048,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>%1 kopiert</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Value</source>
+        <translation>&amp;Wert kopieren</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Name</source>
+        <translation>&amp;Namen kopieren</translation>
     </message>
 </context>
 <context>
@@ -27767,6 +27942,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Search Server</source>
         <translation>Auf Server suchen</translation>
+    </message>
+    <message>
+        <source>Similar names:</source>
+        <translation>Ähnliche Namen:</translation>
     </message>
 </context>
 <context>
@@ -29111,6 +29290,14 @@ Nicht verfügbar: %2</translation>
         <source>Search as text</source>
         <translation>Als Text suchen</translation>
     </message>
+    <message>
+        <source>The text is a pattern with * and ?.</source>
+        <translation>Der Text ist ein Muster mit * und ?.</translation>
+    </message>
+    <message>
+        <source>The words may come in any order.</source>
+        <translation>Die Reihenfolge der Wörter ist beliebig.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QueryStar</name>
@@ -29450,6 +29637,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep Writable</source>
         <translation>Schreibbar lassen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecentKeyFinder</name>
+    <message>
+        <source>Recent keys</source>
+        <translation>Letzte Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -31801,6 +31995,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Exact Text</source>
+        <translation>Genauer Text</translation>
+    </message>
+    <message>
+        <source>Searches for the text exactly as you typed it</source>
+        <translation>Sucht den Text genau so, wie Sie ihn eingegeben haben</translation>
     </message>
 </context>
 <context>

@@ -4296,6 +4296,14 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
         <translation>在每个键之后输出这些字段，以制表符分隔：a,b,@modified</translation>
     </message>
+    <message>
+        <source>Treats the query as a pattern for the whole key, with * and ?.</source>
+        <translation>将查询视为整个键的模式，可使用 * 和 ?。</translation>
+    </message>
+    <message>
+        <source>Finds all words of the query, in any order.</source>
+        <translation>查找查询中的所有词，顺序不限。</translation>
+    </message>
 </context>
 <context>
     <name>FindFields</name>
@@ -4345,6 +4353,14 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>There are no such keys at revision %1.</source>
         <translation>修订版本 %1 中没有这样的键。</translation>
+    </message>
+    <message>
+        <source>To use * and ? as wildcards for the whole key, add --pattern.</source>
+        <translation>要将 * 和 ? 用作整个键的通配符，请添加 --pattern。</translation>
+    </message>
+    <message>
+        <source>To find all words in any order, add --words.</source>
+        <translation>要按任意顺序查找所有词，请添加 --words。</translation>
     </message>
 </context>
 <context>
@@ -6966,6 +6982,17 @@ Lease %2, in decimal %3</source>
         <source>encrypted with %1</source>
         <comment>a key and its provider</comment>
         <translation>用 %1 加密</translation>
+    </message>
+</context>
+<context>
+    <name>LocationRow</name>
+    <message>
+        <source>Go Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Go Forward</source>
+        <translation>前进</translation>
     </message>
 </context>
 <context>
@@ -9743,6 +9770,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Some values are not UTF-8. To search them fully, choose their character set in the format menu below the value. @format = binary lists them.</source>
         <translation>有些值不是 UTF-8。要完整搜索它们，请在值下方的格式菜单中选择其字符集。@format = binary 可列出这些值。</translation>
     </message>
+    <message>
+        <source>%1 matches the pattern %2</source>
+        <translation>%1 匹配模式 %2</translation>
+    </message>
+    <message>
+        <source>%1 contains all words of %2</source>
+        <translation>%1 包含 %2 中的所有词</translation>
+    </message>
 </context>
 <context>
     <name>QuorumText</name>
@@ -12444,6 +12479,22 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>The server had not responded yet.</source>
         <translation>服务器当时尚未响应。</translation>
+    </message>
+    <message>
+        <source>Looked up “%1” in this connection</source>
+        <translation>已在此连接中查找“%1”</translation>
+    </message>
+    <message>
+        <source>Pattern “%1”</source>
+        <translation>模式“%1”</translation>
+    </message>
+    <message>
+        <source>All words, in any order</source>
+        <translation>所有词，顺序不限</translation>
+    </message>
+    <message>
+        <source>Read as “%1”</source>
+        <translation>按“%1”理解</translation>
     </message>
 </context>
 <context>
@@ -17568,6 +17619,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ClosedTabs</name>
+    <message>
+        <source>Reopen C&amp;losed</source>
+        <translation>重新打开已关闭项(&amp;L)</translation>
+    </message>
+    <message>
+        <source>There is nothing to reopen.</source>
+        <translation>没有可重新打开的内容。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -17929,6 +17991,26 @@ Not available: %2</source>
         <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
         <translation>为保护法定人数，etcd 要求投票成员先保持连接五秒。</translation>
     </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>已复制 %1</translation>
+    </message>
+    <message>
+        <source>Copy &amp;ID</source>
+        <translation>复制 &amp;ID</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Client URL</source>
+        <translation>复制客户端 URL(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy Peer &amp;URL</source>
+        <translation>复制 Peer &amp;URL</translation>
+    </message>
+    <message>
+        <source>A member has no client URL until it has started.</source>
+        <translation>成员启动后才有客户端 URL。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CodeEditor</name>
@@ -18002,10 +18084,6 @@ Not available: %2</source>
     <message>
         <source>learner</source>
         <translation>Learner</translation>
-    </message>
-    <message>
-        <source>health, charts, metrics, statistics, versions</source>
-        <translation>健康状况, 图表, 指标, 统计信息, 版本</translation>
     </message>
     <message>
         <source>users, roles, permissions, authentication</source>
@@ -18240,6 +18318,42 @@ Not available: %2</source>
     <message>
         <source>Search commands, keys and connections</source>
         <translation>搜索命令、键和连接</translation>
+    </message>
+    <message>
+        <source>Recent commands</source>
+        <translation>最近的命令</translation>
+    </message>
+    <message>
+        <source>members, nodes, health, charts, metrics, statistics, versions</source>
+        <translation>成员, 节点, members, 健康状况, 图表, 指标, 统计信息, 版本</translation>
+    </message>
+    <message>
+        <source>refresh</source>
+        <translation>刷新, refresh</translation>
+    </message>
+    <message>
+        <source>disconnect</source>
+        <translation>断开连接, 断开, disconnect</translation>
+    </message>
+    <message>
+        <source>add connection, add server</source>
+        <translation>添加连接, 添加服务器</translation>
+    </message>
+    <message>
+        <source>new folder (as part of a key&apos;s name), add key, create key</source>
+        <translation>新建文件夹（作为键名的一部分）, 添加键, 创建键, new folder（键名的一部分）</translation>
+    </message>
+    <message>
+        <source>new folder, mkdir</source>
+        <translation>新建文件夹, new folder, mkdir</translation>
+    </message>
+    <message>
+        <source>rollback, revert</source>
+        <translation>回滚, 还原, rollback</translation>
+    </message>
+    <message>
+        <source>patch, unified diff</source>
+        <translation>补丁, 统一差异格式, copy diff</translation>
     </message>
 </context>
 <context>
@@ -19633,6 +19747,14 @@ Not available: %2</source>
         <source>Copied the list of keys, without a diff</source>
         <translation>已复制键的列表，不含差异</translation>
     </message>
+    <message>
+        <source>Open a diff first, for example in the history of a key.</source>
+        <translation>请先打开一个差异，例如在键的历史中。</translation>
+    </message>
+    <message>
+        <source>Click the diff that you want to copy first.</source>
+        <translation>请先点击要复制的差异。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffList</name>
@@ -20085,10 +20207,6 @@ Not available: %2</source>
         <translation>转到行(&amp;L)…</translation>
     </message>
     <message>
-        <source>Go to &amp;Bracket</source>
-        <translation>转到括号(&amp;B)</translation>
-    </message>
-    <message>
         <source>&amp;Fold</source>
         <translation>折叠(&amp;F)</translation>
     </message>
@@ -20153,8 +20271,12 @@ Not available: %2</source>
         <translation>没有打开的值。</translation>
     </message>
     <message>
-        <source>Go to Next &amp;Problem</source>
-        <translation>转到下一个问题(&amp;P)</translation>
+        <source>Go to Next Pr&amp;oblem</source>
+        <translation>转到下一个问题(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Go to B&amp;racket</source>
+        <translation>转到括号(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -21809,6 +21931,10 @@ Not available: %2</source>
         <source>Remember the time and revision of visits</source>
         <translation>记住每次访问的时间和修订版本</translation>
     </message>
+    <message>
+        <source>Environment l&amp;abel:</source>
+        <translation>环境标签(&amp;A)：</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -23274,6 +23400,34 @@ Not available: %2</source>
     <message>
         <source>Select one key to set its TTL.</source>
         <translation>请只选择一个键来设置其 TTL。</translation>
+    </message>
+    <message>
+        <source>Leave Resolve Conflicts first.</source>
+        <translation>请先退出“解决冲突”。</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>后退(&amp;B)</translation>
+    </message>
+    <message>
+        <source>There is nothing to go back to.</source>
+        <translation>无法再后退。</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>前进(&amp;F)</translation>
+    </message>
+    <message>
+        <source>There is nothing to go forward to.</source>
+        <translation>无法再前进。</translation>
+    </message>
+    <message>
+        <source>P&amp;arent Folder</source>
+        <translation>上级文件夹(&amp;A)</translation>
+    </message>
+    <message>
+        <source>This is the top level.</source>
+        <translation>已经是最顶层。</translation>
     </message>
 </context>
 <context>
@@ -25933,10 +26087,6 @@ Not available: %2</source>
         <translation>打开演练场(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Close Tab</source>
-        <translation>关闭标签页(&amp;C)</translation>
-    </message>
-    <message>
         <source>&amp;Quit</source>
         <translation>退出(&amp;Q)</translation>
     </message>
@@ -26063,6 +26213,19 @@ Not available: %2</source>
     <message>
         <source>&amp;New Connection…</source>
         <translation>新建连接(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Go</source>
+        <comment>the menu</comment>
+        <translation>转到(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Close Connec&amp;tion</source>
+        <translation>关闭连接(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Close Tab</source>
+        <translation>关闭标签页</translation>
     </message>
 </context>
 <context>
@@ -26662,6 +26825,18 @@ Not available: %2</source>
     <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>已复制 %1</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Value</source>
+        <translation>复制值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Name</source>
+        <translation>复制名称(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -27539,6 +27714,10 @@ Not available: %2</source>
     <message>
         <source>Search Server</source>
         <translation>在服务器上搜索</translation>
+    </message>
+    <message>
+        <source>Similar names:</source>
+        <translation>相似的名称：</translation>
     </message>
 </context>
 <context>
@@ -28877,6 +29056,14 @@ Not available: %2</source>
         <source>Search as text</source>
         <translation>作为文本搜索</translation>
     </message>
+    <message>
+        <source>The text is a pattern with * and ?.</source>
+        <translation>文本是带 * 和 ? 的模式。</translation>
+    </message>
+    <message>
+        <source>The words may come in any order.</source>
+        <translation>各词的顺序不限。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QueryStar</name>
@@ -29214,6 +29401,13 @@ Not available: %2</source>
     <message>
         <source>Keep Writable</source>
         <translation>保持可写</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecentKeyFinder</name>
+    <message>
+        <source>Recent keys</source>
+        <translation>最近的键</translation>
     </message>
 </context>
 <context>
@@ -31539,6 +31733,14 @@ Not available: %2</source>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
+    </message>
+    <message>
+        <source>Exact Text</source>
+        <translation>精确文本</translation>
+    </message>
+    <message>
+        <source>Searches for the text exactly as you typed it</source>
+        <translation>完全按输入的文本搜索</translation>
     </message>
 </context>
 <context>

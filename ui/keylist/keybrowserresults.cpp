@@ -98,8 +98,8 @@ void KeyBrowser::updateResults()
         m_status->showCondition(
             m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
             !isWide());
-    else
-        m_status->showText(m_search->query(), *m_values, m_found->rowCount());
+    else // its hints are about the text as it was typed
+        m_status->showText(m_search->exactQuery(), *m_values, m_found->rowCount());
     if (isWide())
         m_queryPage->follow();
     m_layoutButtons->setVisible(isWide());

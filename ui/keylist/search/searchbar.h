@@ -48,6 +48,8 @@ public:
     [[nodiscard]] QString text() const;
     /// The text as it is read. Empty unless isActive().
     [[nodiscard]] const Query &query() const { return m_query; }
+    /// The same in its exact reading.
+    [[nodiscard]] Query exactQuery() const { return m_reading == 0 ? m_query : Query(m_typed); }
     [[nodiscard]] SearchReading::Kind reading() const { return m_readings.at(m_reading).kind; }
     /// Whether the names are still being searched to find out which reading has a match.
     [[nodiscard]] bool isChoosingReading() const;
