@@ -39,7 +39,8 @@ QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const Se
     QList<QUrl> addresses = metricsAddresses;
     for (const MemberState &one : state.members) {
         const auto probe = probes.find(one.endpoint);
-        if (one.isKnownToRun() || (probe != probes.end() && probe->second.isLate))
+        if (one.isKnownToRun() || one.reach == MemberState::Reach::Busy ||
+            (probe != probes.end() && probe->second.isLate))
             addresses += one.directEndpoint();
     }
     for (const QUrl &address : routes.endpoints) {

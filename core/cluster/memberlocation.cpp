@@ -32,9 +32,11 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
             one.reach = Unknown; // its process runs
         }
     }
-    if (!one.isKnownToRun() && probe->isLate && !one.metrics.empty() &&
-        one.metrics.back().second.isDefragmenting > 0 &&
-        one.metrics.back().first > now - 3 * pollTimes::reading)
+    const bool isDefragmenting = !one.metrics.empty() && one.metrics.back().second.isDefragmenting > 0 &&
+                                 one.metrics.back().first > now - 3 * pollTimes::reading;
+    // A member that wants a login refuses its status at once, even during a defragmentation.
+    if (isDefragmenting &&
+        (one.isKnownToRun() ? one.reach == Refuses && probe->failingReads.since != 0 : probe->isLate))
         one.reach = Busy;
     if (one.isKnownToRun()) {
         one.answeredAt = probe->answeredAt;

@@ -53,7 +53,7 @@ class TestClusterMap : public QObject
 
     static void setRoundTrip(ClusterState &state, quint64 from, quint64 to, double seconds)
     {
-        state.find(from)->metrics.back().second.roundTripTo[to] = {{seconds, 0}, {qInf(), 2}};
+        state.find(from)->metrics.back().second.roundTripTo[to].buckets = {{seconds, 0}, {qInf(), 2}};
     }
 
     static void losePeer(ClusterState &state, quint64 witness, quint64 peer)
