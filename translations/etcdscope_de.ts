@@ -5540,6 +5540,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Backend-Commit p99 beträgt mindestens %1, das Limit ist %2. Suchen Sie nach anderer Last auf dieser Platte.</translation>
     </message>
     <message>
+        <source>Peer RTT p99 is at least %1, and it has answered this computer over %2 later than other members. Check its CPU and its network.</source>
+        <translation>Peer-RTT p99 beträgt mindestens %1, und er hat diesem Computer über %2 später geantwortet als andere Member. Prüfen Sie seine CPU und sein Netzwerk.</translation>
+    </message>
+    <message>
         <source>Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.</source>
         <translation>Peer-RTT p99 beträgt mindestens %1, die Grenze ist %2. Prüfen Sie seine CPU und sein Netzwerk.</translation>
     </message>

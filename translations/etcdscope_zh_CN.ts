@@ -5515,6 +5515,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>后端提交 p99 至少为 %1，上限为 %2。请检查该磁盘上是否有其他负载。</translation>
     </message>
     <message>
+        <source>Peer RTT p99 is at least %1, and it has answered this computer over %2 later than other members. Check its CPU and its network.</source>
+        <translation>Peer RTT p99 至少为 %1，且它对本机的响应比其他成员晚 %2 以上。请检查其 CPU 和网络。</translation>
+    </message>
+    <message>
         <source>Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.</source>
         <translation>Peer RTT p99 至少为 %1，上限为 %2。请检查其 CPU 和网络。</translation>
     </message>

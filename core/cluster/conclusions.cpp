@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/conclusions.h"
 
+#include "core/cluster/findings.h"
 #include "core/cluster/foreignclusters.h"
 #include "core/cluster/memberlocation.h"
 #include "core/cluster/observations.h"
@@ -119,7 +120,6 @@ void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, 
     const MemberState *const leader = state.find(state.leaderId);
     state.alarms = answers.alarms;
     const qint64 metricsLife = 2 * pollTimes::reading + (answers.hasSparseMetrics ? DiskTrend::window() : 0);
-    constexpr double muchSlower = 0.1; // seconds
     double fastest = qInf();
     for (const MemberState &one : state.members)
         fastest = one.answers() ? std::min(fastest, one.now[Figure::RoundTrip]) : fastest;
@@ -136,7 +136,7 @@ void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, 
             one.now[Figure::Behind] = qQNaN();
             continue;
         }
-        if (one.now[Figure::RoundTrip] > fastest + muchSlower)
+        if (one.now[Figure::RoundTrip] > fastest + alertLimits::peerRoundTrip)
             one.lateAt = one.answeredAt;
         // An answer that was long on its way has an old index.
         if (!leader || !leader->answers() || one.appliedIndex() <= 0 ||

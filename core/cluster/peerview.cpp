@@ -50,11 +50,12 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
             const MemberState *const peer = state.find(to);
             if (qIsNaN(p99) || !peer || peer->isUnreachable())
                 continue;
-            // A starved member answers some probes at once. Its late answers to us stand for the second
-            // sample.
-            const double samplesNeeded = peer->lateAt > since ? 1 : samplesOfOneRound;
-            const bool isSlow = p99 > alertLimits::peerRoundTrip &&
-                                countNearOrAbove(before, now, alertLimits::peerRoundTrip) >= samplesNeeded;
+            // etcd smooths its samples, so those of a starved member rise slowly. If the member's answers to
+            // us are late by more than the limit, one sample near the limit is enough.
+            const double nearLimit = countNearOrAbove(before, now, alertLimits::peerRoundTrip);
+            const bool isSlow = peer->lateAt > since
+                                    ? nearLimit >= 1
+                                    : p99 > alertLimits::peerRoundTrip && nearLimit >= samplesOfOneRound;
             links.push_back({witness.member.id, to, p99, isSlow});
         }
     }

@@ -98,9 +98,11 @@ private slots:
 
     void aWideBucketAloneIsNoSlowPeer()
     {
-        member(3).lateAt = 30'000;
         measure(1, {3}, 0.105);
         QCOMPARE(blamedFor(SlowPeers), Ids());
+        member(3).lateAt = 30'000; // by more than the limit, which is evidence of its own
+        QCOMPARE(blamedFor(SlowPeers), Ids{3});
+        member(3).lateAt = 0;
         measure(2, {3}, 0.16);
         QCOMPARE(slowPeersOf(m_state).at(3), 0.16);
     }
@@ -117,6 +119,7 @@ private slots:
     void aWitnessWithoutALeaderProvesNoLoss()
     {
         const auto isLost = [this](quint64 id) { return isLostByPeers(m_state, m_state.graph(), id); };
+        member(1).status->version = "3.4.23"; // for which one reading proves a link
         member(2).reach = member(3).reach = MemberState::Reach::Unknown;
         member(1).takeMetrics(metricsOf(1, {2}), 1'000);
         QVERIFY(m_state.graph().isConnected(2) && !isLost(2));

@@ -236,9 +236,13 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
             tr("Backend commit p99 is at least %1, and the limit is %2. Check for other load on that disk.")
                 .arg(time, limit(alertLimits::commit)));
     case SlowPeers:
-        return ofMember(tr("High peer RTT"), tr("Round trips to %1 are slow."),
-                        tr("Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.")
-                            .arg(time, limit(alertLimits::peerRoundTrip)));
+        return ofMember(
+            tr("High peer RTT"), tr("Round trips to %1 are slow."),
+            (finding.figure > alertLimits::peerRoundTrip
+                 ? tr("Peer RTT p99 is at least %1, and the limit is %2. Check its CPU and its network.")
+                 : tr("Peer RTT p99 is at least %1, and it has answered this computer over %2 later than "
+                      "other members. Check its CPU and its network."))
+                .arg(time, limit(alertLimits::peerRoundTrip)));
     case FailedCalls:
         if (finding.severity == Severity::Note)
             return ofMember({}, tr("RPCs to %1 no longer fail."),
