@@ -17,6 +17,7 @@
 #include <QAction>
 #include <QCoreApplication>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QStackedWidget>
 
 #include <utility>
@@ -54,7 +55,10 @@ void KeyPage::openEditor()
 {
     const bool isKnown = m_editors->showEditor(m_key.key());
     m_editor->setAccessibleName(m_title->accessibleName());
-    const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible();
+    // While the value was on its way, the user may have begun to type the next key's name.
+    const auto *const field = qobject_cast<const QLineEdit *>(window()->focusWidget());
+    const bool isTypingElsewhere = field && !field->text().isEmpty() && !isAncestorOf(field);
+    const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible() && !isTypingElsewhere;
     if (takesFocus) {
         // Orca is silent about a text whose cursor has moved before it got the focus.
         m_body->setCurrentIndex(EditorPage);
