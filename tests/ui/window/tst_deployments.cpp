@@ -58,7 +58,8 @@ private slots:
                                   QByteArray(isHistory ? 60'000 : 1'400'000, 'x'), &fits);
         open(settingsAt(cluster.at(0).port()));
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(!state().alarms.empty() && state().members[2].reach == MemberState::Reach::Hidden);
+        ETCDSCOPE_SOON(!state().alarms.empty() && state().members[2].reach == MemberState::Reach::Hidden &&
+                       state().members[0].now[Figure::Quota] > 0);
         QVERIFY(w->trigger("maintenance.recover"));
         ETCDSCOPE_SOON(w->says("planProblem", "Unreachable from here: m2, m3."));
         QVERIFY(w->click("planCopy"));
