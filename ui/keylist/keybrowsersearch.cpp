@@ -132,7 +132,9 @@ void KeyBrowser::enter(bool exactly)
     if (!exactly && m_search->isChoosingReading() && !m_keys.index().find(typed.bytes) &&
         !folderNamed(typed.bytes)) {
         m_entered = m_search->text(); // what Enter means depends on the reading
-    } else if (exactly || meansExactKey()) {
+        return;
+    }
+    if (exactly || meansExactKey()) {
         m_entered.clear();
         if (typed.problem.isEmpty())
             emit keyTyped(typed.bytes, exactly);
