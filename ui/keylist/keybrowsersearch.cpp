@@ -26,6 +26,13 @@ namespace etcdscope {
 
 namespace {
 constexpr int leastWidthForLayout = 1'100; // of the window, for "Group by" and "Columns"
+
+/// Whether the text is a pattern or a list of words, and so is not the name of one key.
+bool describesKeys(const Query &query)
+{
+    const KeyPattern::Kind kind = query.text().pattern.kind;
+    return kind == KeyPattern::Kind::Wildcard || kind == KeyPattern::Kind::Words;
+}
 } // namespace
 
 void KeyBrowser::connectSearch()
@@ -73,9 +80,8 @@ void KeyBrowser::updateHeads()
     m_tree->header()->setVisible(need != LoadLine::Need::Passing);
     const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
     const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
-    const bool isPattern = m_search->reading() == SearchReading::Kind::Pattern ||
-                           m_search->reading() == SearchReading::Kind::Words;
-    const bool isNoName = isPattern && !meansExactKey() && !m_results->firstKey().isEmpty();
+    const bool isNoName =
+        describesKeys(m_search->query()) && !meansExactKey() && !m_results->firstKey().isEmpty();
     m_exact->setVisible(isSearch && !isNoName && typed.problem.isEmpty() && (isLoaded || !isWide()));
     if (m_exact->isHidden())
         return;
@@ -118,9 +124,7 @@ bool KeyBrowser::meansExactKey() const
         return m_keys.index().find(typed) || folderNamed(typed);
     if (m_keys.index().find(typed) || folderNamed(typed))
         return true;
-    const KeyPattern::Kind kind = m_search->query().text().pattern.kind;
-    const bool describesKeys = kind == KeyPattern::Kind::Wildcard || kind == KeyPattern::Kind::Words;
-    if (describesKeys && !m_results->firstKey().isEmpty())
+    if (describesKeys(m_search->query()) && !m_results->firstKey().isEmpty())
         return false;
     return m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted ||
            (m_results->firstKey().isEmpty() && !m_found->isSearching() && looksLikeKey());

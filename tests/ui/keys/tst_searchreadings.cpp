@@ -2,6 +2,7 @@
 #include "core/profiles/pastedkey.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
+#include "ui/keylist/search/exactrow.h"
 #include "ui/keylist/search/searchbar.h"
 
 #include <QApplication>
@@ -99,6 +100,13 @@ private slots:
         QTRY_COMPARE(results(), u"/sess/*"_s);
         bar().setQuery(shown, true);
         QTRY_COMPARE(results(), u"/sess/*|/sess/1|/sess/22"_s);
+    }
+
+    void aRestoredPatternIsNotOfferedAsAKey()
+    {
+        bar().setQuery({.pattern = {u"*.yaml"_s, KeyPattern::Kind::Wildcard}}, true);
+        QTRY_COMPARE(results(), u"/payments/app.yaml"_s);
+        QTRY_VERIFY(f->window().findChild<ExactRow *>()->isHidden());
     }
 
     void aQueryThatWasSavedAsTextStaysText()
