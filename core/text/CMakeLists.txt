@@ -8,6 +8,8 @@ etcdscope_room(
   codepagewindows.h
   duration.cpp
   duration.h
+  naturalorder.cpp
+  naturalorder.h
   textinput.cpp
   textinput.h
   typednumbers.cpp
