@@ -200,6 +200,11 @@ void TablePanel::includeSubfolders(bool includes)
     m_table.setQuery(query);
 }
 
+void TablePanel::sortBy(const TableColumn &column, bool isDescending)
+{
+    m_table.setQuery({m_table.query().filter, column, isDescending});
+}
+
 void TablePanel::focusFilter()
 {
     m_tools->filter().setFocus(Qt::ShortcutFocusReason);

@@ -43,6 +43,8 @@ public:
 
     /// The table that is open already stays as it is.
     void open(const TableScope &scope);
+    /// Sorts the table that is open. The order ends when another table is opened.
+    void sortBy(const TableColumn &column, bool isDescending);
     void focusFilter();
     /// Returns false if no filter runs.
     [[nodiscard]] bool stopFilter() { return m_table.stopFilter(); }
