@@ -138,13 +138,13 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
         window.actions().add(&window, {.id = "file.openFolder",
                                        .text = tr("Open &Data Directory…"),
                                        .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
-                                       .section = MenuSection::Open});
+                                       .section = MenuSection::OpenFile});
     connect(folder, &QAction::triggered, this, [this] { ask(true); });
     const QAction *const paste =
         window.actions().add(&window, {.id = "file.pasteLog",
                                        .text = tr("Paste etcd &Log"),
                                        .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
-                                       .section = MenuSection::Open});
+                                       .section = MenuSection::OpenFile});
     connect(paste, &QAction::triggered, this, &FileOpener::pasteLog);
     connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
     connect(&window, &MainWindow::tabsChanged, this, &FileOpener::lookForCluster, Qt::QueuedConnection);

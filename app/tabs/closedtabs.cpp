@@ -21,7 +21,7 @@ ClosedTabs::ClosedTabs(MainWindow &window, SessionRestore &restore)
     , m_restore(restore)
 {
     QAction *const action = window.actions().add(&window, {.id = "file.reopenClosed",
-                                                           .text = tr("Reopen C&losed"),
+                                                           .text = tr("&Reopen Closed"),
                                                            .group = MainWindow::tr("File"),
                                                            .effect = ActionRegistry::Effect::Reads,
                                                            .shortcuts = {Qt::CTRL | Qt::SHIFT | Qt::Key_T},

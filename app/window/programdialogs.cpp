@@ -116,7 +116,7 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
          .text = tr("S&ettings…"),
          .group = MainWindow::tr("File"),
          .shortcuts = {Qt::CTRL | Qt::Key_Comma},
-         .section = MenuSection::Tabs},
+         .section = MenuSection::Settings},
         &ProgramDialogs::openSettings)
         ->setMenuRole(QAction::PreferencesRole);
     add({.id = "help.manual",

@@ -124,7 +124,7 @@ def copy_a_key_from_its_menu(me):
 def copy_a_value(me, value):
     me.has("from", VALUES[value])
     me.selects("from")
-    me.copies("Copy As: Value")
+    me.copies("Copy Value")
     assert me.desk.clipboard() == VALUES[value].encode(), me.desk.clipboard()
 
 

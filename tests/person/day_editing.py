@@ -250,7 +250,7 @@ def restore_what_somebody_overwrote(me):
     me.opens("port")
     me.somebody_writes("port", "1")
     me.sees_value("1")
-    me.presses("ctrl+h")
+    me.presses("Escape", "ctrl+h")
     me.sees("Restoring writes a new version.")
     me.clicks("Restore…")
     me.confirms_save()

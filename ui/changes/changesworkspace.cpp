@@ -10,6 +10,7 @@
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QAction>
@@ -41,13 +42,15 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
                                                   .group = title(),
                                                   .effect = ActionRegistry::Effect::Writes,
                                                   .shortcuts = {keys},
-                                                  .section = MenuSection::Undo});
+                                                  .section = MenuSection::Undo,
+                                                  .isRare = true});
         action->setAutoRepeat(false);
         return action;
     };
-    const QAction *const undo = add("changes.undoWrite", tr("Undo Last C&hange"), Qt::CTRL | Qt::Key_Z);
-    const QAction *const redo =
-        add("changes.redoWrite", tr("Redo &Last Change"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z);
+    QAction *const undo = add("changes.undoWrite", tr("Undo Last C&hange"), Qt::CTRL | Qt::Key_Z);
+    QAction *const redo = add("changes.redoWrite", tr("Redo &Last Change"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z);
+    offerCommand({SharedCommand::Undo, parent ? parent : this, undo, [this] { return nextUndo(); }});
+    offerCommand({SharedCommand::Redo, parent ? parent : this, redo, [this] { return nextRedo(); }});
     connect(redo, &QAction::triggered, this, &ChangesWorkspace::redoLast);
     m_quiet.setInterval(100);
     connect(undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
@@ -140,8 +143,7 @@ void ChangesWorkspace::undoLast()
             return m_lastStaged->keys().pending().undoStaging();
         return emit messageRequested(tr("To undo an earlier write, use Change History."));
     }
-    const ChangesView &view =
-        **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });
+    const ChangesView &view = lastWrittenView();
     const quint64 id = view.undoer().last();
     const QString why = view.keys().writer().writesUnderWay() > 0 ? tr("A key is still being written.")
                                                                   : view.undoer().objection(id);
@@ -159,13 +161,48 @@ void ChangesWorkspace::redoLast()
     emit messageRequested({});
     if (view.keys().stage().canRedo() && m_lastStaged)
         return view.keys().pending().redoStaging();
-    const Journal &journal = view.keys().journal();
+    if (const JournalRun *const run = runToRedo())
+        return view.undoer().stage(run->tag.id);
+    emit messageRequested(tr("There is nothing to redo."));
+}
+
+UndoStep ChangesWorkspace::nextUndo() const
+{
+    if (openView().showsTransaction())
+        return {};
+    if (m_lastStaged)
+        return {m_lastStaged->keys().stage().canUndoLast() ? tr("Staging") : QString()};
+    const Journal &journal = lastWrittenView().keys().journal();
+    const JournalRun *const run = journal.find(lastWrittenView().undoer().last());
+    return {.name = run ? ChangeText::commandName(*run, journal) : QString(), .opensReview = true};
+}
+
+UndoStep ChangesWorkspace::nextRedo() const
+{
+    if (openView().showsTransaction())
+        return {};
+    if (m_lastStaged)
+        return {m_lastStaged->keys().stage().canRedo() ? tr("Staging") : QString()};
+    const JournalRun *const run = runToRedo();
+    return {.name = run ? ChangeText::commandName(*run, viewOf(m_written.api).keys().journal()) : QString(),
+            .opensReview = true};
+}
+
+const ChangesView &ChangesWorkspace::lastWrittenView() const
+{
+    return **std::ranges::max_element(m_views, {},
+                                      [](const ChangesView *one) { return one->undoer().last(); });
+}
+
+const JournalRun *ChangesWorkspace::runToRedo() const
+{
+    const Journal &journal = viewOf(m_written.api).keys().journal();
     for (auto run = journal.runs().rbegin();
          !m_lastStaged && run != journal.runs().rend() && run->second.tag.kind == RunTag::Kind::Undo; ++run) {
         if (!run->second.isTakenBack() && ChangeText::isUndo(run->second, journal))
-            return view.undoer().stage(run->first);
+            return &run->second;
     }
-    emit messageRequested(tr("There is nothing to redo."));
+    return nullptr;
 }
 
 ChangesView &ChangesWorkspace::viewOf(Api api) const

@@ -16,6 +16,8 @@ namespace etcdscope {
 
 class ApiSwitch;
 class ChangesView;
+class JournalRun;
+struct UndoStep;
 
 /// What this program has written or is going to write, with one ChangesView for each API. It also offers Undo
 /// to the whole session: in the status line after each write, and as Ctrl+Z, which only stages.
@@ -46,6 +48,11 @@ private:
     void offerUndo();
     void undoLast();
     void redoLast();
+    [[nodiscard]] UndoStep nextUndo() const;
+    [[nodiscard]] UndoStep nextRedo() const;
+    [[nodiscard]] const ChangesView &lastWrittenView() const;
+    /// The undo that Redo takes back; null if there is none.
+    [[nodiscard]] const JournalRun *runToRedo() const;
     [[nodiscard]] ChangesView &viewOf(Api api) const;
     [[nodiscard]] ChangesView &openView() const;
 

@@ -55,6 +55,25 @@ bool ChangeText::isUndo(const JournalRun &run, const Journal &journal)
     return originOf(run, journal).second;
 }
 
+QString ChangeText::commandName(const JournalRun &run, const Journal &journal)
+{
+    const JournalRun &first = *originOf(run, journal).first;
+    const JournalRun::Summary &sum = first.summary();
+    if (first.tag.kind == RunTag::Kind::Transaction)
+        return tr("Transaction");
+    if (first.tag.kind == RunTag::Kind::Undo || sum.keys() == 0)
+        return tr("Last Change");
+    if (sum.renamed == sum.keys())
+        return tr("Rename");
+    if (sum.deleted == sum.keys())
+        return tr("Delete");
+    if (sum.created == sum.keys())
+        return tr("Create");
+    const bool isSave = first.tag.kind == RunTag::Kind::Write && sum.keys() == 1 && first.at(0).before &&
+                        first.at(0).after != first.at(0).before->value;
+    return isSave ? tr("Save") : tr("Last Change");
+}
+
 QString ChangeText::title(const JournalRun &run, const Journal &journal, char separator)
 {
     using enum RunTag::Kind;

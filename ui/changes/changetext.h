@@ -17,6 +17,9 @@ struct ChangeText
 public:
     /// "Deleted 26 keys in /config/promo/".
     [[nodiscard]] static QString title(const JournalRun &run, const Journal &journal, char separator);
+    /// What the user did, in a word for the Edit menu: "Rename". For an undo, it names the first run of its
+    /// chain.
+    [[nodiscard]] static QString commandName(const JournalRun &run, const Journal &journal);
     /// False for the undo of an undo, and so on.
     [[nodiscard]] static bool isUndo(const JournalRun &run, const Journal &journal);
     /// "3 created, 1 deleted · undone at revision 47,120".

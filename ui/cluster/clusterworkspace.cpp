@@ -142,7 +142,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         });
     };
     m_actions = {
-        .add = add("add", tr("&Add Member…"), Writes,
+        .add = add("add", tr("Add Mem&ber…"), Writes,
                    [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
         .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
         .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
@@ -344,7 +344,9 @@ void ClusterWorkspace::updateActions()
     const std::pair unopened{!m_board, tr("Open the Cluster page first.")};
     const std::pair unlisted{!state().isListed, tr("The member list is unavailable.")};
     const auto offerChange = [&](QAction *action, const QList<std::pair<bool, QString>> &more) {
-        offer(action, QList{unopened,
+        // Add Member is in the menu bar, and needs nothing that is selected on the page.
+        const bool needsPage = action != m_actions.add || !state().isListed;
+        offer(action, QList{std::pair{needsPage && unopened.first, unopened.second},
                             unlisted,
                             {state().substituteId != 0, tr("All endpoints of this tab are unreachable.")},
                             {state().leaderId == 0 && !isSilent,

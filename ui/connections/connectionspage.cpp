@@ -119,10 +119,10 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     m_showWork = add("showWork", tr("Show Unsaved &Work"), {}, Effect::Reads);
     section = MenuSection::ChangeConnection;
     m_discardWork = add("discardWork", tr("Di&scard Unsaved Work…"), {});
-    m_forget = add("forget", tr("&Remove from List"), {});
+    m_forget = add("forget", tr("Remove from &List"), {});
     m_edit = add("edit", tr("&Edit…"), {QKeySequence(Qt::Key_F4)});
     m_rename = add("rename", tr("Rena&me"), {QKeySequence(Qt::Key_F2)});
-    m_clone = add("clone", tr("Dupli&cate"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
+    m_clone = add("clone", tr("D&uplicate"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
     m_delete = add("delete", tr("&Delete"), {QKeySequence(Qt::Key_Delete)});
     section = MenuSection::Open;
     m_create = add("create", tr("&New Connection…"), {QKeySequence(Qt::CTRL | Qt::Key_N)});

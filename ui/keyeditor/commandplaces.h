@@ -10,20 +10,20 @@ class QWidget;
 
 namespace etcdscope {
 
+struct KeyTarget;
+
 /// Where the Keys page shows a command. The palette has all of them.
 enum class CommandPlace {
     // Menus, with any number of commands.
     MenuBar,
-    KeyMenus,          ///< the context menu of the list, and the menus above a value and a v2 directory
-    KeyMenusLast,      ///< the same, after those of KeyMenus in its section
-    ValueMenu,         ///< only the menu above a value
-    RowMenu,           ///< only the context menu of the list
-    RowMenuOverDelete, ///< the same, right above Delete and not in its section
-    ListMenu,          ///< beside the search field
-    ResultsMenu,       ///< below the results of a search
-    FolderMenu,        ///< above the table of a folder
+    KeyMenu, ///< the one menu of a key or folder: in the tree, the results, a table, and above a value
+    KeyMenuUnderMore, ///< the same, for a command whose section is in another menu of the menu bar
+    ListMenu,         ///< beside the search field
+    ResultsMenu,      ///< below the results of a search
+    FolderMenu,       ///< above the table of a folder
     TabMenu,
-    EmptySpaceMenu, ///< the context menu below the last row of the tree
+    EmptySpaceMenu,     ///< the context menu below the last row of the tree
+    OnlyWithKubernetes, ///< hidden in its menus unless the cluster has Kubernetes objects
     // Buttons, links and switches, with exactly one command each.
     Back,
     Forward,
@@ -36,6 +36,9 @@ enum class CommandPlace {
     Discard,
     Delete,
     Favorite,
+    CopyValue,
+    GoToKey,
+    UndoDiscard,
     History,
     ShowTable,
     SaveFile,
@@ -55,12 +58,11 @@ public:
     [[nodiscard]] virtual QList<QAction *> actionsAt(CommandPlace place) const = 0;
     /// For a place that has exactly one command.
     [[nodiscard]] QAction *actionAt(CommandPlace place) const { return actionsAt(place).constFirst(); }
-    /// Makes one of the KeyMenus for the current target, with the commands of `more` added. The menu deletes
-    /// itself when it closes.
-    [[nodiscard]] virtual QMenu *makeMenu(QWidget *parent, const QList<CommandPlace> &more) const = 0;
-    /// Makes the "…" button that opens such a menu.
-    [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent,
-                                                      const QList<CommandPlace> &more) const = 0;
+    /// Fills `menu` as the KeyMenu. Its commands act on `tableRows`, or on the current target if that is
+    /// empty.
+    virtual void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const = 0;
+    /// Makes the "…" button that opens the KeyMenu.
+    [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent) const = 0;
 };
 
 } // namespace etcdscope

@@ -182,8 +182,11 @@ void KeyPage::buildLayout(Link &link)
     m_header->setObjectName(QStringLiteral("keyHeader"));
     m_header->parts().addStretch(0); // for want of tabs
     m_header->parts().addWidget(valueTools);
+    QToolButton *const copy = newHeadButton(m_actions.actionAt(CommandPlace::CopyValue), this);
+    copy->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    m_header->parts().addWidget(copy);
     m_header->parts().addWidget(m_history);
-    m_header->parts().addWidget(m_actions.makeMenuButton(this, {CommandPlace::ValueMenu}));
+    m_header->parts().addWidget(m_actions.makeMenuButton(this));
 
     m_title->setObjectName(QStringLiteral("keyTitle"));
     m_title->setSeparator(m_key.keys().index().separator());

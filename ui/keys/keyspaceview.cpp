@@ -34,6 +34,7 @@
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/writetarget.h"
 
@@ -83,6 +84,7 @@ KeySpaceView::KeySpaceView(const TabContext &tab, Link &link, QWidget *parent)
     makeHelpers(tab.openTabs);
     connectParts();
     placeCommands();
+    offerUndoOfDiscard();
     showDetails();
 }
 
@@ -160,9 +162,26 @@ void KeySpaceView::placeCommands()
     backspace->setContext(Qt::WidgetShortcut);
     connect(backspace, &QShortcut::activated, m_commands->actionAt(CommandPlace::ParentFolder),
             &QAction::trigger);
+    connect(m_browser, &KeyBrowser::menuRequested, this, [this](const QPoint &position) {
+        m_navigator->announceCurrent();
+        m_commands->makeKeyMenu(this)->popup(position);
+    });
     connect(&tree(), &KeyTreeView::emptySpaceMenuRequested, this,
             [this](const QPoint &position) { m_commands->makeEmptySpaceMenu(this)->popup(position); });
     qApp->installEventFilter(this); // lists and editors do not pass on the mouse buttons that they ignore
+}
+
+void KeySpaceView::offerUndoOfDiscard()
+{
+    const auto supersede = [this] { m_isDiscardLatest = false; };
+    connect(&m_keys.drafts(), &DraftStore::changed, this, supersede);
+    connect(&m_keys.stage(), &Stage::edited, this, supersede);
+    connect(&m_keys.journal(), &Journal::added, this, supersede);
+    connect(&m_keys.drafts(), &DraftStore::discarded, this, [this] { m_isDiscardLatest = true; });
+    QAction *const action = m_commands->actionAt(CommandPlace::UndoDiscard);
+    offerCommand({SharedCommand::Undo, this, action, [this, action] {
+                      return UndoStep{m_isDiscardLatest && action->isEnabled() ? tr("Discard") : QString()};
+                  }});
 }
 
 bool KeySpaceView::eventFilter(QObject *watched, QEvent *event)

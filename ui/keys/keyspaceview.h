@@ -79,6 +79,7 @@ private:
     void buildLayout(ActionRegistry &registry);
     void makeHelpers(OpenTabs &openTabs);
     void placeCommands();
+    void offerUndoOfDiscard();
     void connectParts();
     void showDetails();
     void rightsChanged();
@@ -98,6 +99,7 @@ private:
     KeyNavigator *m_navigator = nullptr;
     ConflictResolver *m_conflicts = nullptr;
     ExternalEditor *m_external = nullptr;
+    bool m_isDiscardLatest = false; // nothing was typed, staged or written since an edit was discarded
 };
 
 } // namespace etcdscope

@@ -30,7 +30,6 @@
 #include <QJsonArray>
 #include <QKeyEvent>
 #include <QLayout>
-#include <QMenu>
 
 #include <algorithm>
 #include <memory>
@@ -46,18 +45,18 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
 {
     setObjectName(QStringLiteral("keysWorkspace"));
     framePage(*this, {.content = m_stack});
-    addJoined();
-    openView().browser().setApiSwitch(*m_api);
-    if (parent)
-        parent->installEventFilter(this);
     m_restoreNamespace = tab.actions.add(
         this, {.id = "keys.restoreNamespace",
                .text = tr("Restore Namespace…"),
                .group = tr("Keys"),
                .effect = ActionRegistry::Effect::Reads,
-               .section = MenuSection::Transfer,
+               .section = MenuSection::Kubernetes,
                .terms = tr("Kubernetes manifests, undelete a namespace").split(QLatin1String(", "))
                         << tr("Restore a Namespace")});
+    addJoined();
+    openView().browser().setApiSwitch(*m_api);
+    if (parent)
+        parent->installEventFilter(this);
     connect(m_restoreNamespace, &QAction::triggered, this, &KeysWorkspace::restoreNamespace);
     connect(this, &Workspace::frontChanged, this, &KeysWorkspace::offerNamespaces);
     offerNamespaces();
@@ -76,8 +75,7 @@ bool KeysWorkspace::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress)
         return false;
-    auto *const goTo =
-        openView().findChild<QAction *>(QStringLiteral("keys.goto"), Qt::FindDirectChildrenOnly);
+    QAction *const goTo = openView().commands().actionAt(CommandPlace::GoToKey);
     if (goTo->shortcut() != QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination()))
         return false;
     goTo->trigger(); // the window turns to the page of a chosen action
@@ -307,20 +305,12 @@ QByteArrayList KeysWorkspace::objectPrefixes() const
 
 void KeysWorkspace::offerNamespaces()
 {
-    ActionRegistry::setUnavailable(m_restoreNamespace, objectPrefixes().isEmpty()
-                                                           ? tr("No Kubernetes objects were found here.")
-                                                           : QString());
-}
-
-void KeysWorkspace::showRowMenu(KeySpaceView &view, const QPoint &globalPosition)
-{
-    view.navigator().announceCurrent();
-    QMenu *const menu = view.commands().makeRowMenu(&view);
-    if (!namespaceOfKey(objectPrefixes(), view.currentTarget().bytes).isEmpty()) {
-        menu->addSeparator();
-        menu->addAction(m_restoreNamespace);
-    }
-    menu->popup(globalPosition);
+    const bool hasObjects = !objectPrefixes().isEmpty();
+    ActionRegistry::setUnavailableIf(m_restoreNamespace,
+                                     {{!hasObjects, tr("No Kubernetes objects were found here.")}});
+    ActionRegistry::setApplicable(m_restoreNamespace, hasObjects);
+    for (QAction *const action : openView().commands().actionsAt(CommandPlace::OnlyWithKubernetes))
+        ActionRegistry::setApplicable(action, hasObjects);
 }
 
 void KeysWorkspace::restoreNamespace()
@@ -358,8 +348,9 @@ void KeysWorkspace::add(Link &link)
     connect(added, &KeySpaceView::messageRequested, this, &Workspace::messageRequested);
     connect(added, &KeySpaceView::unlockRequested, this, &Workspace::unlockRequested);
     connect(added, &KeySpaceView::signInRequested, this, &Workspace::signInRequested);
-    connect(&added->browser(), &KeyBrowser::menuRequested, added,
-            [this, added](const QPoint &position) { showRowMenu(*added, position); });
+    added->commands().addToKeyMenu(*m_restoreNamespace, [this](const KeyContext &context) {
+        return !namespaceOfKey(objectPrefixes(), context.target.bytes).isEmpty();
+    });
     if (link.api() == Api::V3)
         connect(&m_tab.observers.apiServerPrefixes(link.keys()), &ApiServerPrefixes::changed, this,
                 &KeysWorkspace::offerNamespaces);

@@ -80,7 +80,6 @@ private:
     void openWhereKeysAre();
     [[nodiscard]] QByteArrayList objectPrefixes() const;
     void offerNamespaces();
-    void showRowMenu(KeySpaceView &view, const QPoint &globalPosition);
     void restoreNamespace();
     void open(int number);
 

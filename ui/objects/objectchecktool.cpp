@@ -23,7 +23,7 @@ ObjectCheckTool::ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, 
                                          .text = tr("Chec&k Objects"),
                                          .group = tr("Kubernetes"),
                                          .effect = ActionRegistry::Effect::Reads,
-                                         .section = MenuSection::Session}))
+                                         .section = MenuSection::Kubernetes}))
 {
     connect(m_action, &QAction::triggered, this, &ObjectCheckTool::check);
     connect(&m_prefixes, &ApiServerPrefixes::changed, this, &ObjectCheckTool::updateAction);
@@ -33,6 +33,7 @@ ObjectCheckTool::ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, 
 
 void ObjectCheckTool::updateAction()
 {
+    ActionRegistry::setApplicable(m_action, !m_prefixes.prefixes().isEmpty());
     if (!m_prefixes.prefixes().isEmpty())
         return ActionRegistry::setUnavailable(m_action, {});
     QString reason;

@@ -19,6 +19,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/sheetstack.h"
 
 #include <QAction>
@@ -69,6 +70,9 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     });
     m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
                  [this] { m_parts.keys.pending().redoStaging(); });
+    for (QAction *const action : {m_undo, m_redo})
+        offerCommand({action == m_undo ? SharedCommand::Undo : SharedCommand::Redo, &parts.view, action,
+                      [action] { return UndoStep{action->isEnabled() ? tr("Staging") : QString()}; }});
 #ifdef Q_OS_WIN
     parts.view.bindKey(Qt::CTRL | Qt::Key_Y, m_redo);
 #endif
@@ -89,14 +93,22 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     connect(&parts.view, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
         auto *const menu = new QMenu(&m_parts.view);
         menu->setAttribute(Qt::WA_DeleteOnClose);
+        QList<const TableRow *> rows;
+        for (const int row : m_parts.view.selectedPlaces())
+            rows += m_parts.model.rowAt(m_parts.model.index(row, 0));
+        if (!rows.isEmpty())
+            emit menuOpening(*menu, rows);
+        QMenu *const own = menu->isEmpty() ? menu : new QMenu(tr("Table"), menu);
+        if (own != menu)
+            menu->insertMenu(menu->insertSeparator(menu->actions().constFirst()), own);
         for (QAction *const action : std::as_const(m_all)) { // with their keys, which are no shortcuts
             if (action != subfolders)
-                menu->addAction(action->text() + u'\t' +
-                                    action->data().value<QKeySequence>().toString(QKeySequence::NativeText),
-                                action, &QAction::trigger)
+                own->addAction(action->text() + u'\t' +
+                                   action->data().value<QKeySequence>().toString(QKeySequence::NativeText),
+                               action, &QAction::trigger)
                     ->setEnabled(action->isEnabled());
         }
-        menu->addAction(subfolders);
+        own->addAction(subfolders);
         menu->popup(m_parts.view.viewport()->mapToGlobal(place));
     });
     connectEdits();

@@ -8,6 +8,7 @@
 #include <QObject>
 
 class QAction;
+class QMenu;
 
 namespace etcdscope {
 
@@ -63,6 +64,9 @@ public:
 signals:
     /// For the status line.
     void noted(const QString &text);
+    /// The context menu of these rows is still empty. If a receiver fills it, the table's own commands become
+    /// a submenu.
+    void menuOpening(QMenu &menu, const QList<const etcdscope::TableRow *> &rows);
 
 private:
     void connectEdits();

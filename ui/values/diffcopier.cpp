@@ -5,6 +5,7 @@
 #include "core/transfer/sourcediff.h"
 #include "core/values/secretrules.h"
 #include "ui/values/exittext.h"
+#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -60,9 +61,13 @@ void DiffCopier::offerIn(const QWidgetList &widgets, const std::function<Compare
         connect(action, &QAction::triggered, copier, [=] { copier->copy({shown()}, secrets); });
         for (QWidget *const widget : widgets)
             widget->addAction(action);
+        return action;
     };
-    add(tr("Copy &Diff"), "copyDiff", Secrets::Masked, Qt::CTRL | Qt::SHIFT | Qt::Key_C);
+    QAction *const masked =
+        add(tr("Copy &Diff"), "copyDiff", Secrets::Masked, Qt::CTRL | Qt::SHIFT | Qt::Key_C);
     add(tr("Copy Diff with &Secrets"), "copyDiffWithSecrets", Secrets::Clear, {});
+    for (QWidget *const widget : widgets)
+        offerCommand({SharedCommand::CopyDiff, widget, masked});
 }
 
 void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets, const QStringList &remarks)

@@ -81,7 +81,8 @@ bool ValueEditor::handleKey(QKeyEvent &event)
     }
     const bool next = event.matches(QKeySequence::FindNext);
     const bool previous = event.matches(QKeySequence::FindPrevious);
-    const bool replaces = event.keyCombination() == (Qt::CTRL | Qt::Key_R) && m_editable;
+    const QKeyCombination keys = event.keyCombination();
+    const bool replaces = m_editable && (keys == (Qt::CTRL | Qt::Key_R) || keys == (Qt::CTRL | Qt::Key_H));
     if (!next && !previous && !replaces && !event.matches(QKeySequence::Find))
         return false;
     event.accept();

@@ -97,6 +97,7 @@ etcdscope_room(
   ui_datadir
   ui_log
   ui_connections
+  objects
   timeline
   LIBRARIES
   Qt6::Gui

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/decryptionaction.h"
 
+#include "core/objects/apiserverprefixes.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/values/encryption.h"
 #include "ui/text/encryptiontext.h"
 #include "ui/values/encryptionchooser.h"
@@ -38,13 +40,13 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
     : QObject(&view)
     , m_view(view)
     , m_action(actions.add(&view, {.id = "session.decrypt",
-                                   .text = tr("Decrypt &Kubernetes Objects…"),
+                                   .text = tr("&Decrypt Kubernetes Objects…"),
                                    .group = SessionView::tr("Session"),
-                                   .section = MenuSection::Session}))
+                                   .section = MenuSection::Kubernetes}))
     , m_stop(actions.add(&view, {.id = "session.endDecryption",
                                  .text = tr("Stop Decrypting"),
                                  .group = SessionView::tr("Session"),
-                                 .section = MenuSection::Session}))
+                                 .section = MenuSection::Kubernetes}))
 {
     ActionRegistry::setUnavailable(m_stop, tr("No EncryptionConfiguration is selected."));
     connect(m_stop, &QAction::triggered, this, [this] {
@@ -58,7 +60,18 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
     });
     connect(&view.session(), &Session::opened, this, &DecryptionAction::followLinks);
     connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::followLinks);
+    connect(&actions, &ActionRegistry::aboutToBeListed, this, &DecryptionAction::updateApplicability);
     followLinks();
+    updateApplicability();
+}
+
+void DecryptionAction::updateApplicability()
+{
+    // Asking for the prefixes starts the search for them, which is up to the Keys page.
+    Link *const link = m_view.workspace("keys") ? m_view.session().linkOf(Api::V3) : nullptr;
+    const bool hasObjects = link && !m_view.observers().apiServerPrefixes(link->keys()).prefixes().isEmpty();
+    for (QAction *const action : {m_action, m_stop})
+        ActionRegistry::setApplicable(action, hasObjects || m_stop->isEnabled());
 }
 
 bool DecryptionAction::useFile(const QString &path)

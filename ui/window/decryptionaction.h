@@ -27,6 +27,7 @@ public:
 
 private:
     void followLinks();
+    void updateApplicability();
     void tell(Preferences &preferences);
 
     SessionView &m_view;

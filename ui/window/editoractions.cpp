@@ -2,12 +2,21 @@
 #include "ui/window/editoractions.h"
 
 #include "ui/values/valueeditor.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/editoroptions.h"
+#include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QKeyEvent>
 
 namespace etcdscope {
+
+namespace {
+
+/// The Usage page has these keys too, so they are not among the editors' own shortcuts.
+constexpr QKeyCombination resetZoomKeys = Qt::CTRL | Qt::Key_0;
+
+} // namespace
 
 EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSettings &settings)
     : QObject(&window)
@@ -15,7 +24,8 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
 {
     MenuSection section = MenuSection::GoInValue; // of the actions that are added next
     const auto add = [&](EditorCommand command, const char *id, const QString &text) {
-        const QKeySequence keys = shortcutOf(command);
+        const QKeySequence keys =
+            command == EditorCommand::ResetZoom ? QKeySequence(resetZoomKeys) : shortcutOf(command);
         // As with Undo, the shortcut is only shown: the window itself never has the focus.
         QAction *const action =
             registry.add(&window, {.id = id,
@@ -28,24 +38,26 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
         m_actions.insert(command, action);
         return action;
     };
-    add(EditorCommand::GoToLine, "editor.goToLine", tr("Go to &Line…"));
+    add(EditorCommand::GoToLine, "editor.goToLine", tr("Go to L&ine…"));
     add(EditorCommand::GoToError, "editor.goToError", tr("Go to Next Pr&oblem"));
     add(EditorCommand::GoToBracket, "editor.goToBracket", tr("Go to B&racket"));
-    section = MenuSection::EditorNavigation;
+    section = MenuSection::Folding;
     add(EditorCommand::Fold, "editor.fold", tr("&Fold"));
     add(EditorCommand::Unfold, "editor.unfold", tr("U&nfold"));
-    section = MenuSection::EditorChanges;
+    section = MenuSection::Lines;
     add(EditorCommand::Indent, "editor.indent", tr("&Indent Lines"));
     add(EditorCommand::Outdent, "editor.outdent", tr("&Outdent Lines"));
     add(EditorCommand::ToggleComment, "editor.toggleComment", tr("Toggle &Comment"));
     add(EditorCommand::MoveLinesUp, "editor.moveLinesUp", tr("Move Lines &Up"));
     add(EditorCommand::MoveLinesDown, "editor.moveLinesDown", tr("Move Lines &Down"));
     add(EditorCommand::DuplicateLines, "editor.duplicateLines", tr("Du&plicate Lines"));
+    section = MenuSection::FormatValue;
     add(EditorCommand::FormatJson, "editor.formatJson", tr("Format &JSON"));
     add(EditorCommand::MinifyJson, "editor.minifyJson", tr("&Minify JSON"));
     section = MenuSection::EditorView;
-    add(EditorCommand::WordWrap, "editor.wordWrap", tr("&Word Wrap"))->setCheckable(true);
-    add(EditorCommand::ShowWhitespace, "editor.showWhitespace", tr("&Show Whitespace"))->setCheckable(true);
+    add(EditorCommand::WordWrap, "editor.wordWrap", tr("Word Wra&p"))->setCheckable(true);
+    add(EditorCommand::ShowWhitespace, "editor.showWhitespace", tr("Show &Whitespace"))->setCheckable(true);
+    section = MenuSection::Zoom;
     add(EditorCommand::ZoomIn, "editor.zoomIn", tr("Zoom &In"));
     add(EditorCommand::ZoomOut, "editor.zoomOut", tr("Zoom &Out"));
     add(EditorCommand::ResetZoom, "editor.resetZoom", tr("&Reset Zoom"));
@@ -89,16 +101,39 @@ ValueEditor *EditorActions::target() const
 
 void EditorActions::run(EditorCommand command)
 {
+    if (command == EditorCommand::ZoomIn || command == EditorCommand::ZoomOut)
+        m_focusAtZoom = m_window.focusWidget();
     if (changesOptions(command))
         EditorOptions::shared().run(command);
     else if (ValueEditor *const editor = target())
         editor->run(command);
 }
 
+/// The text is zoomed, and the focus is in a value or still where the user has zoomed.
+bool EditorActions::resetsZoom(const QKeyEvent &event) const
+{
+    if (event.key() != resetZoomKeys.key() ||
+        (event.modifiers() & ~Qt::KeypadModifier) != resetZoomKeys.keyboardModifiers())
+        return false;
+    const QWidget *const focus = m_window.focusWidget();
+    const ValueEditor *const editor = target();
+    const bool isAtValue = qobject_cast<const CodeEditor *>(focus) ||
+                           (editor && (editor->isAncestorOf(focus) || focus == m_focusAtZoom));
+    return isAtValue && EditorOptions::shared().font() != monospaceFont();
+}
+
 /// A key that no widget has used arrives here. So commands that need no cursor also work from the key tree.
 bool EditorActions::eventFilter(QObject *, QEvent *event)
 {
-    if (event->type() != QEvent::KeyPress)
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if ((isPress || event->type() == QEvent::ShortcutOverride) &&
+        resetsZoom(*static_cast<QKeyEvent *>(event))) {
+        event->accept();
+        if (isPress)
+            run(EditorCommand::ResetZoom);
+        return true;
+    }
+    if (!isPress)
         return false;
     const std::optional<EditorCommand> command = editorCommandFor(*static_cast<QKeyEvent *>(event));
     if (!command || !(needsValueEditor(*command) || changesOptions(*command)) || !target())

@@ -5,6 +5,7 @@
 
 #include <QMap>
 #include <QObject>
+#include <QPointer>
 
 class QAction;
 class QSettings;
@@ -33,11 +34,13 @@ protected:
 
 private:
     [[nodiscard]] ValueEditor *target() const;
+    [[nodiscard]] bool resetsZoom(const QKeyEvent &event) const;
     void run(EditorCommand command);
     void updateChecks();
 
     QWidget &m_window;
     QMap<EditorCommand, QAction *> m_actions;
+    QPointer<QWidget> m_focusAtZoom;
 };
 
 } // namespace etcdscope

@@ -21,7 +21,7 @@ EndpointLearning::EndpointLearning(Session &session, QWidget &view, MessageStack
     , m_session(session)
     , m_messages(messages)
     , m_action(actions.add(&view, {.id = "session.learnEndpoints",
-                                   .text = tr("&Update Endpoints from Member List"),
+                                   .text = tr("&Update Endpoints"),
                                    .group = tr("Session"),
                                    .effect = ActionRegistry::Effect::Reads,
                                    .section = MenuSection::Endpoints}))

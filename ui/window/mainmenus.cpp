@@ -5,12 +5,14 @@
 #include "ui/window/editoractions.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessiontabs.h"
+#include "ui/window/sessionview.h"
 #include "ui/workspace/menusection.h"
 
 #include <QAbstractSpinBox>
 #include <QActionGroup>
 #include <QApplication>
 #include <QComboBox>
+#include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMap>
@@ -40,19 +42,56 @@ const QWidget *typedInto(const QWidget *focus)
     return field ? field : focus;
 }
 
-/// Asks the widget or the nearest one around it that has the property. QLineEdit and ValueEditor have
-/// undoAvailable and redoAvailable.
-bool canStep(const QWidget *widget, const char *property)
+/// Whether the text at `focus` has a step of its own to undo or redo. Asks the widget or the nearest one
+/// around it that has the property: QLineEdit and ValueEditor have undoAvailable and redoAvailable.
+bool hasTypingStep(const QWidget *focus, SharedCommand command)
 {
+    const bool isUndo = command == SharedCommand::Undo;
+    const QWidget *widget = typedInto(focus);
     const auto *const text = qobject_cast<const QPlainTextEdit *>(widget);
     for (; widget; widget = widget->parentWidget()) {
-        const QVariant available = widget->property(property);
+        const QVariant available = widget->property(isUndo ? "undoAvailable" : "redoAvailable");
         if (available.isValid())
             return available.toBool();
     }
     const QTextDocument *const document = text && !text->isReadOnly() ? text->document() : nullptr;
-    return document && (qstrcmp(property, "undoAvailable") == 0 ? document->isUndoAvailable()
-                                                                : document->isRedoAvailable());
+    return document && (isUndo ? document->isUndoAvailable() : document->isRedoAvailable());
+}
+
+QKeySequence shortcutOfUndo(SharedCommand command)
+{
+    return command == SharedCommand::Undo ? QKeySequence::Undo : QKeySequence::Redo;
+}
+
+/// "Undo Rename…", or only "Undo" without a step.
+QString textOfUndo(SharedCommand command, const UndoStep &step)
+{
+    const bool isUndo = command == SharedCommand::Undo;
+    if (step.name.isEmpty())
+        return isUndo ? MainWindow::tr("&Undo") : MainWindow::tr("&Redo");
+    const QString text = (isUndo ? MainWindow::tr("&Undo %1") : MainWindow::tr("&Redo %1")).arg(step.name);
+    return step.opensReview ? text + u'…' : text;
+}
+
+/// Whether the widget handles these keys itself, so that they trigger no shortcut.
+bool overridesShortcut(QWidget &focus, QKeyCombination key)
+{
+    QKeyEvent wanted(QEvent::ShortcutOverride, key.key(), key.keyboardModifiers());
+    wanted.ignore();
+    QCoreApplication::sendEvent(&focus, &wanted);
+    return wanted.isAccepted();
+}
+
+/// The keys that trigger the offered action at `focus`; empty if none do. A widget that offers an action for
+/// itself handles the usual keys.
+QKeySequence shortcutAtFocus(const CommandOffer &offer, QWidget *focus)
+{
+    if (offer.place == focus)
+        return shortcutOfUndo(offer.command);
+    const QKeySequence keys = offer.action->shortcut();
+    const bool isReached =
+        !keys.isEmpty() && offer.place->isAncestorOf(focus) && !overridesShortcut(*focus, keys[0]);
+    return isReached ? keys : QKeySequence();
 }
 
 /// The enabled action of `focus`, or of a widget around it, that has this shortcut; null if there is none.
@@ -82,12 +121,50 @@ void MainWindow::buildMenus()
     for (const auto &[id, title] : titles) {
         m_menus.push_back({id, menuBar()->addMenu(title), {}});
         m_menus.back().menu->menuAction()->setEnabled(false); // until it has entries
+        connect(m_menus.back().menu, &QMenu::aboutToShow, this, [this] {
+            prepareActions();
+            fillMenus();
+        });
     }
     addFileActions();
     addEditActions();
     m_editorActions = new EditorActions(*this, m_actions, m_settings);
     addViewActions();
     addHelpActions();
+    addContextMenuKey();
+}
+
+/// Shift+F10 does what the Menu key does. Only Windows provides that by itself.
+void MainWindow::addContextMenuKey()
+{
+#ifndef Q_OS_WIN
+    connect(new QShortcut(Qt::SHIFT | Qt::Key_F10, this), &QShortcut::activated, this, [this] {
+        QWidget *const focus = focusWidget();
+        if (!focus)
+            return;
+        const QPoint place = focus->inputMethodQuery(Qt::ImCursorRectangle).toRect().center();
+        QContextMenuEvent event(QContextMenuEvent::Keyboard, place, focus->mapToGlobal(place));
+        QCoreApplication::sendEvent(focus, &event);
+    });
+#endif
+}
+
+void MainWindow::showTabMenu(int index, const QPoint &globalPosition)
+{
+    QWidget *const tab = m_tabs->widget(index);
+    auto *const menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("connectionTabMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    if (auto *const view = qobject_cast<SessionView *>(tab)) {
+        m_tabs->setCurrentWidget(view); // its commands ask and answer there
+        menu->addActions(view->tabActions());
+        menu->addSeparator();
+    }
+    QAction *const closeAction =
+        menu->addAction(tr("&Close"), tab, [this, tab] { closeTab(m_tabs->indexOf(tab)); });
+    closeAction->setEnabled(tab != m_startPage || m_tabs->count() > 1);
+    menu->popup(globalPosition);
 }
 
 void MainWindow::addFileActions()
@@ -100,8 +177,8 @@ void MainWindow::addFileActions()
     QAction *create = add("connections.create", tr("&New Connection…"), MenuSection::Open);
     QAction *open = add("file.open", tr("&Open Connection…"), MenuSection::Open, Qt::CTRL | Qt::Key_O);
     QAction *file =
-        add("file.openFile", tr("Open &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
-    QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Open);
+        add("file.openFile", tr("Open &File…"), MenuSection::OpenFile, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
+    QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Playground);
     QAction *closeTab = m_actions.add(this, {.id = "file.closeTab",
                                              .text = tr("Close Connec&tion"),
                                              .group = tr("File"),
@@ -114,7 +191,8 @@ void MainWindow::addFileActions()
     closeKey->setKeys({Qt::CTRL | Qt::Key_W, Qt::CTRL | Qt::Key_F4});
     closeKey->setAutoRepeat(false); // a key that is held down must not run through to the connection
     connect(closeKey, &QShortcut::activated, this, &MainWindow::closeKeyOrTab);
-    m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Tabs);
+    // Settings has a check box for this one, so it is in no menu.
+    m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Other);
     m_restores->setCheckable(true);
     m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
     connect(m_restores, &QAction::toggled, this,
@@ -147,7 +225,13 @@ void MainWindow::addEditActions()
                                                .shortcuts = {QKeySequence(keys)},
                                                .context = Qt::WidgetShortcut,
                                                .section = section});
-        connect(action, &QAction::triggered, this, [this, action] { pressAtFocus(action->shortcut()); });
+        connect(action, &QAction::triggered, this, [this, keys] {
+            std::optional<CommandOffer> offer;
+            if (keys == QKeySequence::Undo || keys == QKeySequence::Redo)
+                offer =
+                    undoOfferAtFocus(keys == QKeySequence::Undo ? SharedCommand::Undo : SharedCommand::Redo);
+            offer ? offer->action->trigger() : pressAtFocus(keys);
+        });
         return action;
     };
     m_undo = add("edit.undo", tr("&Undo"), MenuSection::Undo, QKeySequence::Undo);
@@ -156,10 +240,6 @@ void MainWindow::addEditActions()
     add("edit.copy", tr("&Copy"), MenuSection::Clipboard, QKeySequence::Copy);
     m_paste = add("edit.paste", tr("&Paste"), MenuSection::Clipboard, QKeySequence::Paste);
     add("edit.selectAll", tr("Select &All"), MenuSection::Clipboard, QKeySequence::SelectAll);
-    for (const MainMenu id : {MainMenu::Edit, MainMenu::Go}) {
-        connect(std::ranges::find(m_menus, id, &FilledMenu::id)->menu, &QMenu::aboutToShow, this,
-                &MainWindow::updateEditActions);
-    }
     // Who opens a menu with the keyboard has moved it to the menu bar.
     connect(qApp, &QApplication::focusChanged, this, [this, bar = menuBar()](QWidget *before, QWidget *now) {
         if (now == bar)
@@ -167,21 +247,66 @@ void MainWindow::addEditActions()
     });
 }
 
-/// Whoever shows the actions calls this before: no widget tells when it can undo.
-void MainWindow::updateEditActions()
+QWidget *MainWindow::focusBehindMenu() const
 {
+    return menuBar()->hasFocus() ? m_beforeMenu.data() : focusWidget();
+}
+
+/// Call this before the actions are shown: no widget tells when it can undo.
+void MainWindow::prepareActions()
+{
+    m_actions.prepareListing();
     m_editorActions->updateAvailability();
-    const QWidget *const focus = menuBar()->hasFocus() ? m_beforeMenu.data() : focusWidget();
-    const auto offer = [](QAction *action, bool isPossible, const QString &reason) {
-        ActionRegistry::setUnavailable(action, isPossible ? QString() : reason);
-    };
+    updateUndoAction(SharedCommand::Undo);
+    updateUndoAction(SharedCommand::Redo);
+    const QWidget *const focus = focusBehindMenu();
     const QWidget *const field = typedInto(focus);
     const QVariant readOnly = field ? field->property("readOnly") : QVariant();
     const bool isEditable = readOnly.isValid() && !readOnly.toBool();
-    offer(m_undo, canStep(field, "undoAvailable"), tr("There is nothing to undo."));
-    offer(m_redo, canStep(field, "redoAvailable"), tr("There is nothing to redo."));
     for (QAction *const action : {m_cut, m_paste})
-        offer(action, isEditable || actionAtFocus(focus, action->shortcut()), tr("No text is being edited."));
+        ActionRegistry::setUnavailableIf(action, {{!isEditable && !actionAtFocus(focus, action->shortcut()),
+                                                   tr("No text is being edited.")}});
+}
+
+/// The innermost offer that has a step. There is none while the text at the focus has a step of its own.
+std::optional<CommandOffer> MainWindow::undoOfferAtFocus(SharedCommand command) const
+{
+    const QWidget *const focus = focusBehindMenu();
+    const QWidget *const tab = currentTab();
+    if (!tab || hasTypingStep(focus, command))
+        return std::nullopt;
+    for (const CommandOffer &offer : offersAround(command, tab->isAncestorOf(focus) ? focus : tab)) {
+        if (!offer.nextStep().name.isEmpty())
+            return offer;
+    }
+    return std::nullopt;
+}
+
+void MainWindow::updateUndoAction(SharedCommand command)
+{
+    const bool isUndo = command == SharedCommand::Undo;
+    QAction *const action = isUndo ? m_undo : m_redo;
+    QWidget *const focus = focusBehindMenu();
+    resetUndoAction(command);
+    QString reason;
+    if (const std::optional<CommandOffer> offer = undoOfferAtFocus(command)) {
+        action->setText(textOfUndo(command, offer->nextStep()));
+        reason = ActionRegistry::reasonOf(offer->action);
+        // In an editor, one Ctrl+Z too many must not reach a write. Only the menu, which names it, does.
+        action->setShortcut(shortcutAtFocus(*offer, focus));
+    } else if (hasTypingStep(focus, command)) {
+        action->setText(textOfUndo(command, {tr("Typing")}));
+    } else {
+        reason = isUndo ? tr("There is nothing to undo.") : tr("There is nothing to redo.");
+    }
+    ActionRegistry::setUnavailable(action, reason);
+}
+
+void MainWindow::resetUndoAction(SharedCommand command)
+{
+    QAction *const action = command == SharedCommand::Undo ? m_undo : m_redo;
+    action->setText(textOfUndo(command, {}));
+    action->setShortcut(shortcutOfUndo(command));
 }
 
 void MainWindow::pressAtFocus(const QKeySequence &keys)
@@ -193,10 +318,7 @@ void MainWindow::pressAtFocus(const QKeySequence &keys)
     if (!focus || focus == menuBar() || keys.isEmpty())
         return;
     const QKeyCombination key = keys[0];
-    QKeyEvent wanted(QEvent::ShortcutOverride, key.key(), key.keyboardModifiers());
-    wanted.ignore();
-    QCoreApplication::sendEvent(focus, &wanted);
-    if (QAction *const action = wanted.isAccepted() ? nullptr : actionAtFocus(focus, keys))
+    if (QAction *const action = overridesShortcut(*focus, key) ? nullptr : actionAtFocus(focus, keys))
         return action->trigger();
     QKeyEvent press(QEvent::KeyPress, key.key(), key.keyboardModifiers());
     QCoreApplication::sendEvent(focus, &press);

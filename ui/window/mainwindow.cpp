@@ -290,6 +290,7 @@ void MainWindow::buildTabs()
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+    connect(&m_tabs->bar(), &SessionTabBar::menuRequested, this, &MainWindow::showTabMenu);
     connect(&m_tabs->bar(), &SessionTabBar::keysDraggedOver, this, [this] {
         if (SessionView *const view = currentSession())
             view->showWorkspace("keys");
@@ -367,7 +368,7 @@ void MainWindow::closeKeyOrTab()
     const SessionView *const view = currentSession();
     QList<QAction *> actions = reachableActions();
     if (view)
-        actions += view->findChildren<QAction *>(QStringLiteral("keys.closeTab"));
+        actions += m_actions.actionsIn(*view);
     const auto closeKey = std::ranges::find_if(actions, [](const QAction *action) {
         return ActionRegistry::sectionOf(action) == MenuSection::CloseKey && action->isEnabled();
     });
@@ -469,7 +470,7 @@ void MainWindow::stepTab(int step)
 
 void MainWindow::openPalette()
 {
-    updateEditActions();
+    prepareActions();
     QList<QAction *> actions = reachableActions();
     actions.removeIf([](const QAction *action) { return ActionRegistry::idOf(action) == "help.palette"; });
     QList<Finder *> finders = m_finders;
@@ -501,6 +502,8 @@ void MainWindow::runFromPalette(QAction *action)
 
 void MainWindow::openShortcuts()
 {
+    resetUndoAction(SharedCommand::Undo);
+    resetUndoAction(SharedCommand::Redo);
     auto *sheet = new ShortcutDialog(reachableActions(), this);
     sheet->open();
 }

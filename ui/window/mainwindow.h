@@ -5,6 +5,7 @@
 #include "ui/text/themechoice.h"
 #include "ui/window/closing.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QAction>
@@ -12,6 +13,7 @@
 #include <QPointer>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 class QActionGroup;
@@ -131,7 +133,13 @@ private:
     QAction *addWindowAction(const char *id, const QString &text, const QString &group, MenuSection section,
                              const QKeySequence &keys);
     void fillMenus();
-    void updateEditActions();
+    void addContextMenuKey();
+    void showTabMenu(int index, const QPoint &globalPosition);
+    void prepareActions();
+    [[nodiscard]] QWidget *focusBehindMenu() const;
+    [[nodiscard]] std::optional<CommandOffer> undoOfferAtFocus(SharedCommand command) const;
+    void updateUndoAction(SharedCommand command);
+    void resetUndoAction(SharedCommand command);
     void pressAtFocus(const QKeySequence &keys);
     void requestPlayground();
     void closeTab(int index);

@@ -50,7 +50,7 @@ ReadOnlySwitch::ReadOnlySwitch(Session &session, QWidget &view, MessageStack &me
                                    .text = tr("Read-&Only"),
                                    .group = tr("Session"),
                                    .shortcuts = {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R)},
-                                   .section = MenuSection::Writing}))
+                                   .section = MenuSection::Session}))
     , m_unlock(new QAction(tr("Allow Writing…"), this))
 {
     m_toggle->setCheckable(true);

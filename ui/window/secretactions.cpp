@@ -30,11 +30,11 @@ SecretActions::SecretActions(SessionView &view, ActionRegistry &actions)
     , m_reveal(actions.add(&view, {.id = "view.revealSecrets",
                                    .text = tr("Reveal Secrets"),
                                    .group = SessionView::tr("View"),
-                                   .section = MenuSection::Panels}))
+                                   .section = MenuSection::Secrets}))
     , m_patterns(actions.add(&view, {.id = "view.secretPatterns",
                                      .text = tr("Secret Patterns…"),
                                      .group = SessionView::tr("View"),
-                                     .section = MenuSection::Panels}))
+                                     .section = MenuSection::Secrets}))
 {
     m_reveal->setCheckable(true);
     connect(m_reveal, &QAction::toggled, this, &SecretActions::followLinks);

@@ -5,6 +5,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/workspace/transferrequest.h"
 
+#include <QContextMenuEvent>
 #include <QDragEnterEvent>
 #include <QEvent>
 #include <QMimeData>
@@ -39,6 +40,14 @@ SessionTabBar::SessionTabBar(QWidget *parent)
         setCurrentIndex(m_dragTab);
         emit keysDraggedOver();
     });
+}
+
+void SessionTabBar::contextMenuEvent(QContextMenuEvent *event)
+{
+    const bool isByKeyboard = event->reason() == QContextMenuEvent::Keyboard;
+    if (const int index = isByKeyboard ? currentIndex() : tabAt(event->pos()); index >= 0)
+        emit menuRequested(index,
+                           isByKeyboard ? mapToGlobal(tabRect(index).bottomLeft()) : event->globalPos());
 }
 
 /// QTabBar::changeCurrentOnDrag would also take dragged files away from the window.

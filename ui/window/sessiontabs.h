@@ -22,10 +22,12 @@ signals:
     void tabsPlaced();
     /// Keys were dragged over a tab, which is now the current one.
     void keysDraggedOver();
+    void menuRequested(int index, const QPoint &globalPosition);
 
 protected:
     [[nodiscard]] QSize minimumTabSizeHint(int index) const override;
     void tabLayoutChange() override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dragMoveEvent(QDragMoveEvent *event) override;
     void dragLeaveEvent(QDragLeaveEvent *event) override;

@@ -3,6 +3,7 @@
 
 #include "core/base/ownturn.h"
 #include "core/models/operationlogmodel.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
 #include "ui/connections/connectattempt.h"
@@ -36,7 +37,9 @@
 
 #include <QActionGroup>
 #include <QBoxLayout>
+#include <QClipboard>
 #include <QFontMetrics>
+#include <QGuiApplication>
 #include <QLineEdit>
 #include <QPointer>
 #include <QSettings>
@@ -345,7 +348,7 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
                                    .group = tr("Session"),
                                    .effect = ActionRegistry::Effect::Reads,
                                    .shortcuts = {QKeySequence(Qt::Key_F5)},
-                                   .section = MenuSection::Session});
+                                   .section = MenuSection::Reload});
     m_pinLog = actions.add(this, {.id = "session.pinLog",
                                   .text = tr("Show Log &Below"),
                                   .group = tr("View"),
@@ -353,20 +356,36 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
                                   .section = MenuSection::Panels});
     m_pinLog->setCheckable(true);
     m_keep = actions.add(this, {.id = "session.keep",
-                                .text = tr("Save This &Connection…"),
+                                .text = tr("&Save This Connection…"),
                                 .group = tr("Session"),
                                 .shortcuts = {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D)},
-                                .section = MenuSection::Endpoints});
+                                .section = MenuSection::Open});
     QAction *signIn = actions.add(this, {.id = "session.signIn",
-                                         .text = tr("Sign In &As…"),
+                                         .text = tr("Sign &In As…"),
                                          .group = tr("Session"),
-                                         .section = MenuSection::Endpoints});
-    if (m_session->snapshot())
+                                         .section = MenuSection::Session});
+    m_copyAddress =
+        actions.add(this, {.id = "session.copyAddress", .text = tr("Copy &Address"), .group = tr("Session")});
+    if (m_session->snapshot()) {
         ActionRegistry::setUnavailable(signIn, tr("A snapshot needs no login."));
+        ActionRegistry::setUnavailable(m_copyAddress, tr("A snapshot has no address."));
+    }
+    connect(m_copyAddress, &QAction::triggered, this, [this] {
+        QStringList addresses;
+        for (const QUrl &url : m_session->settings().endpoints.urls())
+            addresses += endpointText(url);
+        QGuiApplication::clipboard()->setText(addresses.join(u',')); // as etcdctl takes them
+        m_status->showNote(tr("Address copied"));
+    });
     connect(signIn, &QAction::triggered, this, &SessionView::loginRequested);
     connect(m_keep, &QAction::triggered, this, &SessionView::keepRequested);
     connect(m_refresh, &QAction::triggered, m_session.get(), &Session::refresh);
     connect(m_pinLog, &QAction::toggled, this, &SessionView::setLogPinned);
+}
+
+QList<QAction *> SessionView::tabActions() const
+{
+    return {m_keep, m_readOnly->action(), m_copyAddress};
 }
 
 void SessionView::followSession()

@@ -100,6 +100,8 @@ public:
     void saveLayout();
 
     [[nodiscard]] ReadOnlySwitch &readOnly() { return *m_readOnly; }
+    /// For the context menu of its tab.
+    [[nodiscard]] QList<QAction *> tabActions() const;
 
     /// Changes the session's user and password.
     void setLogin(const Login &login);
@@ -200,6 +202,7 @@ private:
     QAction *m_refresh = nullptr;
     QAction *m_pinLog = nullptr;
     QAction *m_keep = nullptr;
+    QAction *m_copyAddress = nullptr;
     std::vector<Entry> m_entries;
     QJsonObject m_states; // of workspaces that do not exist yet
     int m_current = 0;

@@ -40,7 +40,7 @@ UnsavedEdits::UnsavedEdits(SessionView &view, QAbstractButton &button, ActionReg
     , m_stageAll(registry.add(&view, {.id = "session.stageAll",
                                       .text = tr("Stage All"),
                                       .group = tr("Keys"),
-                                      .section = MenuSection::SaveKey}))
+                                      .section = MenuSection::StageAll}))
 {
     connect(&button, &QAbstractButton::clicked, this, &UnsavedEdits::showList);
     connect(m_stageAll, &QAction::triggered, this, [this] {

@@ -19,11 +19,11 @@ V2Actions::V2Actions(Session &session, QWidget &view, ActionRegistry &actions)
     , m_quorumReads(actions.add(&view, {.id = "session.quorumReads",
                                         .text = tr("Use v2 &Quorum Reads"),
                                         .group = tr("Session"),
-                                        .section = MenuSection::Writing}))
+                                        .section = MenuSection::V2}))
     , m_allowWrites(actions.add(&view, {.id = "session.allowV2Writes",
                                         .text = tr("Allow &v2 Writes…"),
                                         .group = tr("Session"),
-                                        .section = MenuSection::Writing}))
+                                        .section = MenuSection::V2}))
 {
     m_quorumReads->setCheckable(true);
     connect(m_quorumReads, &QAction::triggered, this, &V2Actions::chooseQuorumReads);
@@ -79,6 +79,8 @@ void V2Actions::update()
     const bool isChosen = m_session.settings().quorumReads;
     const V2Hazard hazard = m_session.v2Hazard();
     const std::pair noV2{m_session.memberVersions() == nullptr, tr("This session does not use the v2 API.")};
+    for (QAction *const action : {m_quorumReads, m_allowWrites})
+        ActionRegistry::setApplicable(action, !noV2.first);
     m_quorumReads->setChecked(isChosen);
     ActionRegistry::setUnavailableIf(
         m_quorumReads, {noV2, {!isChosen && hazard == V2Hazard::NewerMember, v2HazardText(hazard)}});

@@ -12,6 +12,8 @@ etcdscope_room(
   chosenshell.h
   clocktext.cpp
   clocktext.h
+  commandoffer.cpp
+  commandoffer.h
   confirmationfield.cpp
   confirmationfield.h
   driverights.cpp
@@ -46,6 +48,8 @@ etcdscope_room(
   problemlist.h
   question.cpp
   question.h
+  readingline.cpp
+  readingline.h
   recoveredkeys.cpp
   recoveredkeys.h
   savepath.cpp

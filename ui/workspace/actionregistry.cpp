@@ -25,6 +25,7 @@ constexpr auto GroupProperty = "etcdscopeGroup";
 constexpr auto EffectProperty = "etcdscopeEffect";
 constexpr auto SectionProperty = "etcdscopeSection";
 constexpr auto RareProperty = "etcdscopeRare";
+constexpr auto InapplicableProperty = "etcdscopeInapplicable";
 constexpr auto TermsProperty = "etcdscopeTerms";
 constexpr auto OwnReasonProperty = "etcdscopeOwnReason";
 constexpr auto ReasonProperty = "etcdscopeReason";
@@ -103,15 +104,9 @@ const QObject *refuserOf(const QAction &action)
     return nullptr;
 }
 
-QString refusalFor(const QAction &action)
-{
-    const QObject *refuser = refuserOf(action);
-    return refuser ? refuser->property(RefusalProperty).toString() : QString();
-}
-
 void applyReason(QAction &action)
 {
-    const QString refusal = refusalFor(action);
+    const QString refusal = ActionRegistry::writeRefusalOf(&action);
     const QString reason = refusal.isEmpty() ? action.property(OwnReasonProperty).toString() : refusal;
     const QString usual = action.property(WhatsItProperty).toString();
     action.setProperty(ReasonProperty, reason);
@@ -138,7 +133,9 @@ QAction *ActionRegistry::add(QWidget *widget, const Spec &spec)
     action->setProperty(IdProperty, spec.id);
     action->setProperty(GroupProperty, spec.group);
     action->setProperty(EffectProperty, int(spec.effect));
-    action->setProperty(SectionProperty, int(spec.section));
+    action->setProperty(
+        SectionProperty,
+        int(spec.section == MenuSection::Other ? sectionOfPageCommand(spec.id) : spec.section));
     action->setProperty(RareProperty, spec.isRare);
     action->setProperty(TermsProperty, spec.terms);
     action->setShortcuts(spec.shortcuts);
@@ -165,6 +162,15 @@ QAction *ActionRegistry::add(QWidget *widget, const Spec &spec)
 QList<QAction *> ActionRegistry::actions() const
 {
     return m_actions;
+}
+
+QList<QAction *> ActionRegistry::actionsIn(const QWidget &scope) const
+{
+    QList<QAction *> found = m_actions;
+    found.removeIf([&scope](const QAction *action) {
+        return !scope.isAncestorOf(qobject_cast<QWidget *>(action->parent()));
+    });
+    return found;
 }
 
 QByteArray ActionRegistry::idOf(const QAction *action)
@@ -204,7 +210,7 @@ QString ActionRegistry::plainTextOf(const QAction *action)
 
 QString ActionRegistry::fullTextOf(const QAction *action)
 {
-    const QString submenu = submenuTitleOf(action);
+    const QString submenu = submenuTitleOf(sectionOf(action));
     return !needsSubmenuTitle(sectionOf(action))
                ? plainTextOf(action)
                : tr("%1: %2", "submenu and entry").arg(withoutMnemonic(submenu), plainTextOf(action));
@@ -214,6 +220,16 @@ void ActionRegistry::setUnavailable(QAction *action, const QString &reason)
 {
     action->setProperty(OwnReasonProperty, reason);
     applyReason(*action);
+}
+
+void ActionRegistry::setApplicable(QAction *action, bool isApplicable)
+{
+    action->setProperty(InapplicableProperty, !isApplicable);
+}
+
+bool ActionRegistry::isApplicable(const QAction *action)
+{
+    return !action->property(InapplicableProperty).toBool();
 }
 
 void ActionRegistry::refuseWrites(QWidget *scope, const QString &reason, QAction *remedy)
@@ -229,6 +245,12 @@ void ActionRegistry::refuseWrites(QWidget *scope, const QString &reason, QAction
 QString ActionRegistry::reasonOf(const QAction *action)
 {
     return action->property(ReasonProperty).toString();
+}
+
+QString ActionRegistry::writeRefusalOf(const QAction *action)
+{
+    const QObject *refuser = refuserOf(*action);
+    return refuser ? refuser->property(RefusalProperty).toString() : QString();
 }
 
 // --- shortcuts of disabled actions ---

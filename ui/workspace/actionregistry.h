@@ -58,6 +58,10 @@ public:
 
     /// Returns all existing actions, in the order in which they were registered.
     [[nodiscard]] QList<QAction *> actions() const;
+    /// Those that belong to `scope` or a widget in it.
+    [[nodiscard]] QList<QAction *> actionsIn(const QWidget &scope) const;
+    /// Call this before a menu or the palette shows the actions.
+    void prepareListing() { emit aboutToBeListed(); }
     [[nodiscard]] static QByteArray idOf(const QAction *action);
     [[nodiscard]] static QString groupOf(const QAction *action);
     [[nodiscard]] static Effect effectOf(const QAction *action);
@@ -76,6 +80,11 @@ public:
     /// The same with the first reason whose condition is true. If none is, enables the action.
     static void setUnavailableIf(QAction *action, const QList<std::pair<bool, QString>> &reasons);
 
+    /// Menus leave out an action that cannot apply to its cluster, such as one for Kubernetes. The palette
+    /// still has it.
+    static void setApplicable(QAction *action, bool isApplicable);
+    [[nodiscard]] static bool isApplicable(const QAction *action);
+
     /// Disables all actions that write and belong to `scope` or a widget in it, with this reason. This
     /// includes actions that are registered later. An empty `reason` ends this, and the actions' own reasons
     /// apply again. `remedy` is borrowed: an action that makes writing possible. It is offered with the
@@ -89,6 +98,8 @@ public:
 
     /// Returns why the action is disabled; empty when it is enabled.
     [[nodiscard]] static QString reasonOf(const QAction *action);
+    /// Returns the reason from refuseWrites() if it applies to the action; otherwise an empty text.
+    [[nodiscard]] static QString writeRefusalOf(const QAction *action);
 
     /// Returns pairs of enabled actions that have the same shortcut in overlapping scopes. There should be
     /// none.
@@ -98,6 +109,8 @@ signals:
     /// The user has chosen the action, from a menu, a button, a shortcut or the palette. Emitted just before
     /// the action is carried out.
     void chosen(QAction *action);
+    /// The time to update an action whose state no signal reports.
+    void aboutToBeListed();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -173,11 +173,12 @@ private slots:
     void theKeyMenuIsGrouped()
     {
         QList<QAction *> actions = f->registry->actions();
-        actions.removeIf(
-            [](const QAction *one) { return menuOf(ActionRegistry::sectionOf(one)) != MainMenu::Key; });
+        actions.removeIf([](const QAction *one) {
+            return !isInMenuBar(one) || menuOf(ActionRegistry::sectionOf(one)) != MainMenu::Key;
+        });
         QMenu menu;
         fillMenu(menu, actions);
-        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 20);
+        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 18);
         QCOMPARE(ActionRegistry::fullTextOf(f->action("keys.history")), u"History"_s);
         f->select("/app/a");
         f->press(Qt::Key_H, Qt::ControlModifier);

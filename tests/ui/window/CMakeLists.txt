@@ -112,7 +112,7 @@ etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswind
 etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES firstrow quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES linksocket palettewindow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES linksocket menus palettewindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES cutlink LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks membermetrics LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES deadmember deployments LABELS ui integration TIMEOUT 400)

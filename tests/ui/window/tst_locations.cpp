@@ -333,7 +333,7 @@ private slots:
         QApplication::sendEvent(rows, &event);
         auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
         QVERIFY(menu);
-        QCOMPARE(entriesOf(*menu), u"New Key…|-|Paste Keys"_s);
+        QCOMPARE(entriesOf(*menu), u"New Key…|-|Paste"_s);
         menu->close();
     }
 };

@@ -191,14 +191,11 @@ void TestMainWindow::menusFollowTheTab()
             found += one->isSeparator() ? QStringLiteral("-") : ActionRegistry::plainTextOf(one);
         return found.join(u'|');
     };
-    QCOMPARE(entries(0), QStringLiteral("New Connection…|Open Connection…|Open File…|Open Playground|-|"
-                                        "Close Connection|-|Restore Tabs at Startup|-|Quit"));
+    QCOMPARE(entries(0), QStringLiteral("New Connection…|Open Connection…|-|Open File…|Open Playground|-|"
+                                        "Close Connection|-|Quit"));
     QVERIFY(!menus[5]->isEnabled()); // there is no cluster
     addSession();
-    QCOMPARE(entries(5), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
-                                        "Update Endpoints from Member List|"
-                                        "Save This Connection…|Sign In As…|-|Read-Only|"
-                                        "Use v2 Quorum Reads|Allow v2 Writes…"));
+    QCOMPARE(entries(5), QStringLiteral("Read-Only|Sign In As…|-|Update Endpoints"));
     QVERIFY(menus[5]->isEnabled());
     m_window->showStartPage();
     QCOMPARE(entries(5), QString());

@@ -92,10 +92,12 @@ private slots:
             }
         };
         const QList<QAction *> menus = m_run->window->menuBar()->actions();
-        for (const QAction *const menu : menus)
+        for (const QAction *const menu : menus) {
+            emit menu->menu()->aboutToShow();
             count(*menu->menu(), 0);
+        }
         qInfo() << commands << "commands in the menu bar";
-        QVERIFY(commands > 50 && commands <= 118);
+        QVERIFY(commands > 50 && commands <= 135);
     }
 
     void thePaletteFindsFormerNames()

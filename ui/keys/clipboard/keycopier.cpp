@@ -154,23 +154,37 @@ void KeyCopier::copyPut(const QByteArrayList &keys)
     });
 }
 
+void KeyCopier::putValue(const QByteArray &value, const QString &remark)
+{
+    const QString size = formatExactSize(value.size());
+    QString note = isText(value) ? tr("Value copied, %1").arg(size)
+                                 : tr("Binary value copied as hexadecimal, %1").arg(size);
+#ifdef Q_OS_WIN
+    if (isText(value) && value.count('\n') > value.count("\r\n"))
+        note = tr("Value copied, %1. Other programs get CRLF line endings.").arg(size);
+#endif
+    if (!remark.isEmpty())
+        note += QStringLiteral(" · ") + remark;
+    const QString text = isText(value) ? wholeText(value) : hexText(value);
+    emit noted(etcdscope::copyValues(text, std::exchange(m_exit, {}), note,
+                                     text.toUtf8() == value ? QByteArray() : value));
+}
+
+void KeyCopier::copyUnsavedValue(const QByteArray &key, const QByteArray &value)
+{
+    m_reading.cancel();
+    m_read = {Entry{key, value}};
+    m_use = [this](const std::vector<Entry> &entries) {
+        putValue(entries.front().value, tr("with your unsaved changes"));
+    };
+    countSecrets();
+}
+
 void KeyCopier::copyValues(const QByteArrayList &keys)
 {
     withEntries(keys, [this](const std::vector<Entry> &entries) {
-        if (entries.size() == 1) {
-            const QByteArray &value = entries.front().value;
-            const QString size = formatExactSize(value.size());
-            QString note = isText(value) ? tr("Value copied, %1").arg(size)
-                                         : tr("Binary value copied as hexadecimal, %1").arg(size);
-#ifdef Q_OS_WIN
-            if (isText(value) && value.count('\n') > value.count("\r\n"))
-                note = tr("Value copied, %1. Other programs get CRLF line endings.").arg(size);
-#endif
-            const QString text = isText(value) ? wholeText(value) : hexText(value);
-            emit noted(etcdscope::copyValues(text, std::exchange(m_exit, {}), note,
-                                             text.toUtf8() == value ? QByteArray() : value));
-            return;
-        }
+        if (entries.size() == 1)
+            return putValue(entries.front().value);
         QStringList lines;
         for (const Entry &entry : entries)
             lines += isText(entry.value) ? wholeText(entry.value) : hexText(entry.value);

@@ -41,6 +41,8 @@ public:
     void copyKeys(const QByteArrayList &keys);
     void copyGet(const QByteArrayList &keys);
     void copyRemove(const QByteArrayList &keys);
+    /// For a value that the editor shows and the server does not have.
+    void copyUnsavedValue(const QByteArray &key, const QByteArray &value);
 
     // These read the values first.
     void copyValues(const QByteArrayList &keys);
@@ -71,6 +73,7 @@ private:
     /// Reads the keys one after the other. Keys that no longer exist are left out.
     void withEntries(const QByteArrayList &keys, const Use &use);
     void readNext();
+    void putValue(const QByteArray &value, const QString &remark = {});
     void countSecrets();
     void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
     void copyCommands(const QByteArrayList &keys, const Command &command);

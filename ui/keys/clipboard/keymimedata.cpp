@@ -13,11 +13,15 @@
 
 namespace etcdscope {
 
-std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
+std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator, const KeyTarget &tableRow)
 {
     auto data = std::make_unique<KeyMimeData>();
     data->source = &navigator;
-    SelectedKeys &selected = data->selection = navigator.selection();
+    SelectedKeys &selected = data->selection =
+        tableRow.kind == KeyTarget::Kind::None
+            ? navigator.selection()
+            : within(selectionOf(tableRow, navigator.keys().index().separator()),
+                     navigator.keys().feed().ranges());
     if (selected.rows > KeyCopier::maxRows) {
         emit navigator.noted(KeyCopier::limitText());
         return nullptr;

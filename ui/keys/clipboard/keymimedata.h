@@ -22,8 +22,10 @@ class KeyMimeData final : public QMimeData
 
 public:
     KeyMimeData() = default;
-    /// The selected rows. Null if there are none, or too many, which the navigator then reports.
-    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator);
+    /// The selected rows, or else `tableRow` if there is one. Null if there are none, or too many, which the
+    /// navigator then reports.
+    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator,
+                                                                    const KeyTarget &tableRow = {});
 
     QPointer<KeyNavigator> source; ///< null once its tab is closed
     SelectedKeys selection;

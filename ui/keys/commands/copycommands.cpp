@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/clusterlink.h"
 #include "core/session/session.h"
@@ -24,16 +25,18 @@ namespace {
 /// Says why if there are none.
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
-    if (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1) {
+    const bool isInTable = !context.tableRows.isEmpty();
+    if (!isInTable && (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1)) {
         const SelectedKeys selected = context.selection();
         return {selected.isOne() ? selected.only.bytes : context.target.bytes};
     }
-    if (context.browser.selection().rows > KeyCopier::maxRows) {
+    if ((isInTable ? context.tableRows.size() : context.browser.selection().rows) > KeyCopier::maxRows) {
         context.say(KeyCopier::limitText());
         return {};
     }
     QByteArrayList keys;
-    const QList<KeyTarget> rows = context.browser.selectedRows(KeyCopier::maxRows);
+    const QList<KeyTarget> rows =
+        isInTable ? context.tableRows : context.browser.selectedRows(KeyCopier::maxRows);
     for (const KeyTarget &row : rows) {
         if (row.isKey() || alsoFolders)
             keys += row.bytes;
@@ -48,6 +51,8 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
 {
     command.scope = KeyCommand::Scope::Lists;
     command.section = MenuSection::CopyKeyAs;
+    command.places += {CommandPlace::MenuBar, CommandPlace::KeyMenu};
+    command.inTable = KeyCommand::InTable::AllRows;
     command.run = [copy](const KeyContext &context) {
         if (const QByteArrayList keys = keysToCopy(context, copy == &KeyCopier::copyKeys); !keys.isEmpty())
             (context.copier.*copy)(keys);
@@ -55,9 +60,26 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
     return command;
 }
 
+/// Whether the editor shows the target with an unsaved or staged value.
+bool showsUnsavedValue(const KeyContext &context)
+{
+    const bool isOpen =
+        !context.hasSeveral && context.target.isKey() && context.target.bytes == context.key.key();
+    return isOpen && (context.key.draft() || context.key.staged());
+}
+
+void copyShownValue(const KeyContext &context)
+{
+    if (showsUnsavedValue(context))
+        context.copier.copyUnsavedValue(context.key.key(), context.key.value());
+    else if (const QByteArrayList keys = keysToCopy(context, false); !keys.isEmpty())
+        context.copier.copyValues(keys);
+}
+
 void copyRows(const KeyContext &context, bool isCut)
 {
-    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(context.navigator);
+    std::unique_ptr<KeyMimeData> data =
+        KeyMimeData::fromSelection(context.navigator, context.tableRows.value(0));
     if (!data)
         return;
     data->isCut = isCut;
@@ -129,73 +151,64 @@ QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
          .shortcut = Qt::CTRL | Qt::Key_C,
          .scope = Scope::Lists,
          .section = MenuSection::CopyKey,
-         .places = {MenuBar, KeyMenus},
+         .places = {MenuBar, KeyMenu},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, false); }},
+        {.id = "keys.copyValue",
+         .text = tr("Copy &Value"),
+         .icon = Glyph::Copy,
+         .effect = Effect::Reads,
+         .section = MenuSection::CopyKey,
+         .places = {MenuBar, KeyMenu, CopyValue},
+         .inTable = InTable::AllRows,
+         .whyNot = [](const KeyContext &c) { return showsUnsavedValue(c) ? QString() : needsStoredKey(c); },
+         .run = copyShownValue},
         {.id = "keys.copyLink",
          .text = tr("Copy Link"),
          .terms = tr("share, URL"),
          .scope = Scope::Lists,
-         .section = MenuSection::CopyKey,
-         .places = {KeyMenus},
+         .section = MenuSection::MoreViews,
+         .places = {MenuBar, KeyMenu},
          .whyNot = [](const KeyContext &c) { return whyNoLink(c).isEmpty() ? needsRow(c) : whyNoLink(c); },
          .run = copyLink},
         {.id = "keys.cut",
-         .text = tr("Cut Key"),
+         .text = tr("Cut"),
          .shortcut = QKeySequence::Cut,
          .scope = Scope::Lists,
          .effect = Effect::Writes,
-         .section = MenuSection::CopyKey,
-         .places = {RowMenu},
+         .section = MenuSection::MoveKey,
+         .places = {MenuBar, KeyMenu},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, true); }},
         {.id = "keys.paste",
-         .text = tr("Paste Keys"),
+         .text = tr("&Paste"),
          .shortcut = QKeySequence::Paste,
          .scope = Scope::Lists,
          .effect = Effect::Writes,
-         .section = MenuSection::CopyKey,
-         .places = {RowMenu, EmptySpaceMenu},
+         .section = MenuSection::MoveKey,
+         .places = {MenuBar, KeyMenu, EmptySpaceMenu},
          .run = pasteRows},
-        copyStoredAs(&KeyCopier::copyValues,
-                     {.id = "keys.copyValue", .text = tr("&Value"), .places = {MenuBar, KeyMenus}}),
-        copyAs(&KeyCopier::copyKeys,
-               {.id = "keys.copyKeyAs", .text = tr("&Key"), .places = {KeyMenus}, .whyNot = needsRow}),
-        copyAs(&KeyCopier::copyGet, {.id = "keys.copyGet",
-                                     .text = tr("etcdctl &get Command"),
-                                     .places = {MenuBar, KeyMenus},
-                                     .whyNot = needsName}),
-        copyStoredAs(&KeyCopier::copyPut, {.id = "keys.copyPut",
-                                           .text = tr("etcdctl &put Command"),
-                                           .places = {MenuBar, KeyMenus},
-                                           .whyNot = needsEtcdctl}),
-        copyAs(&KeyCopier::copyRemove, {.id = "keys.copyDelete",
-                                        .text = tr("etcdctl &del Command"),
-                                        .places = {KeyMenus},
-                                        .whyNot = needsName}),
-        copyStoredAs(&KeyCopier::copyJson,
-                     {.id = "keys.copyJson", .text = tr("&JSON"), .places = {MenuBar, KeyMenus}}),
-        copyStoredAs(&KeyCopier::copyYaml,
-                     {.id = "keys.copyYaml", .text = tr("&YAML"), .places = {MenuBar, KeyMenusLast}}),
+        copyAs(&KeyCopier::copyKeys, {.id = "keys.copyKeyAs", .text = tr("&Key"), .whyNot = needsRow}),
+        copyAs(&KeyCopier::copyGet,
+               {.id = "keys.copyGet", .text = tr("etcdctl &get Command"), .whyNot = needsName}),
+        copyStoredAs(&KeyCopier::copyPut,
+                     {.id = "keys.copyPut", .text = tr("etcdctl &put Command"), .whyNot = needsEtcdctl}),
+        copyAs(&KeyCopier::copyRemove,
+               {.id = "keys.copyDelete", .text = tr("etcdctl &del Command"), .whyNot = needsName}),
+        copyStoredAs(&KeyCopier::copyJson, {.id = "keys.copyJson", .text = tr("&JSON")}),
+        copyStoredAs(&KeyCopier::copyYaml, {.id = "keys.copyYaml", .text = tr("&YAML")}),
         copyStoredAs(&KeyCopier::copyManifests, {.id = "keys.copyManifest",
                                                  .text = tr("&Manifest"),
                                                  .terms = tr("Copy as Manifest, kubectl apply"),
-                                                 .places = {KeyMenusLast}}),
-        copyStoredAs(&KeyCopier::copyCurl, {.id = "keys.copyCurl",
-                                            .text = tr("&curl put Command"),
-                                            .places = {KeyMenusLast},
-                                            .whyNot = needsServer}),
-        copyStoredAs(&KeyCopier::copyGo,
-                     {.id = "keys.copyGo", .text = tr("G&o put Statement"), .places = {KeyMenusLast}}),
-        copyStoredAs(
-            &KeyCopier::copyPython,
-            {.id = "keys.copyPython", .text = tr("Py&thon put Statement"), .places = {KeyMenusLast}}),
-        copyStoredAs(&KeyCopier::copyHex, {.id = "keys.copyHex", .text = tr("&Hex"), .places = {KeyMenus}}),
-        copyStoredAs(&KeyCopier::copyBase64,
-                     {.id = "keys.copyBase64", .text = tr("&Base64"), .places = {KeyMenus}}),
-        copyStoredAs(&KeyCopier::copyRevisions, {.id = "keys.copyRevision",
-                                                 .text = features.history ? tr("&Revision") : tr("&Index"),
-                                                 .places = {KeyMenus}}),
+                                                 .places = {OnlyWithKubernetes}}),
+        copyStoredAs(&KeyCopier::copyCurl,
+                     {.id = "keys.copyCurl", .text = tr("&curl put Command"), .whyNot = needsServer}),
+        copyStoredAs(&KeyCopier::copyGo, {.id = "keys.copyGo", .text = tr("G&o put Statement")}),
+        copyStoredAs(&KeyCopier::copyPython, {.id = "keys.copyPython", .text = tr("Py&thon put Statement")}),
+        copyStoredAs(&KeyCopier::copyHex, {.id = "keys.copyHex", .text = tr("&Hex")}),
+        copyStoredAs(&KeyCopier::copyBase64, {.id = "keys.copyBase64", .text = tr("&Base64")}),
+        copyStoredAs(&KeyCopier::copyRevisions,
+                     {.id = "keys.copyRevision", .text = features.history ? tr("&Revision") : tr("&Index")}),
     };
 }
 

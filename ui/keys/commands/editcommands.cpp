@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/commands/keycommand.h"
@@ -9,6 +10,7 @@
 #include "ui/keys/parts/externaleditor.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/keys/parts/keytabs.h"
 #include "ui/text/storetext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -35,14 +37,14 @@ KeyPage &turnToKey(const KeyContext &context)
 SelectedKeys focusedKeys(const KeyContext &context)
 {
     const KeyTarget row = context.panel.focusedTableRow();
-    return row.kind == KeyTarget::Kind::None
+    return row.kind == KeyTarget::Kind::None || !context.tableRows.isEmpty()
                ? context.selection()
                : within(selectionOf(row, context.separator()), context.keys().feed().ranges());
 }
 
 void startDelete(const KeyContext &context)
 {
-    if (context.panel.deleteTableRows())
+    if (context.tableRows.size() != 1 && context.panel.deleteTableRows())
         return;
     const SelectedKeys selected = focusedKeys(context);
     KeyPanel &panel = context.navigator.turnToPanel();
@@ -64,14 +66,30 @@ void startRename(const KeyContext &context, BulkKind kind)
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::editing()
+QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
 {
     const auto needsTransaction = [](const KeyContext &c) {
         if (QString reason = needsStoredRow(c); !reason.isEmpty() || c.features().transactions)
             return reason;
         return tr("The v2 API cannot do this atomically. Create a new key and delete this one.");
     };
+    const auto needsOneKey = [](const KeyContext &c) {
+        if (c.hasSeveral && !c.navigator.isOffList())
+            return tr("Select one row.");
+        return c.target.isDirectory() ? tr("This is a folder, not a key.") : needsRow(c);
+    };
     return {
+        {.id = "keys.openTab",
+         .text = tr("Open in Ta&b"),
+         .effect = Effect::Reads,
+         .section = MenuSection::OpenKey,
+         .places = {KeyMenu},
+         .whyNot = needsOneKey,
+         .run =
+             [](const KeyContext &c) {
+                 c.panel.tabBar().pin(c.target.bytes);
+                 emit c.tabs.showRequested(c.target.bytes, true);
+             }},
         {.id = "keys.new",
          .text = tr("&New Key…"),
          .terms = tr("put, in-order key"),
@@ -88,15 +106,15 @@ QList<KeyCommand> KeyCommands::editing()
          .text = tr("New Key &Here…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {KeyMenus, NewKeyHere},
+         .places = {KeyMenu, NewKeyHere},
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { startNewKeyHere(c, false); }},
         {.id = "keys.newDirectory",
          .text = tr("New D&irectory…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {MenuBar, KeyMenus, EmptySpaceMenu, NewDirectory},
-         .isListed = [](const KeyContext &c) { return c.features().explicitDirectories; },
+         .places = features.explicitDirectories ? QList{MenuBar, KeyMenu, EmptySpaceMenu, NewDirectory}
+                                                : QList{NewDirectory},
          .whyNot =
              [](const KeyContext &c) {
                  return c.features().explicitDirectories ? QString()
@@ -121,14 +139,13 @@ QList<KeyCommand> KeyCommands::editing()
          .run = [](const KeyContext &c) { c.page.stage(); }},
         {.id = "keys.revert",
          .text = tr("Discard &Edit"),
-         .section = MenuSection::SaveKey,
+         .section = MenuSection::DiscardEdit,
          .places = {MenuBar, Discard},
          .whyNot = [](const KeyContext &c) { return c.page.refusals().discard; },
          .run = [](const KeyContext &c) { c.page.revert(); }},
         {.id = "keys.resolve",
          .text = tr("Resolve Conflicts"),
-         .section = MenuSection::SaveKey,
-         .places = {MenuBar},
+         .section = MenuSection::DiscardEdit,
          .whyNot =
              [](const KeyContext &c) {
                  return c.conflicts.hasConflict() ? QString() : tr("The open key has no conflict.");
@@ -141,7 +158,7 @@ QList<KeyCommand> KeyCommands::editing()
          .scope = Scope::Lists,
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
-         .places = {MenuBar, KeyMenus},
+         .places = {MenuBar, KeyMenu},
          .whyNot = needsTransaction,
          .run = [](const KeyContext &c) { startRename(c, BulkKind::Rename); }},
         {.id = "keys.duplicate",
@@ -149,7 +166,7 @@ QList<KeyCommand> KeyCommands::editing()
          .scope = Scope::Lists,
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
-         .places = {MenuBar, KeyMenus},
+         .places = {MenuBar, KeyMenu},
          .whyNot = needsTransaction,
          .run = [](const KeyContext &c) { startRename(c, BulkKind::Duplicate); }},
         {.id = "keys.setTimeToLive",
@@ -157,27 +174,42 @@ QList<KeyCommand> KeyCommands::editing()
          .terms = tr("time to live, expiry, refresh TTL, remove TTL"),
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
-         .places = {MenuBar, ValueMenu},
+         .places = {MenuBar, KeyMenu},
+         .inTable = InTable::OpensKey,
          .whyNot =
              [](const KeyContext &c) {
                  return c.hasSeveral && !c.navigator.isOffList() ? tr("Select one key to set its TTL.")
                                                                  : c.page.refusals().timeToLive;
              },
          .run = [](const KeyContext &c) { turnToKey(c).editTimeToLive(); }},
+        {.id = "keys.favourite",
+         .text = tr("&Favorite"),
+         .terms = tr("Favourite"),
+         .icon = Glyph::Star,
+         .shortcut = Qt::CTRL | Qt::Key_D,
+         .section = MenuSection::ChangeKey,
+         .places = {MenuBar, KeyMenu, FolderMenu, Favorite},
+         .toggle = Toggle::Off,
+         .isChecked = [](const KeyContext &c) { return c.keys().preferences().isFavourite(c.target.bytes); },
+         .whyNot = needsRow,
+         .run =
+             [](const KeyContext &c) { c.keys().preferences().setFavourite(c.target.bytes, c.isChecked); }},
         alsoForResults(ResultAction::Delete, {.id = "keys.delete",
                                               .text = tr("&Delete…"),
                                               .shortcut = Qt::Key_Delete,
                                               .scope = Scope::Lists,
                                               .effect = Effect::Writes,
-                                              .section = MenuSection::ChangeKey,
-                                              .places = {MenuBar, KeyMenus, Delete},
+                                              .section = MenuSection::DeleteKey,
+                                              .places = {MenuBar, KeyMenu, Delete},
+                                              .inTable = InTable::AllRows,
                                               .whyNot = needsStoredRow,
                                               .run = startDelete}),
         {.id = "keys.openExternally",
          .text = tr("Open in Externa&l Editor"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_E,
-         .section = MenuSection::ChangeKey,
-         .places = {MenuBar, ValueMenu},
+         .section = MenuSection::OpenKey,
+         .places = {KeyMenu},
+         .inTable = InTable::OpensKey,
          .whyNot =
              [](const KeyContext &c) {
                  if (!c.features().changes)

@@ -20,6 +20,7 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("&Search Keys"),
          .terms = tr("regular expression, fuzzy search, match case"),
          .shortcut = Qt::CTRL | Qt::Key_F,
+         .section = MenuSection::FindKeys,
          .places = {MenuBar},
          .run =
              [](const KeyContext &c) {
@@ -29,6 +30,7 @@ QList<KeyCommand> KeyCommands::finding()
         {.id = "keys.searchValues",
          .text = tr("Search &in Values"),
          .effect = Effect::Reads,
+         .section = MenuSection::FindKeys,
          .run =
              [](const KeyContext &c) {
                  c.navigator.turnToList().focusFilter();
@@ -39,7 +41,7 @@ QList<KeyCommand> KeyCommands::finding()
          .shortcut = Qt::CTRL | Qt::Key_L,
          .effect = Effect::Reads,
          .section = MenuSection::GoToKey,
-         .places = {MenuBar},
+         .places = {MenuBar, GoToKey},
          .run =
              [](const KeyContext &c) { c.navigator.turnToList().focusAddress(c.navigator.shown().bytes); }},
         {.id = "keys.places",
@@ -49,18 +51,9 @@ QList<KeyCommand> KeyCommands::finding()
          .section = MenuSection::GoToKey,
          .places = {MenuBar, ListMenu},
          .run = [](const KeyContext &c) { c.places.showMenu(); }},
-        {.id = "keys.favourite",
-         .text = tr("Fav&orite"),
-         .terms = tr("Favourite"),
-         .icon = Glyph::Star,
-         .shortcut = Qt::CTRL | Qt::Key_D,
-         .places = {ValueMenu, FolderMenu, Favorite},
-         .toggle = Toggle::Off,
-         .whyNot = needsRow,
-         .run = [](const KeyContext &c) { c.places.setFavourite(c.isChecked); }},
         {.id = "keys.find",
          .text = tr("Find in &Value"),
-         .places = {MenuBar, ValueMenu},
+         .places = {MenuBar},
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.findInValue(); }},
         {.id = "keys.findNext",
@@ -84,7 +77,9 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Replace in Keys…"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_F,
          .effect = Effect::Reads,
-         .places = {MenuBar, RowMenuOverDelete, ResultsMenu},
+         .section = MenuSection::FindKeys,
+         .places = {MenuBar, KeyMenuUnderMore, ResultsMenu},
+         .inTable = InTable::Unlisted,
          .isListed =
              [](const KeyContext &c) {
                  return c.features().changes && (c.target.isDirectory() || c.selection().rows > 1);
@@ -92,7 +87,7 @@ QList<KeyCommand> KeyCommands::finding()
          .whyNot = [](const KeyContext &c) { return c.features().changes ? QString() : unchangeableText(); },
          .run = [](const KeyContext &c) { c.replace.replaceInKeys(); }},
     };
-    return withDefaults(commands, MenuSection::Find);
+    return withDefaults(commands, MenuSection::FindInValue);
 }
 
 } // namespace etcdscope

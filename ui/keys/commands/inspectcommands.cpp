@@ -45,7 +45,7 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 void startComparison(const KeyContext &context)
 {
     QList<KeyTarget> rows = context.browser.selectedRows(2);
-    if (rows.size() < 2 || context.navigator.isOffList())
+    if (rows.size() < 2 || !context.tableRows.isEmpty() || context.navigator.isOffList())
         rows = {context.target};
     context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
     context.navigator.focusValue();
@@ -82,7 +82,9 @@ QList<KeyCommand> KeyCommands::inspecting()
          .terms = tr("versions, restore a value"),
          .icon = Glyph::History,
          .shortcut = systemkeys::history,
-         .places = {MenuBar, KeyMenus, FolderMenu, History},
+         .section = MenuSection::InspectKey,
+         .places = {MenuBar, KeyMenu, FolderMenu, History},
+         .inTable = InTable::OpensKey,
          .whyNot =
              [](const KeyContext &c) {
                  if (c.target.isStaged)
@@ -111,7 +113,7 @@ QList<KeyCommand> KeyCommands::inspecting()
          .run = [](const KeyContext &c) { c.lead(ToChangesSince()); }},
         {.id = "keys.folderChangesSince",
          .text = tr("Changes in Folder Since…"),
-         .places = {KeyMenus, FolderMenu},
+         .places = {KeyMenu, FolderMenu},
          .isListed = [](const KeyContext &c) { return c.target.isDirectory() && c.features().history; },
          .whyNot =
              [](const KeyContext &c) {
@@ -121,21 +123,23 @@ QList<KeyCommand> KeyCommands::inspecting()
         alsoForResults(ResultAction::Watch, {.id = "keys.watch",
                                              .text = tr("&Watch"),
                                              .terms = tr("Watch This"),
-                                             .places = {MenuBar, KeyMenus},
+                                             .section = MenuSection::InspectKey,
+                                             .places = {MenuBar, KeyMenu},
                                              .whyNot = needsWatchableRow,
                                              .run = startWatch}),
         {.id = "keys.compare",
          .text = tr("Compare With…"),
-         .places = {MenuBar, KeyMenus},
+         .section = MenuSection::InspectKey,
+         .places = {MenuBar, KeyMenu},
          .whyNot = needsStoredKey,
          .run = startComparison},
         {.id = "keys.table",
          .text = tr("Show as Ta&ble"),
-         .places = {MenuBar, KeyMenus, ShowTable},
+         .places = {MenuBar, KeyMenu, ShowTable},
          .whyNot = needsRow,
          .run = showAsTable},
     };
-    return withDefaults(commands, MenuSection::Time, Effect::Reads);
+    return withDefaults(commands, MenuSection::MoreViews, Effect::Reads);
 }
 
 } // namespace etcdscope

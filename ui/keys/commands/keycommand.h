@@ -27,6 +27,8 @@ struct KeyCommand
     /// The main window handles a shortcut with the scope Window. The action only shows it.
     enum class Scope { View, Lists, Window };
     enum class Toggle { None, Off, OnAndRemembered };
+    /// What the command does in the menu of a table's rows. With OpensKey, the row's key is opened first.
+    enum class InTable { OneRow, AllRows, OpensKey, Unlisted };
 
     QByteArray id = {}; ///< "keys.save"
     QString text = {};  ///< translated, with mnemonic
@@ -37,10 +39,11 @@ struct KeyCommand
     ActionRegistry::Effect effect = ActionRegistry::Effect::Local;
     MenuSection section = MenuSection::Other;
     QList<CommandPlace> places = {};
+    InTable inTable = InTable::OneRow;
     Toggle toggle = Toggle::None; ///< and its first state
     /// For a toggle whose state can change elsewhere.
     std::function<bool(const KeyContext &)> isChecked = {};
-    /// Whether the key and row menus list it now; null = always.
+    /// Whether the context menus list it now; null = always.
     std::function<bool(const KeyContext &)> isListed = {};
     /// Why it cannot run now, or an empty text; null = it always can. It is asked at every change of the
     /// target or the open key, so it must be cheap. ActionRegistry adds the refusal of a read-only session.
@@ -55,18 +58,19 @@ class KeyCommands final
     Q_DECLARE_TR_FUNCTIONS(etcdscope::KeyCommands)
 
 public:
-    /// In the order in which they stand within a menu section. Only texts depend on `features`.
+    /// In the order in which they stand within a menu section. Only texts and places depend on `features`.
     [[nodiscard]] static QList<KeyCommand> all(const StoreFeatures &features);
 
 private:
     using enum CommandPlace;
     using Effect = ActionRegistry::Effect;
+    using InTable = KeyCommand::InTable;
     using Scope = KeyCommand::Scope;
     using Toggle = KeyCommand::Toggle;
 
     static QList<KeyCommand> finding();
-    static QList<KeyCommand> viewing();
-    static QList<KeyCommand> editing();
+    static QList<KeyCommand> viewing(const StoreFeatures &features);
+    static QList<KeyCommand> editing(const StoreFeatures &features);
     static QList<KeyCommand> copying(const StoreFeatures &features);
     static QList<KeyCommand> inspecting();
     static QList<KeyCommand> transferring();

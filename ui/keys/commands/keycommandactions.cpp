@@ -17,9 +17,40 @@
 #include <QMenu>
 #include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// Opens the context's target, and triggers `action` as soon as the key is read.
+void openKeyAndTrigger(const KeyContext &context, QAction &action)
+{
+    context.navigator.goToKey(context.target.bytes);
+    auto *const waiting = new QObject(&context.page);
+    const auto triggerIfRead = [context, &action, waiting] {
+        const bool isStillOpen = context.key.key() == context.target.bytes;
+        if (isStillOpen && context.key.state() == OpenKey::State::Reading)
+            return;
+        context.key.disconnect(waiting);
+        waiting->deleteLater();
+        if (isStillOpen)
+            action.isEnabled() ? action.trigger() : context.say(ActionRegistry::reasonOf(&action));
+    };
+    QObject::connect(&context.key, &OpenKey::opened, waiting, triggerIfRead);
+    triggerIfRead();
+}
+
+QMenu *newContextMenu(const char *name, QWidget *parent)
+{
+    auto *const menu = new QMenu(parent);
+    menu->setObjectName(QLatin1String(name));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    return menu;
+}
+
+} // namespace
 
 KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features,
                                      ActionRegistry &registry)
@@ -52,6 +83,7 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
         });
         m_items.push_back({command, action});
     }
+    connect(&registry, &ActionRegistry::aboutToBeListed, this, &KeyCommandActions::update);
 }
 
 void KeyCommandActions::bind(const KeyContext &context)
@@ -92,29 +124,70 @@ QList<QAction *> KeyCommandActions::actionsAt(CommandPlace place) const
     return actions;
 }
 
-QList<QAction *> KeyCommandActions::listedAt(CommandPlace place) const
+void KeyCommandActions::addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed)
 {
-    QList<QAction *> actions = actionsAt(place);
-    for (const Item &item : m_items) {
-        if (m_context && item.command.isListed && !item.command.isListed(m_context->forChecking()))
-            actions.removeOne(item.action);
-    }
-    return actions;
+    m_pageItems.push_back({{.places = {CommandPlace::KeyMenuUnderMore},
+                            .inTable = KeyCommand::InTable::Unlisted,
+                            .isListed = isListed},
+                           &action});
 }
 
-QMenu *KeyCommandActions::makeMenu(QWidget *parent, const QList<CommandPlace> &more) const
+void KeyCommandActions::fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const
 {
-    auto *const menu = new QMenu(parent);
-    menu->setObjectName(QStringLiteral("keyMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    QList<QAction *> actions = listedAt(CommandPlace::KeyMenus) + listedAt(CommandPlace::KeyMenusLast);
-    for (const CommandPlace place : more)
-        actions += listedAt(place);
-    fillMenu(*menu, actions);
+    if (!m_context)
+        return;
+    const bool isForTable = !tableRows.isEmpty();
+    const KeyContext context = isForTable ? m_context->withTableRows(tableRows) : m_context->forChecking();
+    QList<MenuEntry> entries;
+    const auto addIfListed = [&](const Item &item) {
+        const KeyCommand &command = item.command;
+        const bool isUnderMore = command.places.contains(CommandPlace::KeyMenuUnderMore);
+        if (!isUnderMore && !command.places.contains(CommandPlace::KeyMenu))
+            return;
+        if (isForTable && command.inTable == KeyCommand::InTable::Unlisted)
+            return;
+        if (ActionRegistry::isApplicable(item.action) && (!command.isListed || command.isListed(context)))
+            entries += MenuEntry{isForTable ? makeTableAction(item, context, menu) : item.action,
+                                 isUnderMore ? MenuSection::MoreKeys : command.section};
+    };
+    std::ranges::for_each(m_items, addIfListed);
+    std::ranges::for_each(m_pageItems, addIfListed);
+    fillMenuWithEntries(menu, entries);
+}
+
+/// The view's own actions and their shortcuts mean the folder whose table is shown. So its rows get others.
+QAction *KeyCommandActions::makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const
+{
+    const KeyCommand &command = item.command;
+    const bool opensKey = command.inTable == KeyCommand::InTable::OpensKey && context.target.isKey();
+    QString reason = ActionRegistry::writeRefusalOf(item.action);
+    if (reason.isEmpty() && context.hasSeveral && command.inTable != KeyCommand::InTable::AllRows)
+        reason = KeyCommands::tr("Select one row.");
+    if (reason.isEmpty() && !opensKey && command.whyNot)
+        reason = command.whyNot(context);
+    auto *const action = new QAction(item.action->icon(), command.text, &menu);
+    action->setEnabled(reason.isEmpty());
+    action->setToolTip(plainToolTip(reason));
+    action->setCheckable(item.action->isCheckable());
+    action->setChecked(command.isChecked && command.isChecked(context));
+    connect(action, &QAction::triggered, this,
+            [this, item, opensKey, rows = context.tableRows](bool isChecked) {
+                if (!m_context)
+                    return;
+                const KeyContext running = m_context->forRunning(isChecked).withTableRows(rows);
+                opensKey ? openKeyAndTrigger(running, *item.action) : item.command.run(running);
+            });
+    return action;
+}
+
+QMenu *KeyCommandActions::makeKeyMenu(QWidget *parent) const
+{
+    QMenu *const menu = newContextMenu("keyMenu", parent);
+    fillKeyMenu(*menu, {});
     return menu;
 }
 
-QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent, const QList<CommandPlace> &more) const
+QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent) const
 {
     auto *const button = new QToolButton(parent);
     button->setObjectName(QStringLiteral("keyMore"));
@@ -123,25 +196,15 @@ QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent, const QList<Comm
     button->setIcon(glyphIcon(Glyph::More));
     button->setAutoRaise(true);
     button->setFocusPolicy(Qt::StrongFocus);
-    connect(button, &QToolButton::clicked, this, [this, button, more] {
-        makeMenu(button, more)->popup(button->mapToGlobal(QPoint(0, button->height())));
-    });
+    connect(button, &QToolButton::clicked, this,
+            [this, button] { makeKeyMenu(button)->popup(button->mapToGlobal(QPoint(0, button->height()))); });
     return button;
-}
-
-QMenu *KeyCommandActions::makeRowMenu(QWidget *parent) const
-{
-    QMenu *const menu = makeMenu(parent, {CommandPlace::RowMenu});
-    menu->insertActions(actionAt(CommandPlace::Delete), listedAt(CommandPlace::RowMenuOverDelete));
-    return menu;
 }
 
 QMenu *KeyCommandActions::makeEmptySpaceMenu(QWidget *parent) const
 {
-    auto *const menu = new QMenu(parent);
-    menu->setObjectName(QStringLiteral("emptySpaceMenu"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    fillMenu(*menu, listedAt(CommandPlace::EmptySpaceMenu));
+    QMenu *const menu = newContextMenu("emptySpaceMenu", parent);
+    fillMenu(*menu, actionsAt(CommandPlace::EmptySpaceMenu));
     return menu;
 }
 

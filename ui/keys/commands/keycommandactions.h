@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -40,19 +41,21 @@ public:
     /// To run a command as the user would, trigger its action.
     [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
     [[nodiscard]] QList<QAction *> actionsAt(CommandPlace place) const override;
-    [[nodiscard]] QMenu *makeMenu(QWidget *parent, const QList<CommandPlace> &more) const override;
-    [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent,
-                                              const QList<CommandPlace> &more) const override;
-    /// The context menu of the list.
-    [[nodiscard]] QMenu *makeRowMenu(QWidget *parent) const;
+    void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const override;
+    [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent) const override;
+    /// Makes the KeyMenu of the current target. The menu deletes itself when it closes.
+    [[nodiscard]] QMenu *makeKeyMenu(QWidget *parent) const;
+    /// Lists an action of the page under More in the KeyMenu, while `isListed` holds. `action` is borrowed.
+    void addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed);
     /// The context menu below the last row.
     [[nodiscard]] QMenu *makeEmptySpaceMenu(QWidget *parent) const;
 
 private:
-    [[nodiscard]] QList<QAction *> listedAt(CommandPlace place) const;
+    [[nodiscard]] QAction *makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const;
     void update();
 
     std::vector<Item> m_items;
+    std::vector<Item> m_pageItems; // see addToKeyMenu()
     std::optional<KeyContext> m_context;
 };
 

@@ -26,6 +26,15 @@ KeyContext KeyContext::forRunning(bool checked) const
     return context;
 }
 
+KeyContext KeyContext::withTableRows(const QList<KeyTarget> &rows) const
+{
+    KeyContext context = *this;
+    context.tableRows = rows;
+    context.target = rows.first();
+    context.hasSeveral = rows.size() > 1;
+    return context;
+}
+
 KeySpace &KeyContext::keys() const
 {
     return link.keys();
@@ -43,7 +52,13 @@ char KeyContext::separator() const
 
 SelectedKeys KeyContext::selection() const
 {
-    return navigator.selection();
+    return tableRows.isEmpty() ? navigator.selection()
+                               : within(selectionOf(target, separator()), keys().feed().ranges());
+}
+
+bool KeyContext::meansResults(ResultAction action) const
+{
+    return tableRows.isEmpty() && navigator.meansResults(action);
 }
 
 void KeyContext::say(const QString &text) const

@@ -87,7 +87,7 @@ QList<KeyCommand> KeyCommands::tabbing()
         {.id = "keys.undoDiscard",
          .text = tr("Undo Discard"),
          .section = MenuSection::Undo,
-         .places = {MenuBar},
+         .places = {UndoDiscard},
          .whyNot =
              [](const KeyContext &c) {
                  return c.tabs.canUndoDiscard() ? QString() : tr("No edit was discarded.");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/models/keytreemodel.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
 #include "ui/keyeditor/keypage.h"
@@ -12,6 +13,9 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valueviewer.h"
+#include "ui/widgets/columnpolicy.h"
+
+#include <QHeaderView>
 
 namespace etcdscope {
 
@@ -20,6 +24,31 @@ namespace {
 QString needsFolder(const KeyContext &context)
 {
     return context.target.isDirectory() ? QString() : KeyCommands::tr("Select a folder first.");
+}
+
+bool isFolderTarget(const KeyContext &context)
+{
+    return context.target.isDirectory();
+}
+
+/// Shows or hides an optional column of the tree. Not every API has it.
+KeyCommand columnToggle(const QByteArray &id, const QString &title, int column, bool exists)
+{
+    return {.id = id,
+            .text = title,
+            .section = MenuSection::Columns,
+            .places = exists ? QList{CommandPlace::MenuBar} : QList<CommandPlace>(),
+            .toggle = KeyCommand::Toggle::Off,
+            .isChecked =
+                [column](const KeyContext &c) { return !c.browser.tree().header()->isSectionHidden(column); },
+            .whyNot =
+                [exists](const KeyContext &) {
+                    return exists ? QString() : KeyCommands::tr("These keys have no such column.");
+                },
+            .run =
+                [column](const KeyContext &c) {
+                    ColumnPolicy::of(c.browser.tree())->setWanted(column, c.isChecked);
+                }};
 }
 
 QString needsLoading(const KeyContext &context)
@@ -31,14 +60,14 @@ QString needsLoading(const KeyContext &context)
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::viewing()
+QList<KeyCommand> KeyCommands::viewing(const StoreFeatures &features)
 {
     QList<KeyCommand> commands{
         {.id = "keys.typedTables",
-         .text = tr("T&yped Tables"),
+         .text = tr("&Typed Tables"),
          .terms = tr("slots, txaioetcd"),
          .effect = Effect::Reads,
-         .section = MenuSection::Panels,
+         .section = MenuSection::KeyList,
          .places = {ListMenu},
          .whyNot =
              [](const KeyContext &c) {
@@ -51,27 +80,34 @@ QList<KeyCommand> KeyCommands::viewing()
         {.id = "keys.schema",
          .text = tr("Schema and Key Pattern…"),
          .terms = tr("protobuf, FlatBuffers, format of values"),
-         .section = MenuSection::Panels,
+         .section = MenuSection::KeyList,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editFormat(); }},
         {.id = "keys.values",
          .text = tr("Show Values in &List"),
          .terms = tr("Values in the List"),
          .effect = Effect::Reads,
-         .section = MenuSection::Panels,
+         .section = MenuSection::KeyList,
          .places = {MenuBar, ShowValues},
          .toggle = Toggle::OnAndRemembered},
         {.id = "keys.fitNames",
          .text = tr("Fit Key Column"),
          .terms = tr("Fit the Key Column"),
-         .section = MenuSection::Panels,
-         .places = {FitNames},
+         .section = MenuSection::Columns,
+         .places = {MenuBar, FitNames},
          .toggle = Toggle::OnAndRemembered},
+        columnToggle("keys.versionColumn", tr("Version"), KeyTreeModel::VersionColumn,
+                     features.history && features.versions),
+        columnToggle("keys.revisionColumn", features.history ? tr("Revision") : tr("Index"),
+                     KeyTreeModel::RevisionColumn, true),
+        columnToggle("keys.leaseColumn", tr("Lease"), KeyTreeModel::LeaseColumn, features.leases),
         {.id = "keys.expandBelow",
-         .text = tr("&Expand All Below"),
+         .text = tr("Expand &All Below"),
          .scope = Scope::Lists,
-         .section = MenuSection::Folders,
-         .places = {KeyMenus, ListMenu},
+         .section = MenuSection::MoreFolders,
+         .places = {KeyMenu, ListMenu},
+         .inTable = InTable::Unlisted,
+         .isListed = isFolderTarget,
          .whyNot = needsFolder,
          .run =
              [](const KeyContext &c) {
@@ -81,20 +117,22 @@ QList<KeyCommand> KeyCommands::viewing()
         {.id = "keys.collapseBelow",
          .text = tr("C&ollapse All Below"),
          .scope = Scope::Lists,
-         .section = MenuSection::Folders,
-         .places = {KeyMenus},
+         .section = MenuSection::MoreFolders,
+         .places = {KeyMenu},
+         .inTable = InTable::Unlisted,
+         .isListed = isFolderTarget,
          .whyNot = needsFolder,
          .run = [](const KeyContext &c) { c.browser.tree().collapseAllBelow(); }},
         {.id = "keys.collapseAll",
          .text = tr("C&ollapse All"),
-         .section = MenuSection::Folders,
-         .places = {ListMenu},
+         .section = MenuSection::CollapseList,
+         .places = {MenuBar, ListMenu},
          .run = [](const KeyContext &c) { c.browser.tree().collapseAll(); }},
         {.id = "keys.readAgain",
          .text = tr("Reload Ke&ys"),
          .effect = Effect::Reads,
          .section = MenuSection::Reading,
-         .places = {KeyMenus, ListMenu},
+         .places = {ListMenu},
          .run =
              [](const KeyContext &c) {
                  c.session.refresh();
@@ -112,7 +150,7 @@ QList<KeyCommand> KeyCommands::viewing()
          .terms = tr("Load Folders When Opened"),
          .effect = Effect::Reads,
          .section = MenuSection::Reading,
-         .places = {KeyMenus, ListMenu, LoadOnDemand},
+         .places = {ListMenu, LoadOnDemand},
          .toggle = Toggle::Off,
          .isChecked = [](const KeyContext &c) { return c.session.settings().loadMode == LoadMode::OnDemand; },
          .run =
@@ -120,12 +158,11 @@ QList<KeyCommand> KeyCommands::viewing()
                  c.session.setLoadMode(c.isChecked ? LoadMode::OnDemand : LoadMode::Everything);
              }},
         {.id = "keys.showHidden",
-         .text = tr("Show Hidden &Keys"),
+         .text = tr("Show &Hidden Keys"),
          .effect = Effect::Reads,
          .section = MenuSection::Reading,
-         .places = {KeyMenus, ListMenu},
+         .places = features.hiddenKeys ? QList{ListMenu} : QList<CommandPlace>(),
          .toggle = Toggle::Off,
-         .isListed = [](const KeyContext &c) { return c.features().hiddenKeys; },
          .whyNot =
              [](const KeyContext &c) {
                  return c.features().hiddenKeys ? QString() : tr("The v3 API has no hidden keys.");

@@ -87,7 +87,16 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     m_tableMenu = newMoreButton(
         QStringLiteral("folderMore"), tr("Table actions"),
         rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this);
-    m_directoryMenu = actions.makeMenuButton(this, {});
+    m_directoryMenu = actions.makeMenuButton(this);
+    connect(&rows, &TableActions::menuOpening, this,
+            [&actions](QMenu &menu, const QList<const TableRow *> &selected) {
+                QList<KeyTarget> targets;
+                for (const TableRow *const row : selected)
+                    targets +=
+                        KeyTarget{.kind = row->isFolder() ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+                                  .bytes = row->entry.key};
+                actions.fillKeyMenu(menu, targets);
+            });
     m_app->lendControls();
     QHBoxLayout &head = m_head->parts();
     head.addWidget(&m_table->tools(), 1);

@@ -40,11 +40,6 @@ void KeyPlaces::setTarget(const KeyTarget &target)
     mark();
 }
 
-void KeyPlaces::setFavourite(bool isFavourite)
-{
-    m_preferences.setFavourite(m_current, isFavourite);
-}
-
 void KeyPlaces::mark()
 {
     m_star.setChecked(m_preferences.isFavourite(m_current));

@@ -23,7 +23,6 @@ public:
 
     void setTarget(const KeyTarget &target);
     /// For the target.
-    void setFavourite(bool isFavourite);
     void showMenu();
 
 signals:
