@@ -12,6 +12,7 @@
 #include <QEvent>
 #include <QHeaderView>
 #include <QMenu>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <array>
@@ -20,12 +21,11 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int leastWindowWidth = 1'100; // pixels for values beside the keys
-
 // In digits of the view's font.
 constexpr int leastKeyWidth = 30;
 constexpr int maxKeyWidth = 64;
 constexpr int valueWidth = 28;
+constexpr int leastValueWidth = 16; // beside long names
 constexpr int sizeWidth = 10;
 constexpr int expiresWidth = 10;
 constexpr int numberWidth = 11;
@@ -100,35 +100,62 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
         if (column == KeyTreeModel::NameColumn)
             m_fitNames.setChecked(false);
     });
+    // Only after what the user does, so that another client's long key moves nothing.
+    m_measure.setSingleShot(true);
+    connect(&m_measure, &QTimer::timeout, this, &KeyColumns::measureNames);
+    connect(&tree, &KeyTreeView::expanded, this, [this] { m_measure.start(0); });
+    connect(&tree, &KeyTreeView::targetChanged, this, [this] { m_measure.start(0); });
+    connect(&tree, &KeyTreeView::collapsed, this, [this] {
+        m_longestName = 0;
+        m_measure.start(0);
+    });
+    connect(tree.verticalScrollBar(), &QScrollBar::valueChanged, this,
+            [this] { m_measure.start(RowDetails::restTime); });
     tree.viewport()->installEventFilter(this);
     update();
 }
 
 bool KeyColumns::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show) {
         update();
+        m_measure.start(0);
+    }
     return QObject::eventFilter(watched, event);
 }
 
-/// Counts with the default widths, so that a column that the user makes wider does not hide itself.
-bool KeyColumns::hasRoom() const
+/// The name of a folder runs on into the empty cells beside it, so only keys count.
+void KeyColumns::measureNames()
 {
-    int needed = leastKeyWidth + valueWidth + sizeWidth;
+    if (!m_tree.isVisible())
+        return;
+    const int digits = m_policy.digitsIn(m_tree.widthOnScreen(KeyTreeModel::NameColumn, false));
+    m_longestName = std::max(m_longestName, digits);
+    update();
+}
+
+/// The digits that the optional columns leave. Counts with their default widths, so that a column that the
+/// user makes wider does not hide itself.
+int KeyColumns::room() const
+{
+    int digits = m_tree.width() / digit(m_tree);
     for (const int column :
          {KeyTreeModel::VersionColumn, KeyTreeModel::RevisionColumn, KeyTreeModel::LeaseColumn})
-        needed += m_header.isSectionHidden(column) ? 0 : numberWidth;
-    return m_tree.window()->width() >= leastWindowWidth && m_tree.width() >= needed * digit(m_tree);
+        digits -= m_header.isSectionHidden(column) ? 0 : numberWidth;
+    return digits;
 }
 
 void KeyColumns::update()
 {
     RowDetails &details = *m_tree.keys().details();
-    const bool showsValues = m_values.isChecked() && hasRoom();
+    const bool showsValues = m_values.isChecked() && room() >= leastKeyWidth + valueWidth;
+    const bool showsSizes =
+        showsValues && room() >= std::max(leastKeyWidth, m_longestName) + valueWidth + sizeWidth;
+    const bool showsTimes = m_hasTimes && details.hasExpiring();
     details.setValuesWanted(showsValues);
     m_policy.setWanted(KeyTreeModel::ValueColumn, showsValues);
-    m_policy.setWanted(KeyTreeModel::SizeColumn, showsValues);
-    m_policy.setWanted(KeyTreeModel::ExpiresColumn, m_hasTimes && details.hasExpiring());
+    m_policy.setWanted(KeyTreeModel::SizeColumn, showsSizes);
+    m_policy.setWanted(KeyTreeModel::ExpiresColumn, showsTimes);
     // The state of the head may have been taken from another API, see KeySpaceView::takeLayout().
     if (!m_hasVersions)
         m_policy.setWanted(KeyTreeModel::VersionColumn, false);
@@ -138,8 +165,9 @@ void KeyColumns::update()
         m_policy.setUserWidth(KeyTreeModel::NameColumn, 0);
     // A share of the whole tree, so that the values stay where they are when Expires comes and goes.
     const int share = std::clamp(m_policy.digitsIn(m_tree.width() * 45 / 100), leastKeyWidth, maxKeyWidth);
+    const int needed = std::min(m_longestName, room() - leastValueWidth - (showsTimes ? expiresWidth : 0));
     m_policy.setRule(KeyTreeModel::NameColumn,
-                     showsValues ? ColumnRule{.min = share}
+                     showsValues ? ColumnRule{.min = std::max(share, needed)}
                                  : ColumnRule{.min = leastKeyWidth, .max = ColumnRule::unlimited});
 }
 

@@ -3,6 +3,7 @@
 
 #include <QObject>
 #include <QString>
+#include <QTimer>
 
 class QAbstractItemModel;
 class QAbstractItemView;
@@ -23,8 +24,9 @@ void nameColumns(QAbstractItemModel &model, const StoreFeatures &features, const
 void sizeColumns(QAbstractItemView &view, QHeaderView *header, const StoreFeatures &features);
 
 /// Decides which columns the tree of keys has. Owned by the tree.
-/// - Value and size are shown while the action is checked and the window is wide enough.
+/// - Value and size are shown while the action is checked and the tree is wide enough. The size leaves first.
 /// - The names have a fixed share of the width, and the value has the rest. Dragging their edge ends that.
+/// - Longer names that the user brings on screen get the room of the size and most of that of the value.
 /// - The time that is left is shown while a key on screen has one.
 /// - The user chooses version, revision and lease in the menu of the head.
 class KeyColumns final : public QObject
@@ -44,13 +46,16 @@ protected:
 private:
     void update();
     void showMenu(const QPoint &place);
-    [[nodiscard]] bool hasRoom() const;
+    void measureNames();
+    [[nodiscard]] int room() const;
 
     KeyTreeView &m_tree;
     QHeaderView &m_header;
     ColumnPolicy &m_policy;
     QAction &m_values;
     QAction &m_fitNames;
+    QTimer m_measure;
+    int m_longestName = 0; // in digits; it grows until a folder is collapsed
     const bool m_hasVersions;
     const bool m_hasLeases;
     const bool m_hasTimes; // a snapshot does not know when keys expire

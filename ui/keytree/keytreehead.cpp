@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keytree/keytreehead.h"
 
+#include <QMetaMethod>
 #include <QStyleOptionHeaderV2>
 
 #include <algorithm>
@@ -21,6 +22,13 @@ QSize KeyTreeHead::sizeHint() const
 {
     const QSize hint = QHeaderView::sizeHint();
     return {hint.width(), std::max(hint.height(), fontMetrics().height() + headPadding)};
+}
+
+/// A stored layout also restores whether the sections are clickable, so it is not enough to set that once.
+void KeyTreeHead::mousePressEvent(QMouseEvent *event)
+{
+    setSectionsClickable(isSignalConnected(QMetaMethod::fromSignal(&QHeaderView::sectionClicked)));
+    QHeaderView::mousePressEvent(event);
 }
 
 void KeyTreeHead::paintSection(QPainter *painter, const QRect &area, int section) const

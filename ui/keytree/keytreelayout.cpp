@@ -26,20 +26,21 @@ void KeyTreeView::connectHeader()
     };
     connect(m_header, &QHeaderView::sectionResized, this, layOut);
     connect(m_header, &QHeaderView::geometriesChanged, this, layOut);
-    connect(m_header, &QHeaderView::sectionHandleDoubleClicked, this, &KeyTreeView::fitColumn);
+    connect(m_header, &QHeaderView::sectionHandleDoubleClicked, this,
+            [this](int column) { m_header->resizeSection(column, widthOnScreen(column, true)); });
 }
 
-/// As wide as what is on screen needs.
-void KeyTreeView::fitColumn(int section)
+int KeyTreeView::widthOnScreen(int column, bool withFolders) const
 {
     QStyleOptionViewItem option;
     initViewItemOption(&option);
-    int width = std::max(m_header->sectionSizeHint(section), m_header->minimumSectionSize());
+    int width = std::max(m_header->sectionSizeHint(column), m_header->minimumSectionSize());
     for (int line = lineAt(0); line <= lastLineOnScreen(); ++line) {
-        const QModelIndex index = indexOnLine(line, section);
-        width = std::max(width, itemDelegate()->sizeHint(option, index).width() + indentationOf(index));
+        const QModelIndex index = indexOnLine(line, column);
+        if (withFolders || !index.data(KeyTreeModel::IsDirectoryRole).toBool())
+            width = std::max(width, itemDelegate()->sizeHint(option, index).width() + indentationOf(index));
     }
-    m_header->resizeSection(section, width);
+    return width;
 }
 
 // --- lines and pixels ---

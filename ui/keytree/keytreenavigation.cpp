@@ -286,9 +286,11 @@ void KeyTreeView::mouseMoveEvent(QMouseEvent *event)
 
 void KeyTreeView::mouseReleaseEvent(QMouseEvent *)
 {
-    m_dragStart.reset();
+    const bool isClick = std::exchange(m_dragStart, std::nullopt).has_value();
     if (const QModelIndex row = std::exchange(m_pressed, QModelIndex()); row.isValid())
         goTo(row, m_pressedReach);
+    if (isClick)
+        emit clicked(currentIndex());
 }
 
 void KeyTreeView::mouseDoubleClickEvent(QMouseEvent *event)

@@ -85,6 +85,9 @@ public:
     /// With `names`, also a directory that is only part of the names of keys. False when it is not loaded.
     bool reveal(const QByteArray &key, bool names = false);
 
+    /// The width in pixels that the cells on screen need in this column.
+    [[nodiscard]] int widthOnScreen(int column, bool withFolders) const;
+
     void keyboardSearch(const QString &text) override;
     [[nodiscard]] QRect visualRect(const QModelIndex &index) const override;
     /// Opens what is above.
@@ -176,7 +179,6 @@ private:
     void setOffset(int offset);
     void noteVisible();
     void tick();
-    void fitColumn(int section);
 
     // --- directories that share a line (keytreechains.cpp) ---
     [[nodiscard]] bool mayJoin(const QModelIndex &index) const;

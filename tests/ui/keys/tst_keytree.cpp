@@ -691,7 +691,10 @@ void TestKeyTree::columnsComeAndGoWithWhatTheyHold()
     showDetails();
     m_view->resize(1'100, 420);
     QTRY_VERIFY(isShown(KeyTreeModel::ValueColumn) && isShown(KeyTreeModel::SizeColumn));
-    m_view->resize(1'099, 420);
+    const int digit = m_view->fontMetrics().horizontalAdvance(u'0');
+    m_view->resize(58 * digit, 420);
+    QTRY_VERIFY(isShown(KeyTreeModel::ValueColumn) && !isShown(KeyTreeModel::SizeColumn));
+    m_view->resize(58 * digit - 1, 420);
     QTRY_VERIFY(!isShown(KeyTreeModel::ValueColumn) && !isShown(KeyTreeModel::SizeColumn));
     m_view->resize(1'100, 420);
     QTRY_VERIFY(isShown(KeyTreeModel::ValueColumn));
