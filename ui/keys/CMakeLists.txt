@@ -39,6 +39,8 @@ etcdscope_room(
   parts/externaleditor.h
   parts/folderpage.cpp
   parts/folderpage.h
+  parts/foldersorter.cpp
+  parts/foldersorter.h
   parts/keynavigator.cpp
   parts/keynavigator.h
   parts/keypanel.cpp

@@ -4,6 +4,7 @@
 #include "core/edit/keyspace.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keytree/keytreeview.h"
 
@@ -45,10 +46,8 @@ TreePlace TreePlace::of(const KeySpaceView &view, bool isOpen)
                     .expanded = tree.openDirectories(mostDirectories),
                     .isOpen = isOpen,
                     .tabs = view.panel().tabBar().pinnedKeys()};
-    if (const KeyTabBar &bar = view.panel().tabBar(); bar.isActive())
-        place.key = bar.keyAt(bar.currentIndex());
-    else if (const KeyTarget target = tree.currentTarget(); target.isKey())
-        place.key = target.bytes;
+    if (const Location &location = view.navigator().location(); location.kind == Location::Kind::Key)
+        place.key = location.name;
     return place;
 }
 

@@ -53,7 +53,10 @@ void ListAndPage::resizeEvent(QResizeEvent *event)
     const bool isNarrow = width() < m_leastList + m_splitter->handleWidth() + m_leastPage;
     if (m_isNarrow != isNarrow) {
         m_isNarrow = isNarrow;
+        if (const QWidget *const focus = window()->focusWidget(); isNarrow && isAncestorOf(focus))
+            m_showsPage = !m_list->isAncestorOf(focus); // the part that the user works in stays
         arrange();
+        emit coversListChanged();
     }
     m_splitter->setGeometry(rect());
     QWidget::resizeEvent(event);
@@ -68,10 +71,10 @@ void ListAndPage::turnTo(bool page)
     if (m_showsPage == page)
         return;
     m_showsPage = page;
-    if (m_isNarrow || m_isAlone)
-        arrange();
-    if (m_isAlone)
-        emit coversListChanged();
+    if (!m_isNarrow && !m_isAlone)
+        return;
+    arrange();
+    emit coversListChanged();
 }
 
 void ListAndPage::setListAlone(bool isAlone)

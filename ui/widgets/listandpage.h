@@ -30,8 +30,12 @@ public:
 
     /// While this is on, the list has the whole width, and the page takes its place after turnToPage().
     void setListAlone(bool isAlone);
-    /// Whether the page stands in the place of a list that is alone.
-    [[nodiscard]] bool coversList() const { return m_isAlone && m_showsPage; }
+    /// Whether the page stands in the place of a list that is alone or has no room beside it.
+    [[nodiscard]] bool coversList() const { return (m_isAlone || m_isNarrow) && m_showsPage; }
+    [[nodiscard]] bool showsOnlyList() const
+    {
+        return (m_isAlone || m_isNarrow) && !m_showsPage && !m_isFullWidth;
+    }
 
     /// While `part` is shown, the page that contains it has the whole width. `part` must be inside the page
     /// of a ListAndPage already; otherwise nothing happens.
@@ -42,6 +46,7 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 signals:
+    /// Also emitted when showsOnlyList() changes with the width or with setListAlone().
     void coversListChanged();
     void fullWidthChanged();
 

@@ -2,6 +2,7 @@
 #include "app/common/commandline.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/models/keytreemodel.h"
 #include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
@@ -22,6 +23,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QHeaderView>
 #include <QMenu>
 #include <QMenuBar>
 #include <QSignalSpy>
@@ -106,6 +108,49 @@ class TestLocations : public QObject
         QTest::mouseClick(title, Qt::LeftButton, {}, QPoint(x, title->height() / 2));
     }
 
+    /// Searches for the text, and returns the list once it has this many rows.
+    [[nodiscard]] QAbstractItemView *search(const char *text, int rows) const
+    {
+        press("Ctrl+F");
+        type(text);
+        const auto list = [this] { return part<QAbstractItemView>("searchResults"); };
+        return QTest::qWaitFor([&] { return list() && list()->model()->rowCount() == rows; }, 30'000)
+                   ? list()
+                   : nullptr;
+    }
+    static void clickRow(QAbstractItemView &list, int row, Qt::KeyboardModifiers modifiers = {})
+    {
+        QTest::mouseClick(list.viewport(), Qt::LeftButton, modifiers,
+                          list.visualRect(list.model()->index(row, 0)).center());
+        QCoreApplication::processEvents();
+    }
+    [[nodiscard]] static QByteArray highlighted(const QAbstractItemView &list)
+    {
+        QByteArrayList keys;
+        for (const QModelIndex &row : list.selectionModel()->selectedRows())
+            keys += row.data(KeyTreeModel::KeyBytesRole).toByteArray();
+        return keys.join(' ');
+    }
+    void clickHeader(int column) const
+    {
+        const QHeaderView *const header = view().tree().header();
+        QTest::mouseClick(header->viewport(), Qt::LeftButton, {},
+                          {header->sectionViewportPosition(column) + header->sectionSize(column) / 2, 5});
+    }
+    [[nodiscard]] QString tableNames() const
+    {
+        QStringList names;
+        const auto *const table = part<QAbstractItemView>("tableRows");
+        for (int row = 0; table && row < table->model()->rowCount(); ++row)
+            names += table->model()->index(row, 0).data().toString();
+        return names.join(u' ');
+    }
+    [[nodiscard]] bool halveWindow() const
+    {
+        window().resize(683, 768);
+        return QTest::qWaitFor([this] { return !part("keyPanel"); }, 30'000) && window().width() == 683;
+    }
+
     EtcdServer m_server;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<ProgramRun> m_run;
@@ -118,6 +163,9 @@ private slots:
              {"/app/a", "/app/b", "/app/c", "/app/d", "/app/web/e", "/other/f", "/z/g"})
             m_server.etcdctl({"put", key, "one"});
         m_server.etcdctl({"put", "/other/login", R"({"password":"hunter2"})"});
+        m_server.etcdctl({"put", "/sorted/a", R"({"n":2,"pad":"xxx"})"});
+        m_server.etcdctl({"put", "/sorted/b", R"({"n":3,"pad":"x"})"});
+        m_server.etcdctl({"put", "/sorted/c", R"({"n":1,"pad":"xx"})"});
     }
 
     void init()
@@ -189,6 +237,148 @@ private slots:
         QVERIFY(part("keyTree"));
         press("Alt+Right");
         QVERIFY(view().browser().search().query().text() == query && !part("keyTree"));
+    }
+
+    void backFromAResultPassesEachScreenOnce()
+    {
+        click("/z/g");
+        QAbstractItemView *const results = search("sorted", 3);
+        QVERIFY(results);
+        clickRow(*results, 0);
+        clickRow(*results, 2);
+        press("Return");
+        QVERIFY(results->isVisible());
+        QCOMPARE(shown(), "/sorted/c");
+        press("Alt+Left");
+        QCOMPARE(shown(), "/sorted/a");
+        QCOMPARE(highlighted(*results), "/sorted/a");
+        press("Alt+Left");
+        QCOMPARE(shown(), "/z/g");
+        QVERIFY(results->isVisible() && highlighted(*results).isEmpty());
+        press("Alt+Left");
+        QVERIFY(shown() == "/z/g" && part("keyTree"));
+        for (int i = 0; i < 3; ++i)
+            press("Alt+Right");
+        QVERIFY(shown() == "/sorted/c" && !part("keyTree") && !part("keys.forwardButton")->isEnabled());
+    }
+
+    void aTabBesideResultsTakesTheCommandsAndTheHighlight()
+    {
+        click("/z/g", Qt::MiddleButton);
+        click("/app/a");
+        QAbstractItemView *const results = search("sorted", 3);
+        QVERIFY(results);
+        clickRow(*results, 1);
+        press("Ctrl+PgUp");
+        QCOMPARE(shown(), "/z/g");
+        QVERIFY(results->isVisible() && highlighted(*results).isEmpty());
+        clickRow(*results, 1);
+        QCOMPARE(shown(), "/sorted/b");
+    }
+
+    void aDeletedKeyKeepsItsHistoryAfterItsRowIsGone()
+    {
+        m_server.etcdctl({"put", "/z/brief", "one"});
+        ETCDSCOPE_SOON(view().keys().index().find("/z/brief"));
+        click("/z/brief");
+        ETCDSCOPE_SOON(part("valueText"));
+        m_server.etcdctl({"del", "/z/brief"});
+        ETCDSCOPE_SOON(!view().tree().keys().indexOf("/z/brief").isValid());
+        QCOMPARE(shown(), "/z/brief");
+        ETCDSCOPE_SOON(!view().findChild<QAction *>(u"keys.delete"_s)->isEnabled());
+        QVERIFY(view().findChild<QAction *>(u"keys.history"_s)->isEnabled());
+    }
+
+    void halfAScreenShowsTheValueOfAClickedKey()
+    {
+        click("/app/a");
+        QVERIFY(halveWindow());
+        KeyTreeView &tree = view().tree();
+        QVERIFY(!tree.header()->isSectionHidden(KeyTreeModel::ValueColumn));
+        press("Down");
+        QVERIFY(tree.isVisible());
+        for (const QByteArray &way : {"Escape"_ba, "Alt+Left"_ba, "button"_ba}) {
+            click("/app/c");
+            ETCDSCOPE_SOON(part("valueText") && !tree.isVisible());
+            QCOMPARE(shown(), "/app/c");
+            way == "button" ? part<QAbstractButton>("resultBack")->click() : press(way.constData());
+            QVERIFY2(tree.isVisible() && tree.hasFocus(), way.constData());
+            QCOMPARE(tree.currentTarget().bytes, "/app/c");
+        }
+        click("/app/web/");
+        QVERIFY(tree.isVisible());
+        click("/other/login");
+        ETCDSCOPE_SOON(part("keyCoveredRows"));
+    }
+
+    void halfAScreenGoesBackFromAResultToTheResults()
+    {
+        click("/z/g");
+        QVERIFY(halveWindow());
+        QAbstractItemView *const results = search("sorted", 3);
+        QVERIFY(results);
+        QVERIFY(view().currentTarget().bytes.isEmpty()); // the key that was open is out of sight
+        for (const auto &[row, key] : {std::pair(0, "/sorted/a"), {2, "/sorted/c"}}) {
+            clickRow(*results, row);
+            QCOMPARE(shown(), key);
+            press("Alt+Left");
+            QVERIFY(results->isVisible());
+            QCOMPARE(highlighted(*results), key);
+        }
+        press("Alt+Left");
+        QVERIFY(part("keyTree"));
+        QCOMPARE(view().currentTarget().bytes, "/z/g");
+    }
+
+    void longNamesGetTheRoomOfSizeAndValue()
+    {
+        const QByteArray key = "/z/long/" + QByteArray(48, 'n');
+        m_server.etcdctl({"put", key, "one"});
+        ETCDSCOPE_SOON(view().keys().index().find(key));
+        click("/app/a");
+        QVERIFY(halveWindow());
+        KeyTreeView &tree = view().tree();
+        QVERIFY(tree.reveal(key));
+        const int name = tree.fontMetrics().horizontalAdvance(QString(48, u'n'));
+        ETCDSCOPE_SOON(tree.visualRect(tree.currentIndex()).width() > name);
+        QVERIFY(tree.header()->isSectionHidden(KeyTreeModel::SizeColumn));
+        QVERIFY(!tree.header()->isSectionHidden(KeyTreeModel::ValueColumn));
+        QVERIFY(tree.header()->length() <= tree.viewport()->width());
+    }
+
+    void aHeaderOfTheTreeLeadsToTheSortedTable()
+    {
+        click("/sorted/b");
+        ETCDSCOPE_SOON(
+            view().tree().header()->isVisible()); // the line about the loading has its place at first
+        clickHeader(KeyTreeModel::ValueColumn);
+        ETCDSCOPE_SOON(shown() == "/sorted/" && tableNames() == u"c a b");
+        clickHeader(KeyTreeModel::SizeColumn);
+        ETCDSCOPE_SOON(tableNames() == u"b c a");
+        clickHeader(KeyTreeModel::SizeColumn);
+        ETCDSCOPE_SOON(tableNames() == u"a c b");
+        view().findChild<QAction *>(u"table.sortByKey"_s)->trigger();
+        ETCDSCOPE_SOON(tableNames() == u"a b c");
+
+        press("Down");
+        press("Return");
+        QVERIFY(shown().startsWith("/sorted/") && part("keyPage"));
+        ETCDSCOPE_SOON(part("valueText") && part("valueText")->hasFocus());
+        press("Escape");
+        QVERIFY(part("tableRows") && part("tableRows")->hasFocus());
+        press("Alt+Left");
+        QCOMPARE(shown(), "/sorted/b");
+    }
+
+    void shiftF10OpensTheMenuAtTheCurrentRow()
+    {
+        click("/app/c");
+        press("Shift+F10");
+        QWidget *const menu = QApplication::activePopupWidget();
+        QVERIFY(menu && menu->objectName() == u"keyMenu");
+        const KeyTreeView &tree = view().tree();
+        QCOMPARE(menu->x(), tree.viewport()->mapToGlobal(tree.visualRect(tree.currentIndex()).topLeft()).x());
+        menu->close();
     }
 
     void aFolderTypedWithoutItsSeparatorIsOneEntry()

@@ -158,6 +158,7 @@ void FolderPage::showSlot(const QByteArray &slot)
 
 void FolderPage::present(const TableScope &scope, bool isExplicit)
 {
+    m_prefix = scope.prefix;
     m_isExplicit = isExplicit;
     if (m_directory) {
         m_directory->setVisible(isExplicit);
@@ -221,6 +222,17 @@ void FolderPage::focusFilter()
     m_app->isHidden() ? m_table->focusFilter() : m_app->focusFilter();
 }
 
+void FolderPage::sortBy(const TableColumn &column, bool reverses)
+{
+    const TableQuery &query = m_table->table().query();
+    const bool isSortedSo = !m_table->isHidden() && query.sorted.kind == column.kind && !query.isDescending;
+    m_table->sortBy(column, reverses && isSortedSo);
+    if (m_table->isHidden()) {
+        m_keys.preferences().setTableChoice(m_prefix, "showsKeys", true);
+        chooseView();
+    }
+}
+
 void FolderPage::updateFolder(const KeyTarget &folder)
 {
     if (m_directory)
@@ -238,20 +250,20 @@ void FolderPage::fillSlots(QMenu &menu)
 {
     for (const QByteArray &slot : slotsOf(m_keys.index()))
         addChoice(menu, tr("Slot %1").arg(slotNumber(slot)), slot == m_title->key(),
-                  [this, slot] { showSlot(slot); });
+                  [this, slot] { emit slotChosen(slot); });
     menu.addSeparator();
     menu.addAction(tr("Other Slot…"), this, [this] {
         auto *const number = new QSpinBox;
         number->setRange(0, 0xffff);
         number->setValue(slotNumber(m_title->key()));
         number->selectAll();
-        ask(*this,
-            {.name = "slotQuestion",
-             .title = tr("Typed Table"),
-             .answers = {{tr("Show"), "slotShow", [this, number] { showSlot(bigEndian(number->value(), 2)); },
-                          ButtonRole::Main}},
-             .field = number,
-             .fieldLabel = tr("Slot")});
+        ask(*this, {.name = "slotQuestion",
+                    .title = tr("Typed Table"),
+                    .answers = {{tr("Show"), "slotShow",
+                                 [this, number] { emit slotChosen(bigEndian(number->value(), 2)); },
+                                 ButtonRole::Main}},
+                    .field = number,
+                    .fieldLabel = tr("Slot")});
     });
 }
 
@@ -260,6 +272,13 @@ void FolderPage::refresh()
     const FolderTable &source = m_table->table();
     const TableContents &contents = *source.contents();
     const TableScope &scope = source.scope();
+    if (scope.isSlot && scope.prefix != m_prefix && isVisible())
+        emit slotChosen(QByteArray(scope.prefix));
+    // The fields are known only when the first rows are read.
+    const bool lacksValue = !contents.layout.fields.contains(FieldPath());
+    if (lacksValue && source.query().sorted == TableColumn{TableColumn::Kind::Field})
+        m_table->sortBy({TableColumn::Kind::Field, contents.layout.fields.first()},
+                        source.query().isDescending);
     m_title->setKey(scope.prefix);
     m_slot->setVisible(scope.isSlot);
     m_slot->setWords(tr("Slot %1").arg(scope.isSlot ? slotNumber(scope.prefix) : 0));

@@ -25,6 +25,7 @@ class KeyLabel;
 class MenuButton;
 class TablePanel;
 class WriteTarget;
+struct TableColumn;
 
 /// A folder or a slot: its name, its facts, and the table of its keys or that of its app. An explicit
 /// directory adds to it, see DirectoryPage.
@@ -49,12 +50,18 @@ public:
     [[nodiscard]] TablePanel &table() const { return *m_table; }
     [[nodiscard]] AppPanel &app() const { return *m_app; }
     void focusFilter();
+    /// Shows the table of the keys, also in an app's folder, in ascending order. With `reverses`, a table
+    /// that is sorted so already gets the descending order. A Field without a path stands for the first
+    /// field.
+    void sortBy(const TableColumn &column, bool reverses);
 
 signals:
     /// Escape: back to the list.
     void left();
     /// The user has clicked a folder in the path.
     void folderRequested(const QByteArray &prefix);
+    /// The user has turned the table to another slot, by the menu or by the link of an index.
+    void slotChosen(const QByteArray &slot);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -82,6 +89,7 @@ private:
     AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
+    QByteArray m_prefix; // that the owner knows to be shown
     bool m_isExplicit = false;
     DirectoryPage *m_directory = nullptr; // where directories are more than names
 };

@@ -12,16 +12,17 @@
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
+#include "ui/keylist/results/resulttable.h"
 #include "ui/keylist/search/searchbar.h"
+#include "ui/keys/parts/foldersorter.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
-#include "ui/keytree/directoryopener.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>
-#include <QApplication>
+#include <QGuiApplication>
 #include <QScopedValueRollback>
 
 #include <chrono>
@@ -40,105 +41,99 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
     , m_tabs(tabs)
     , m_parts(parts)
 {
-    connect(&browser, &KeyBrowser::targetChanged, this, &KeyNavigator::show);
-    connect(&browser, &KeyBrowser::selectionSettled, this, &KeyNavigator::selectionSettled);
-    connect(&browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &name) {
-        openKey(name);
+    connect(&parts, &ListAndPage::coversListChanged, this, [this] {
+        m_history.setListCovered(m_parts.coversList());
+        updateSelection();
+    });
+    connectList();
+    connectPanel();
+    connectTabs();
+    connectKeys();
+    new FolderSorter(*this);
+}
+
+void KeyNavigator::connectList()
+{
+    connect(&m_browser, &KeyBrowser::targetChanged, this, &KeyNavigator::onRowChanged);
+    connect(&m_browser, &KeyBrowser::selectionSettled, this, &KeyNavigator::updateSelection);
+    for (const QAbstractItemView *const list : m_browser.lists()->findChildren<QAbstractItemView *>())
+        connect(list, &QAbstractItemView::clicked, this, &KeyNavigator::onRowClicked);
+    connect(&m_browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &key) {
+        goToListedKey(key, arrivalInList(false));
         focusValue();
     });
-    connect(&browser, &KeyBrowser::keyTyped, this, &KeyNavigator::openTyped);
-    connect(&browser, &KeyBrowser::newKeyRequested, this,
+    connect(&m_browser, &KeyBrowser::keyTyped, this, &KeyNavigator::openTyped);
+    connect(&m_browser, &KeyBrowser::newKeyRequested, this,
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
-    connect(&browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
-    connect(&parts, &ListAndPage::coversListChanged, this, &KeyNavigator::announceCurrent);
-    connect(&panel, &KeyPanel::left, this, &KeyNavigator::focusList);
-    connect(&panel, &KeyPanel::sheetLeft, this, [this] {
-        show(currentTarget());
-        selectionSettled();
+    connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
+    connect(&m_browser.search(), &SearchBar::changed, this, [this] {
+        if (m_browser.search().isActive())
+            onSearchChanged();
+        else // the list first reports the row of the tree that it returns to
+            QMetaObject::invokeMethod(this, &KeyNavigator::onSearchChanged, Qt::QueuedConnection);
+    });
+}
+
+void KeyNavigator::connectPanel()
+{
+    connect(&m_panel, &KeyPanel::left, this, &KeyNavigator::focusList);
+    connect(&m_panel.page(), &KeyPage::left, this,
+            [this] { location().origin == Location::Origin::Table ? goBack() : focusList(); });
+    connect(&m_panel, &KeyPanel::sheetLeft, this, [this] {
+        turnToList();
+        showInPanel();
         focusList();
     });
-    connect(&panel, &KeyPanel::renaming, this, [this](const QByteArray &newName) { m_renamed = newName; });
-    connect(&panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &name) { startNewKey(name); });
-    connect(&panel, &KeyPanel::tableRequested, this, &KeyNavigator::showTable);
-    connect(&panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
-    connect(&panel, &KeyPanel::openRequested, this, [this](const QByteArray &name) {
-        goToKey(name);
-        if (!m_parts.isAncestorOf(
-                m_parts.window()->focusWidget())) // it went with the button that was pressed
+    connect(&m_panel, &KeyPanel::newKeyRequested, this,
+            [this](const QByteArray &name) { startNewKey(name); });
+    connect(&m_panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
+    connect(&m_panel, &KeyPanel::slotChosen, this, [this](const QByteArray &slot) { showTable(slot, true); });
+    connect(&m_panel, &KeyPanel::tableRowOpened, this, [this](const KeyTarget &row) {
+        Location opened = row.isKey() ? locationOfKey(row.bytes) : Location::ofRow(row);
+        opened.origin = Location::Origin::Table;
+        goTo(opened);
+        m_panel.focusValue();
+    });
+    connect(&m_panel, &KeyPanel::openRequested, this, [this](const QByteArray &key) {
+        goToKey(key);
+        if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the pressed button had it
             focusList();
     });
-    connect(&key, &OpenKey::opened, this, &KeyNavigator::openFolderInstead, Qt::QueuedConnection);
-    connectTabs();
-    connectSearch();
-    followKeys();
 }
 
 void KeyNavigator::connectTabs()
 {
     connect(&m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
-        m_browser.search().isActive() ? openKey(key) : goToKey(key); // revealing it would end the search
+        goToListedKey(key);
         m_parts.turnToPage();
         if (focusesValue) // passing a Secret's tab is no request to see its values
             m_panel.page().focusValue(false);
     });
+    connect(&m_tabs, &KeyTabs::openKeyRenamed, this, [this](const QByteArray &key) {
+        m_history.visit({.kind = Location::Kind::Key, .name = key, .query = listedQuery()},
+                        Arrival::Redirect);
+    });
     connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
-        visit(locationOf({})); // first, or the list would open its current result when it gets the focus
+        m_isMovingList = true; // a list without a current row goes to its first when it gets the focus
         focusList();
-        show({});
-        announceCurrent();
-        if (auto *const list = qobject_cast<QAbstractItemView *>(m_browser.focusWidget())) {
-            list->clearSelection(); // so that a click on the same row opens the key again
-            const auto reopen = [this] {
-                if (m_shown.kind == KeyTarget::Kind::None)
-                    show(currentTarget());
-            };
-            connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this, reopen,
-                    Qt::SingleShotConnection);
-        }
+        m_isMovingList = false;
+        goTo({.query = listedQuery()});
     });
     connect(&m_browser.tree(), &KeyTreeView::tabRequested, &m_panel.tabBar(), &KeyTabBar::pin);
 }
 
-void KeyNavigator::connectSearch()
+void KeyNavigator::connectKeys()
 {
-    const SearchBar *const search = &m_browser.search();
-    // The search also reports new results, which must not lead away from a key that was opened meanwhile.
-    connect(search, &SearchBar::changed, this, [this, search, former = QueryText()]() mutable {
-        const QueryText query =
-            search->isActive() && !search->isAddress() ? search->query().text() : QueryText();
-        if (std::exchange(former, query) != query && !query.isEmpty())
-            visit({.kind = Location::Kind::Search, .query = query});
-    });
-    // Queued, because going to a key ends the search before that key is shown.
-    const auto leaveEndedSearch = [this, search] {
-        if (!search->isActive() && m_history.current().kind == Location::Kind::Search)
-            visit(locationOf(m_shown));
-    };
-    connect(search, &SearchBar::changed, this, leaveEndedSearch, Qt::QueuedConnection);
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, const QWidget *now) {
-        if (!isKeyOverSearch() || !m_browser.isAncestorOf(now) || m_browser.search().isAddress())
-            return;
-        const KeyTarget row = m_browser.currentTarget();
-        if (row.bytes != m_shown.bytes)
-            return show(row);
-        visit(locationOf(row));
-        announceCurrent();
-    });
-}
-
-void KeyNavigator::followKeys()
-{
+    connect(&m_key, &OpenKey::opened, this, &KeyNavigator::redirectToFolder, Qt::QueuedConnection);
     m_targetUpdate.setSingleShot(true);
     m_targetUpdate.setInterval(std::chrono::milliseconds(100));
     connect(&m_targetUpdate, &QTimer::timeout, this, [this] {
-        if (!m_maybeFolder.isEmpty())
-            openFolderInstead();
-        selectRenamed();
-        const KeyTarget target = currentTarget();
-        if (target != m_announced)
-            announce(target);
-        if (target.isDirectory() && m_key.state() == OpenKey::State::Nothing)
-            m_panel.updateDirectory(target);
+        if (location().origin == Location::Origin::TypedName)
+            redirectToFolder();
+        goToRenamed();
+        announceCurrent();
+        if (const KeyTarget folder = shown(); folder.isDirectory())
+            m_panel.updateDirectory(folder);
     });
     const auto scheduleUpdate = [this] {
         if (!m_targetUpdate.isActive())
@@ -147,6 +142,7 @@ void KeyNavigator::followKeys()
     connect(&m_keys.feed(), &LiveFeed::applied, this, scheduleUpdate);
     connect(&m_keys.feed(), &LiveFeed::progressed, this, scheduleUpdate);
     connect(&m_keys.stage(), &Stage::changed, this, scheduleUpdate);
+    connect(&m_browser.search(), &SearchBar::changed, this, scheduleUpdate);
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, [this] {
         if (const BulkRun *run = m_keys.bulk().current())
             connect(run, &Job::finished, this, [this, run] {
@@ -158,55 +154,38 @@ void KeyNavigator::followKeys()
 
 // --- which keys are meant ---
 
-/// The user has gone to a key while the results of a search stay in the list.
-bool KeyNavigator::isKeyOverSearch() const
+KeyTarget KeyNavigator::shown() const
 {
-    return m_history.current().kind == Location::Kind::Key && m_browser.search().isActive();
+    const Location &at = location();
+    if (KeyTarget row = m_browser.currentTarget(); at.isRow(row))
+        return row;
+    if (at.kind == Location::Kind::Folder)
+        return {.kind = KeyTarget::Kind::Directory, .bytes = at.name, .isExplicit = isDirectory(at.name)};
+    if (at.kind == Location::Kind::Key)
+        return {.kind = KeyTarget::Kind::Key,
+                .bytes = at.name,
+                .isGoing = m_key.state() == OpenKey::State::Absent && m_key.wasDeleted()};
+    return {};
 }
 
 bool KeyNavigator::isOffList() const
 {
-    // The open key stays beside the matches of a text until one of them is chosen.
-    const bool isBesideMatches = m_browser.search().isActive() && !m_browser.isWide() && !hasSeveral() &&
-                                 m_browser.currentTarget().kind == KeyTarget::Kind::None;
-    return isKeyOverSearch() || m_browser.isElsewhere() || isBesideMatches;
-}
-
-bool KeyNavigator::actsOnPanel() const
-{
-    return isOffList() || m_parts.coversList();
+    if (m_parts.coversList())
+        return !m_panel.showsSeveral();
+    return !m_parts.showsOnlyList() && !location().isRow(m_browser.currentTarget()) &&
+           m_browser.selectedRows(2).size() < 2;
 }
 
 KeyTarget KeyNavigator::currentTarget() const
 {
-    return actsOnPanel() ? m_shown : m_browser.currentTarget();
+    return isOffList() ? shown() : m_browser.currentTarget();
 }
 
 SelectedKeys KeyNavigator::selection() const
 {
     const SelectedKeys rows =
-        actsOnPanel() ? selectionOf(m_shown, m_keys.index().separator()) : m_browser.selection();
+        isOffList() ? selectionOf(shown(), m_keys.index().separator()) : m_browser.selection();
     return within(rows, m_keys.feed().ranges());
-}
-
-void KeyNavigator::announce(const KeyTarget &target)
-{
-    m_announced = target;
-    emit announced(target);
-}
-
-void KeyNavigator::selectionSettled()
-{
-    const qint64 rows = actsOnPanel() ? 1 : m_browser.selection().rows;
-    const bool hadSeveral = std::exchange(m_selectedRows, rows) > 1;
-    if (hadSeveral != hasSeveral())
-        emit announced(m_announced);
-    if (rows > 1) {
-        m_panel.page().flush();
-        m_panel.showSeveral(rows);
-    } else if (hadSeveral && m_panel.showsSeveral()) {
-        show(currentTarget());
-    }
 }
 
 /// A result that is open in place of the results takes all commands. A key or folder beside the matches of a
@@ -216,7 +195,7 @@ bool KeyNavigator::meansResults(ResultAction action) const
     if (!m_browser.search().isActive() || m_parts.coversList())
         return false;
     return (action != ResultAction::Watch && action != ResultAction::Delete) || m_browser.isWide() ||
-           m_shown.kind == KeyTarget::Kind::None;
+           currentTarget().kind == KeyTarget::Kind::None;
 }
 
 void KeyNavigator::actOnResults(ResultAction action)
@@ -230,102 +209,225 @@ void KeyNavigator::actOnResults(ResultAction action)
         Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
 }
 
+// --- showing the location ---
+
+void KeyNavigator::goTo(const Location &destination, Arrival arrival)
+{
+    m_history.visit(destination, arrival);
+    showInList();
+    showInPanel();
+}
+
+void KeyNavigator::showInList()
+{
+    const QScopedValueRollback moving(m_isMovingList, true);
+    const Location &at = location();
+    if (at.query.isEmpty()) {
+        const bool isFolder = at.kind == Location::Kind::Folder || at.kind == Location::Kind::Slot;
+        if (!isFolder || !m_browser.openFolder(at.name))
+            m_browser.reveal(at.name);
+        return;
+    }
+    if (listedQuery() != at.query)
+        m_browser.search().setQuery(at.query, true);
+    for (ResultTable *const list : m_browser.lists()->findChildren<ResultTable *>()) {
+        if (!list->isVisible()) // covered results keep the row that Back returns to
+            continue;
+        const int row = at.kind == Location::Kind::Key ? list->results().rowOf({at.name}) : -1;
+        if (row >= 0)
+            list->selectionModel()->setCurrentIndex(list->model()->index(row, 0),
+                                                    QItemSelectionModel::ClearAndSelect |
+                                                        QItemSelectionModel::Rows);
+        else
+            list->clearSelection();
+    }
+}
+
+void KeyNavigator::showInPanel()
+{
+    const Location at = location();
+    m_panel.page().flush();
+    if (at.kind == Location::Kind::Key) {
+        const RowDetails *const details = m_browser.tree().keys().details();
+        const ValuePreviews::Preview *const preview = details ? details->value(at.name) : nullptr;
+        m_tabs.open(at.name, preview ? preview->entry : std::nullopt);
+        m_panel.showKey();
+    } else {
+        m_key.close();
+        if (at.kind == Location::Kind::Folder)
+            m_panel.showDirectory(shown());
+        else if (at.kind == Location::Kind::Slot)
+            m_panel.showSlot(at.name);
+        else
+            m_panel.showNothing();
+    }
+    updateSelection();
+}
+
+/// The focus stays on its side, except that a search without its row gets it in the field.
+void KeyNavigator::showFromHistory()
+{
+    const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
+    showInList();
+    showInPanel();
+    const bool hasRow = shown().isKey() && location().isRow(m_browser.currentTarget());
+    if (!location().query.isEmpty() && !hasRow)
+        turnToList().search().focusEnd();
+    else if (!wasInPanel || m_parts.showsOnlyList())
+        focusList();
+    else if (location().kind == Location::Kind::Key)
+        m_panel.page().focusValue(false); // passing a Secret is no request to see its values
+    else
+        m_panel.focusValue();
+}
+
+/// While several rows are highlighted, the panel shows their number in place of the location.
+void KeyNavigator::updateSelection()
+{
+    if (m_isMovingList)
+        return;
+    const qint64 rows = isOffList() ? 1 : m_browser.selection().rows;
+    m_hasSeveral = rows > 1;
+    if (m_hasSeveral) {
+        m_panel.page().flush();
+        m_panel.showSeveral(rows);
+    } else if (m_panel.showsSeveral()) {
+        if (const KeyTarget row = m_browser.currentTarget(); row.kind != KeyTarget::Kind::None)
+            m_history.visit(Location::ofRow(row, listedQuery()), Arrival::Step);
+        return showInPanel();
+    }
+    announceCurrent();
+}
+
+// --- what the user does in the list ---
+
+/// An address that is being typed after Ctrl+L is no search.
+QueryText KeyNavigator::listedQuery() const
+{
+    const SearchBar &search = m_browser.search();
+    return search.isActive() && !search.isAddress() ? search.query().text() : QueryText();
+}
+
+/// Results without the panel beside them look the same on every row, so they are one location.
+KeyNavigator::Arrival KeyNavigator::arrivalInList(bool isStep) const
+{
+    if (m_parts.showsOnlyList() && !location().query.isEmpty() && location().query == listedQuery())
+        return Arrival::Redirect;
+    return isStep ? Arrival::Step : Arrival::Choice;
+}
+
+void KeyNavigator::onRowChanged(const KeyTarget &row)
+{
+    if (m_isMovingList)
+        return;
+    const bool isResult = m_browser.search().isActive();
+    if (isResult && row.kind == KeyTarget::Kind::None) // the open key stays beside results that lack it
+        return announceCurrent();
+    if (isResult) // a key that the user has left must not end the search when it is loaded
+        m_browser.stopAwaiting();
+    const bool isStep =
+        isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
+    const bool isShown = location().isRow(row); // a row that loads late must not close a form
+    m_history.visit(Location::ofRow(row, listedQuery()), arrivalInList(isStep));
+    isShown ? updateSelection() : showInPanel();
+}
+
+void KeyNavigator::onRowClicked()
+{
+    const KeyTarget row = m_browser.currentTarget();
+    if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
+        return;
+    onRowChanged(row); // a list does not report a click on its current row
+    if (!m_parts.isNarrow())
+        return;
+    turnToPanel().showKey();
+    m_panel.page().setFocus(Qt::MouseFocusReason); // so that Escape works while the value loads
+    m_panel.page().focusValue(false);
+}
+
+void KeyNavigator::onSearchChanged()
+{
+    const QueryText query = listedQuery();
+    if (m_isMovingList || query == location().query)
+        return;
+    m_history.visit({.kind = location().kind, .name = location().name, .query = query},
+                    query.isEmpty() ? Arrival::Choice : Arrival::Typing);
+    emit directionsChanged();
+}
+
 // --- going somewhere ---
 
-void KeyNavigator::show(const KeyTarget &target)
+bool KeyNavigator::isDirectory(const QByteArray &key) const
 {
-    using enum LocationHistory::Arrival;
-    m_shown = target;
-    visit(locationOf(target), m_browser.tree().isStepping() ? Step : Choice);
-    announce(target);
-    if (target.isKey())
-        return showKeyInPanel(target.bytes);
-    m_panel.page().flush();
-    m_key.close();
-    target.isDirectory() ? m_panel.showDirectory(target) : m_panel.showNothing();
+    return m_keys.store().features().explicitDirectories && key.endsWith(m_keys.index().separator());
 }
 
-void KeyNavigator::openKey(const QByteArray &key)
+Location KeyNavigator::locationOfKey(const QByteArray &key) const
 {
-    visit({.kind = key.isEmpty() ? Location::Kind::Nowhere : Location::Kind::Key, .name = key});
-    showKeyInPanel(key);
-}
-
-void KeyNavigator::showKeyInPanel(const QByteArray &key)
-{
-    m_shown = {.kind = KeyTarget::Kind::Key, .bytes = key};
-    announceCurrent();
-    m_panel.page().flush();
-    const RowDetails *const details = m_browser.tree().keys().details();
-    const ValuePreviews::Preview *const preview = details ? details->value(key) : nullptr;
-    m_tabs.open(key, preview ? preview->entry : std::nullopt);
-    m_panel.showKey();
+    return Location::ofRow(
+        {.kind = isDirectory(key) ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key, .bytes = key});
 }
 
 void KeyNavigator::goToKey(const QByteArray &key)
 {
-    m_browser.reveal(key);
-    if (isDirectory(key))
-        show({.kind = KeyTarget::Kind::Directory, .bytes = key, .isExplicit = true});
-    else
-        openKey(key);
+    goTo(locationOfKey(key));
+}
+
+/// Results stay in the list.
+void KeyNavigator::goToListedKey(const QByteArray &key, Arrival arrival)
+{
+    Location destination = locationOfKey(key);
+    destination.query = listedQuery();
+    goTo(destination, arrival);
 }
 
 void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
 {
     const QByteArray folder = directoryNamed(key, m_keys.index().separator());
-    if (!exactly && !isDirectory(folder) && !m_keys.index().find(key) && m_browser.openFolder(folder)) {
-        show(currentTarget()); // also when it was current already
-        focusList();
-        return;
-    }
-    m_maybeFolder = exactly ? QByteArray() : key;
-    goToKey(key);
+    const bool isLoadedFolder = m_browser.tree().keys().indexOfDirectory(folder).isValid();
+    if (!exactly && isLoadedFolder && !isDirectory(folder) && !m_keys.index().find(key))
+        return goToFolder(folder);
+    Location destination = locationOfKey(key);
+    destination.origin = exactly ? Location::Origin::Other : Location::Origin::TypedName;
+    goTo(destination);
     m_parts.turnToPage();
     m_panel.tabBar().markOpened(key);
     m_panel.focusValue();
 }
 
+/// The user may go to a folder without the separator at its end, or before it is loaded.
+void KeyNavigator::redirectToFolder()
+{
+    if (m_key.state() != OpenKey::State::Absent || m_key.hasValue())
+        return;
+    const QByteArray folder = directoryNamed(m_key.key(), m_keys.index().separator());
+    const bool mayBeFolder = isDirectory(folder) || location().origin == Location::Origin::TypedName;
+    if (!mayBeFolder || !m_keys.index().findDirectory(folder))
+        return;
+    goTo({.kind = Location::Kind::Folder, .name = folder}, Arrival::Redirect);
+    if (!isDirectory(folder))
+        focusList();
+}
+
 void KeyNavigator::goToFolder(const QByteArray &prefix)
 {
-    const QByteArray slot =
-        slotOf(prefix); // a separator in the key of a typed table is a byte like any other
-    showFolder(slot.isEmpty() ? prefix : slot);
+    const QByteArray slot = slotOf(prefix); // a separator in a typed table's key is a byte like any other
+    goTo({.kind = Location::Kind::Folder, .name = slot.isEmpty() ? prefix : slot});
     focusList();
 }
 
-void KeyNavigator::showFolder(const QByteArray &prefix)
+void KeyNavigator::goBack()
 {
-    if (m_browser.openFolder(prefix))
-        return show(currentTarget());
-    m_browser.reveal(prefix);
-    show({.kind = KeyTarget::Kind::Directory, .bytes = prefix, .isExplicit = isDirectory(prefix)});
-}
-
-/// Somebody may go to a folder without the separator at its end, or before it is loaded.
-void KeyNavigator::openFolderInstead()
-{
-    const QByteArray &key = m_key.key();
-    if (m_key.state() != OpenKey::State::Absent || m_key.hasValue())
-        return;
-    const QByteArray folder = directoryNamed(key, m_keys.index().separator());
-    if (!m_keys.index().findDirectory(folder))
-        return;
-    if (isDirectory(folder) || key == m_maybeFolder)
-        visit({.kind = Location::Kind::Folder, .name = folder}, LocationHistory::Arrival::Redirect);
-    if (isDirectory(folder)) {
-        goToKey(folder);
-    } else if (key == m_maybeFolder) {
-        m_maybeFolder.clear();
-        m_browser.openFolder(folder);
-        show(currentTarget());
+    if (m_parts.coversList() && location().origin != Location::Origin::Table)
         focusList();
-    }
+    else if (m_history.goBack())
+        showFromHistory();
 }
 
-bool KeyNavigator::isDirectory(const QByteArray &key) const
+void KeyNavigator::goForward()
 {
-    return m_keys.store().features().explicitDirectories && key.endsWith(m_keys.index().separator());
+    if (m_history.goForward())
+        showFromHistory();
 }
 
 void KeyNavigator::resumeEdit(const QByteArray &key)
@@ -339,118 +441,39 @@ void KeyNavigator::resumeEdit(const QByteArray &key)
 
 void KeyNavigator::showHistory(const QByteArray &key)
 {
-    openKey(key);
+    goToListedKey(key, arrivalInList(false));
     turnToPanel().showHistory();
 }
 
 void KeyNavigator::showTable(const QByteArray &prefix, bool isSlot)
 {
-    if (isSlot && !m_browser.openFolder(prefix)) { // an empty one has no row in the tree
-        m_browser.reveal(prefix);
-        show({});
-        m_panel.showSlot(prefix);
-    } else {
-        showFolder(prefix);
-    }
+    goTo({.kind = isSlot ? Location::Kind::Slot : Location::Kind::Folder, .name = prefix});
     focusValue();
 }
 
 void KeyNavigator::startNewKey(const QByteArray &beginning, bool isDirectory)
 {
-    m_browser.stopAwaiting();
     turnToPanel().showNewKey(beginning, isDirectory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
 }
 
-/// Who has renamed a folder goes on with it. Its new row comes with the changes of the cluster.
-void KeyNavigator::selectRenamed()
+/// The user goes on with a renamed key or folder. Its new row comes with the changes of the cluster.
+void KeyNavigator::goToRenamed()
 {
-    if (m_renamed.isEmpty())
+    const QByteArray name = m_panel.newNameOfShownRun();
+    if (name.isEmpty() || m_keys.bulk().isBusy())
         return;
-    KeyTreeModel &model = m_browser.tree().keys();
-    QModelIndex row = model.indexOf(m_renamed);
+    const KeyTreeView &tree = m_browser.tree();
+    const QModelIndex key = tree.keys().indexOf(name);
+    const QModelIndex row = key.isValid() ? key : tree.keys().indexOfDirectory(name);
     if (!row.isValid())
-        row = model.indexOfDirectory(m_renamed);
-    if (m_panel.showsRun() && (!row.isValid() || m_keys.bulk().isBusy()))
-        return; // not yet
-    m_renamed.clear();
-    if (!m_panel.showsRun() || !row.isValid())
-        return; // the user has gone elsewhere
-    m_browser.opener().open(row.parent().data(KeyTreeModel::KeyBytesRole).toByteArray(), false);
+        return;
     const bool hadFocus = m_panel.isAncestorOf(m_panel.window()->focusWidget());
-    m_browser.tree().setCurrentIndex(row);
-    m_browser.tree().scrollTo(row);
+    goTo(Location::ofRow(tree.targetAt(row), listedQuery()));
     if (hadFocus && !m_browser.search().isActive())
         focusList();
 }
 
-// --- the history ---
-
-/// The user stays at a search while moving through its results.
-Location KeyNavigator::locationOf(const KeyTarget &row) const
-{
-    if (m_browser.search().isActive())
-        return {.kind = Location::Kind::Search, .query = m_browser.search().query().text()};
-    if (row.bytes.isEmpty())
-        return {};
-    return {.kind = row.isKey() ? Location::Kind::Key : Location::Kind::Folder, .name = row.bytes};
-}
-
-void KeyNavigator::visit(const Location &location, LocationHistory::Arrival arrival)
-{
-    if (m_isShowingLocation)
-        return;
-    const auto directions = [this] { return std::pair(m_history.canGoBack(), m_history.canGoForward()); };
-    const auto before = directions();
-    m_history.visit(location, arrival);
-    if (directions() != before)
-        emit directionsChanged();
-}
-
-void KeyNavigator::goBack()
-{
-    if (!m_history.canGoBack())
-        return;
-    m_history.goBack();
-    showLocation();
-}
-
-void KeyNavigator::goForward()
-{
-    if (!m_history.canGoForward())
-        return;
-    m_history.goForward();
-    showLocation();
-}
-
-/// Brings the list, the tabs and the panel to the current location.
-void KeyNavigator::showLocation()
-{
-    const QScopedValueRollback guard(m_isShowingLocation, true);
-    const Location location = m_history.current();
-    const bool isInList = m_browser.isAncestorOf(m_browser.window()->focusWidget());
-    SearchBar &search = m_browser.search();
-    if (location.kind == Location::Kind::Folder) {
-        goToFolder(location.name);
-    } else if (location.kind == Location::Kind::Search) {
-        if (!search.isActive() || search.query().text() != location.query)
-            search.setQuery(location.query, true);
-        turnToList();
-        if (const KeyTarget row = m_browser.currentTarget(); row.kind == KeyTarget::Kind::None) {
-            search.focusEnd();
-        } else {
-            show(row);
-            focusList();
-        }
-    } else if (isInList) {
-        goToKey(location.name);
-        focusList();
-    } else {
-        goToKey(location.name);
-        turnToPanel().page().focusValue(false); // passing a Secret is no request to see its values
-    }
-    emit directionsChanged();
-    announceCurrent();
-}
+// --- the focus ---
 
 KeyBrowser &KeyNavigator::turnToList()
 {

@@ -19,9 +19,9 @@ class KeyTabs;
 class ListAndPage;
 class OpenKey;
 
-/// Keeps the list, the tabs and the panel of a view on the same key, and knows which keys a command means.
-/// It keeps the Location and its history. It hands the editor's keystrokes to the draft before the panel
-/// shows something else. The view owns it.
+/// Keeps the Location of a view and its history, and makes the list, the tabs and the panel show it. Which
+/// keys a command means follows from the Location and the highlighted rows. The navigator hands the editor's
+/// keystrokes to the draft before the panel shows something else. The view owns it.
 class KeyNavigator final : public QObject
 {
     Q_OBJECT
@@ -36,19 +36,17 @@ public:
     [[nodiscard]] KeyBrowser &browser() const { return m_browser; }
     [[nodiscard]] KeyPanel &panel() const { return m_panel; }
 
-    /// The current row of the list, or what the panel shows if that is none of its rows.
-    [[nodiscard]] KeyTarget currentTarget() const;
-    [[nodiscard]] SelectedKeys selection() const;
-    /// The target of the last announced(). It does not follow a list that is only being filtered.
-    [[nodiscard]] const KeyTarget &announcedTarget() const { return m_announced; }
-    /// What the panel was last asked to show.
-    [[nodiscard]] const KeyTarget &shown() const { return m_shown; }
-    [[nodiscard]] bool hasSeveral() const { return m_selectedRows > 1; }
-    /// Whether the open key was not chosen in the list, or has no row there.
-    [[nodiscard]] bool isOffList() const;
     [[nodiscard]] const LocationHistory &history() const { return m_history; }
-    /// Announces currentTarget().
-    void announceCurrent() { announce(currentTarget()); }
+    [[nodiscard]] const Location &location() const { return m_history.current(); }
+    /// The key or folder of the location, with what its row knows about it.
+    [[nodiscard]] KeyTarget shown() const;
+    /// Whether commands act on shown() and not on the list, which is covered or does not highlight it.
+    [[nodiscard]] bool isOffList() const;
+    [[nodiscard]] KeyTarget currentTarget() const;
+    [[nodiscard]] KeyTarget announcedTarget() const { return currentTarget(); }
+    [[nodiscard]] SelectedKeys selection() const;
+    [[nodiscard]] bool hasSeveral() const { return m_hasSeveral; }
+    void announceCurrent() { emit announced(currentTarget()); }
 
     /// Whether a command with this meaning acts on the results of a search now, and not on the target.
     [[nodiscard]] bool meansResults(ResultAction action) const;
@@ -61,7 +59,8 @@ public:
     void openTyped(const QByteArray &key, bool exactly);
     /// Selects the folder in the tree, and gives the tree the focus.
     void goToFolder(const QByteArray &prefix);
-    /// These do nothing at the ends of the history.
+    /// Where the panel covers the list, Back first returns to the list. Both do nothing at the ends of the
+    /// history.
     void goBack();
     void goForward();
     /// Goes on with the unsaved edit of this key. An empty key stands for the New Key form.
@@ -77,31 +76,38 @@ public:
     void focusValue();
 
 signals:
-    /// Also emitted when hasSeveral() changes.
+    /// currentTarget(), hasSeveral() or history() may have changed.
     void announced(const etcdscope::KeyTarget &target);
     /// For the status line.
     void noted(const QString &text);
-    /// Back or Forward may have become possible or impossible.
+    /// A change of the search has changed history().
     void directionsChanged();
 
 private:
+    using Arrival = LocationHistory::Arrival;
+
+    void connectList();
+    void connectPanel();
     void connectTabs();
-    void connectSearch();
-    void followKeys();
-    [[nodiscard]] bool isKeyOverSearch() const;
-    [[nodiscard]] bool actsOnPanel() const;
+    void connectKeys();
+
+    [[nodiscard]] QueryText listedQuery() const;
+    [[nodiscard]] Location locationOfKey(const QByteArray &key) const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;
-    void announce(const KeyTarget &target);
-    void selectionSettled();
-    void show(const KeyTarget &target);
-    void openKey(const QByteArray &key);
-    void showKeyInPanel(const QByteArray &key);
-    void showFolder(const QByteArray &prefix);
-    [[nodiscard]] Location locationOf(const KeyTarget &row) const;
-    void visit(const Location &location, LocationHistory::Arrival arrival = LocationHistory::Arrival::Choice);
-    void showLocation();
-    void openFolderInstead();
-    void selectRenamed();
+    [[nodiscard]] Arrival arrivalInList(bool isStep) const;
+
+    void goTo(const Location &destination, Arrival arrival = Arrival::Choice);
+    void goToListedKey(const QByteArray &key, Arrival arrival = Arrival::Choice);
+    void showInList();
+    void showInPanel();
+    void showFromHistory();
+    void updateSelection();
+
+    void onRowChanged(const KeyTarget &row);
+    void onRowClicked();
+    void onSearchChanged();
+    void redirectToFolder();
+    void goToRenamed();
 
     OpenKey &m_key;
     KeySpace &m_keys;
@@ -110,12 +116,8 @@ private:
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
     LocationHistory m_history;
-    bool m_isShowingLocation = false; // what the list and the tabs report meanwhile is no new location
-    KeyTarget m_shown;
-    KeyTarget m_announced;
-    QByteArray m_maybeFolder; // was typed, and may be the name of a folder
-    qint64 m_selectedRows = 0;
-    QByteArray m_renamed;  // the new name of the selected row, until that is in the tree
+    bool m_isMovingList = false; // what the list reports meanwhile does not come from the user
+    bool m_hasSeveral = false;
     QTimer m_targetUpdate; // what is shown of a directory follows the keys, as fast as a person reads
 };
 

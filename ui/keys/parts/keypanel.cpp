@@ -78,12 +78,6 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, &KeyPanel::watchRun);
     watchRun();
 
-    connect(m_page, &KeyPage::left, this, [this] {
-        if (m_fromTable.isEmpty())
-            return emit left();
-        const TableScope scope = m_folder->table().table().scope();
-        emit tableRequested(scope.prefix, scope.isSlot);
-    });
     connect(m_page, &KeyPage::createRequested, this, &KeyPanel::newKeyRequested);
     connect(m_page, &KeyPage::folderRequested, this, &KeyPanel::folderRequested);
     connect(m_empty, &EmptyView::activated, this, [this] { emit newKeyRequested({}); });
@@ -213,13 +207,14 @@ FolderPage &KeyPanel::folderPage()
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
     connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
+    connect(m_folder, &FolderPage::slotChosen, this, &KeyPanel::slotChosen);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
     connect(&m_folder->app(), &AppPanel::noted, this, &KeyPanel::noted);
-    const auto openFolder = [this](const QByteArray &prefix) { emit tableRequested(prefix, false); };
+    const auto openFolder = [this](const QByteArray &prefix) {
+        emit tableRowOpened({.kind = KeyTarget::Kind::Directory, .bytes = prefix});
+    };
     const auto openKey = [this](const QByteArray &key) {
-        emit openRequested(key);
-        m_fromTable = key;
-        focusValue();
+        emit tableRowOpened({.kind = KeyTarget::Kind::Key, .bytes = key});
     };
     connect(table, &TablePanel::folderRequested, this, openFolder);
     connect(table, &TablePanel::keyRequested, this, openKey);
@@ -310,11 +305,6 @@ void KeyPanel::showSeveral(qint64 rows)
     show(m_empty);
 }
 
-bool KeyPanel::showsRun() const
-{
-    return m_run && front() == m_run;
-}
-
 bool KeyPanel::showsSeveral() const
 {
     return m_several > 0 && front() == m_empty;
@@ -379,7 +369,7 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
         m_rename = new RenameSheet(m_keys, m_target, this);
         connect(m_rename, &RenameSheet::started, this, [this](const QByteArray &newName) {
             showRun();
-            emit renaming(newName);
+            m_newName = newName;
         });
         connect(m_rename, &RenameSheet::staged, this, &KeyPanel::stage);
         connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::sheetLeft);
@@ -440,8 +430,7 @@ void KeyPanel::show(QWidget *page)
         m_rename->abandon();
     if (m_folder && page != m_folder && !qobject_cast<Sheet *>(page))
         m_folder->leave();
-    if (m_fromTable != m_key.key())
-        m_fromTable.clear();
+    m_newName.clear();
     const bool isOnTabs = window()->focusWidget() == m_tabBar;
     auto *const sheet = qobject_cast<Sheet *>(page);
     if (!sheet)

@@ -20,6 +20,7 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class ActionRegistry;
 class BulkRunView;
 class CommandPlaces;
 class DeleteKeySheet;
@@ -74,8 +75,8 @@ public:
     /// Says how many rows are selected, when there is more than one. Forms and sheets stay.
     void showSeveral(qint64 rows);
     [[nodiscard]] bool showsSeveral() const;
-    /// Whether a bulk operation is shown.
-    [[nodiscard]] bool showsRun() const;
+    /// While the renaming or duplicating of one row is shown, its new name; otherwise empty.
+    [[nodiscard]] const QByteArray &newNameOfShownRun() const { return m_newName; }
     void showRun();
     /// The form, with `key` as the beginning of what is to be typed.
     void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
@@ -91,6 +92,9 @@ public:
     void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
+    /// It is made when it is first needed.
+    [[nodiscard]] FolderPage &folderPage();
+    [[nodiscard]] ActionRegistry &registry() const { return m_tab.actions; }
     [[nodiscard]] WriteTarget &writeTarget() const { return m_target; }
     [[nodiscard]] KeyTabBar &tabBar() const { return *m_tabBar; }
     /// Shows the form with the new key that the user has begun.
@@ -107,13 +111,13 @@ signals:
     /// As the signals of NewKeyPage.
     void created(const QByteArray &key, etcdscope::Position position);
     void openRequested(const QByteArray &key);
-    /// The user wants the table of this folder or slot.
-    void tableRequested(const QByteArray &prefix, bool isSlot);
+    /// The user has opened a key or a subfolder in the table.
+    void tableRowOpened(const etcdscope::KeyTarget &row);
+    /// See FolderPage::slotChosen().
+    void slotChosen(const QByteArray &slot);
     /// The user has clicked a folder in the path above a value or a table.
     void folderRequested(const QByteArray &prefix);
-    /// The selected row is being renamed or duplicated.
-    void renaming(const QByteArray &newName);
-    /// A sheet was left: what the list stands on is to be shown again.
+    /// A sheet was left: the location is to be shown again.
     void sheetLeft();
 
 protected:
@@ -122,7 +126,6 @@ protected:
 
 private:
     void makeNewKeyPage();
-    [[nodiscard]] FolderPage &folderPage();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
     void showKept(const QString &kept, const std::function<void()> &resume);
@@ -144,9 +147,9 @@ private:
     const CommandPlaces &m_actions;
     const TabContext m_tab;
     QAction *m_recognizeApps;
-    QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
-    qint64 m_several = 0;   // selected rows, while their number is shown
-    FrameRow *m_header;     // has the tabs while the page has no header for them
+    QByteArray m_newName; // see newNameOfShownRun()
+    qint64 m_several = 0; // selected rows, while their number is shown
+    FrameRow *m_header;   // has the tabs while the page has no header for them
     KeyTabBar *m_tabBar;
     QStackedWidget *m_stack;
     SheetLayer *m_layer;

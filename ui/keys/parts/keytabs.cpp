@@ -133,8 +133,14 @@ void KeyTabs::followRenames(const Stage::Renames &renames)
         if (to == renames.cend() || m_key.keys().drafts().contains(key))
             continue;
         m_bar.rename(key, to->key);
-        if (key == m_key.key())
-            m_bar.isActive() ? emit showRequested(to->key, false) : open(to->key);
+        if (key != m_key.key())
+            continue;
+        if (m_bar.isActive()) {
+            emit showRequested(to->key, false);
+        } else {
+            emit openKeyRenamed(to->key);
+            open(to->key);
+        }
     }
 }
 

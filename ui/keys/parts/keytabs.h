@@ -51,6 +51,8 @@ signals:
     /// The view shall show this key, and call open() for it.
     void showRequested(const QByteArray &key, bool focusesValue);
     void lastClosed();
+    /// The open key has got this name while the panel shows something else.
+    void openKeyRenamed(const QByteArray &key);
     /// The tabs, canReopen() or canUndoDiscard() may have changed.
     void changed();
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/parts/location.h"
 
-#include <utility>
-
 namespace etcdscope {
 
 namespace {
@@ -11,34 +9,59 @@ constexpr qsizetype maxEarlierLocations = 200;
 
 } // namespace
 
+Location Location::ofRow(const KeyTarget &row, const QueryText &query)
+{
+    if (row.bytes.isEmpty())
+        return {.query = query};
+    return {.kind = row.isKey() ? Kind::Key : Kind::Folder, .name = row.bytes, .query = query};
+}
+
+bool Location::isRow(const KeyTarget &row) const
+{
+    return isSamePlace(ofRow(row, query));
+}
+
+bool Location::isSamePlace(const Location &other) const
+{
+    return name == other.name && (kind == Kind::Key) == (other.kind == Kind::Key) && query == other.query;
+}
+
 void LocationHistory::visit(const Location &location, Arrival arrival)
 {
-    const bool isStep = arrival == Arrival::Step;
-    const bool followsStep = std::exchange(m_isStep, isStep) && isStep;
-    if (location == m_current) {
-        m_isStep = followsStep;
+    if (location.isSamePlace(m_current)) {
+        m_current.kind = location.kind;
+        if (location.origin == Location::Origin::TypedName)
+            m_current.origin = location.origin;
+        if (arrival == Arrival::Choice)
+            m_arrival = arrival;
         return;
     }
-    const bool refinesSearch = location.kind == Location::Kind::Search && m_current.kind == location.kind;
-    const bool replaces = followsStep || refinesSearch || arrival == Arrival::Redirect;
-    if (!replaces && m_current.kind != Location::Kind::Nowhere)
+    const bool replaces =
+        arrival == Arrival::Redirect || (arrival != Arrival::Choice && arrival == m_arrival);
+    if (!replaces && !m_current.isNowhere())
         m_back += m_current;
-    if (canGoBack() && m_back.last() == location) { // Back would lead to where the user is
+    m_current = location;
+    if (arrival != Arrival::Redirect) {
+        m_arrival = arrival;
+        m_forward.clear();
+    }
+    if (!m_back.isEmpty() && m_back.last().isSamePlace(location)) { // Back would lead to where the user is
         m_back.removeLast();
-        m_isStep = false;
+        m_arrival = Arrival::Choice;
     }
     if (m_back.size() > maxEarlierLocations)
         m_back.removeFirst();
-    m_current = location;
-    m_forward.clear();
 }
 
-void LocationHistory::moveCurrent(QList<Location> &from, QList<Location> &to)
+bool LocationHistory::moveCurrent(QList<Location> &from, QList<Location> &to)
 {
-    if (m_current.kind != Location::Kind::Nowhere)
+    if (from.isEmpty())
+        return false;
+    if (!m_current.isNowhere())
         to += m_current;
     m_current = from.takeLast();
-    m_isStep = false;
+    m_arrival = Arrival::Choice;
+    return true;
 }
 
 } // namespace etcdscope

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/parts/foldersorter.h"
+
+#include "core/edit/keyspace.h"
+#include "core/models/keytreemodel.h"
+#include "core/tables/slots.h"
+#include "core/tables/tablelayout.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keys/parts/folderpage.h"
+#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/keytree/keytreeview.h"
+#include "ui/tables/tablepanel.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAction>
+#include <QHeaderView>
+
+#include <algorithm>
+#include <array>
+
+namespace etcdscope {
+
+namespace {
+
+struct SortableColumn
+{
+    int inTree;
+    TableColumn::Kind inTable;
+    const char *actionId;
+};
+
+constexpr std::array<SortableColumn, 4> sortableColumns{
+    {{KeyTreeModel::NameColumn, TableColumn::Kind::Key, "table.sortByKey"},
+     {KeyTreeModel::ValueColumn, TableColumn::Kind::Field, "table.sortByValue"},
+     {KeyTreeModel::SizeColumn, TableColumn::Kind::Size, "table.sortBySize"},
+     {KeyTreeModel::RevisionColumn, TableColumn::Kind::Revision, "table.sortByRevision"}}};
+
+} // namespace
+
+FolderSorter::FolderSorter(KeyNavigator &navigator)
+    : QObject(&navigator)
+    , m_navigator(navigator)
+{
+    connect(navigator.browser().tree().header(), &QHeaderView::sectionClicked, this, &FolderSorter::sortBy);
+    KeyPanel &panel = navigator.panel();
+    for (const SortableColumn &column : sortableColumns) {
+        const QAction *const action =
+            panel.registry().add(&panel, {.id = column.actionId,
+                                          .text = tr("Sort Folder by “%1”").arg(titleOf(column.inTree)),
+                                          .group = tr("Table"),
+                                          .effect = ActionRegistry::Effect::Reads});
+        connect(action, &QAction::triggered, this, [this, column] { sortBy(column.inTree); });
+    }
+}
+
+QString FolderSorter::titleOf(int treeColumn) const
+{
+    if (treeColumn == KeyTreeModel::NameColumn) // its header also names the environment
+        return tr("Key");
+    return m_navigator.browser()
+        .tree()
+        .keys()
+        .headerData(treeColumn, Qt::Horizontal, Qt::DisplayRole)
+        .toString();
+}
+
+void FolderSorter::sortBy(int treeColumn)
+{
+    const KeyTarget shown = m_navigator.shown();
+    const QByteArray slot = slotOf(shown.bytes);
+    const qsizetype folderSize = directorySize(shown.bytes, m_navigator.keys().index().separator());
+    const QByteArray prefix = slot.isEmpty() ? shown.bytes.first(folderSize) : slot;
+    if (prefix.isEmpty())
+        return emit m_navigator.noted(
+            tr("The tree is always in byte order. Select a folder to sort its keys."));
+    m_navigator.showTable(prefix, !slot.isEmpty());
+    const auto column = std::ranges::find(sortableColumns, treeColumn, &SortableColumn::inTree);
+    const QString title = titleOf(treeColumn);
+    if (column == sortableColumns.end())
+        return emit m_navigator.noted(
+            tr("A folder cannot be sorted by “%1”. Choose another column.").arg(title));
+    FolderPage &page = m_navigator.panel().folderPage();
+    page.sortBy({column->inTable}, shown.isDirectory());
+    // In a wide table, the header with the arrow is out of sight.
+    emit m_navigator.noted(page.table().table().query().isDescending
+                               ? tr("Sorted by “%1”, descending").arg(title)
+                               : tr("Sorted by “%1”, ascending").arg(title));
+}
+
+} // namespace etcdscope
