@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/keysearch.h"
 
+#include "core/base/printable.h"
 #include "core/keys/keyindex.h"
 
 #include <QPointer>
+#include <QRegularExpression>
 
 #include <algorithm>
+#include <cctype>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -53,6 +56,77 @@ quint32 kindsOfBytes(QByteArrayView bytes)
     return kinds;
 }
 
+/// The ASCII texts that every match of a pattern or of words contains, in lower case.
+QByteArrayList requiredTexts(const KeyPattern &pattern)
+{
+    static const QRegularExpression wildcard(QStringLiteral("[*?]"));
+    const QStringList parts = pattern.kind == KeyPattern::Kind::Words ? pattern.words()
+                              : pattern.kind == KeyPattern::Kind::Wildcard
+                                  ? pattern.text.split(wildcard, Qt::SkipEmptyParts)
+                                  : QStringList();
+    QByteArrayList texts;
+    for (const QString &part : parts) {
+        const QByteArray bytes = fromPrintable(part);
+        if (std::ranges::all_of(bytes, [](char byte) { return uchar(byte) < 0x80; }))
+            texts += bytes.toLower();
+    }
+    return texts;
+}
+
+/// Rules out most keys for a pattern or for words without reading their folder again. A required text that
+/// the folder lacks has to end in the key's own name.
+class OwnNameFilter
+{
+public:
+    OwnNameFilter(const KeyPattern &pattern, char separator)
+        : m_texts(std::isalpha(uchar(separator)) ? QByteArrayList() : requiredTexts(pattern))
+        , m_separator(separator)
+    {
+        setFolder({});
+    }
+
+    [[nodiscard]] bool rulesOut(std::string_view folder, QByteArrayView name)
+    {
+        if (m_texts.isEmpty())
+            return false;
+        if (m_folder != folder)
+            setFolder(folder);
+        if (m_needsSeparator && std::ranges::find(name, m_separator) == name.end())
+            return true;
+        return m_neededKinds != 0 && (m_neededKinds & ~kindsOfBytes(name)) != 0;
+    }
+
+private:
+    void setFolder(std::string_view folder)
+    {
+        m_folder = folder;
+        const QByteArray lowerFolder = QByteArray(folder.data(), std::ssize(folder)).toLower();
+        m_neededKinds = 0;
+        m_needsSeparator = false;
+        for (const QByteArray &text : m_texts) {
+            if (lowerFolder.contains(text))
+                continue;
+            const qsizetype nameBegin = text.lastIndexOf(m_separator) + 1;
+            m_neededKinds |= kindsOfBytes(QByteArrayView(text).sliced(nameBegin));
+            m_needsSeparator |= !lowerFolder.endsWith(QByteArrayView(text).first(nameBegin));
+        }
+    }
+
+    const QByteArrayList m_texts;
+    const char m_separator;
+    std::string m_folder;
+    quint32 m_neededKinds = 0;
+    bool m_needsSeparator = false;
+};
+
+/// No key before this one fits a pattern that begins with a letter. That skips all keys that begin with "/".
+QByteArray firstCandidate(const KeyMatcher &matcher)
+{
+    const QByteArray first = matcher.literalPrefix().left(1).toUpper();
+    const bool isLetter = first >= "A" && first <= "Z";
+    return matcher.pattern().kind == KeyPattern::Kind::Wildcard && isLetter ? first : QByteArray();
+}
+
 } // namespace
 
 KeySearch::KeySearch(KeyIndex &index, QObject *parent)
@@ -71,8 +145,9 @@ void KeySearch::start(KeyMatcher matcher)
 {
     m_again.stop();
     m_slicer.cancel();
-    // One more typed letter cannot match a key that the shorter text did not match.
-    if (!matcher.narrows(m_matcher))
+    // One more typed letter cannot match a key that the shorter text did not match. That knowledge outlasts a
+    // search for a pattern or for words, because each keystroke tries the exact text first.
+    if (matcher.narrows(matcher) && !matcher.narrows(std::exchange(m_missed, matcher)))
         m_misses = {};
     m_matcher = std::move(matcher);
     m_hits.clear();
@@ -87,9 +162,10 @@ void KeySearch::startPass()
 {
     if (m_keySet != m_index.keySet())
         m_misses = {};
-    m_next = m_misses.end;
+    const Misses skipped = m_matcher.narrows(m_missed) ? m_misses : Misses{firstCandidate(m_matcher)};
+    m_next = skipped.end;
     m_found.clear();
-    m_counting = {.searched = m_misses.count};
+    m_counting = {.searched = skipped.count};
     m_keySet = m_index.keySet();
     m_cost = 0;
     m_sincePublished.start();
@@ -111,6 +187,7 @@ bool KeySearch::step()
     const qsizetype reach = wanted.lastIndexOf(QByteArray(1, m_index.separator()).toLower()) + 1;
     const quint32 wantedKinds = kindsOfBytes(wanted);
     std::string missedFolder;
+    OwnNameFilter filter(m_matcher.pattern(), m_index.separator());
     m_index.visit(m_next, [&](QByteArrayView key, const KeyIndex::Row &row) {
         if (left <= 0) {
             m_next = key.toByteArray();
@@ -121,6 +198,8 @@ bool KeySearch::step()
         ++m_counting.searched;
         int score = 0;
         const std::string_view folder(key.data(), size_t(key.size() - row.label.size()));
+        if (filter.rulesOut(folder, row.label))
+            return true;
         const bool isNeighbour = comparesBytes && folder == missedFolder;
         const qsizetype skipped = isNeighbour ? std::max<qsizetype>(std::ssize(folder) - reach, 0) : 0;
         if (isNeighbour && (wantedKinds & ~kindsOfBytes(key.sliced(skipped))) != 0)
@@ -143,8 +222,10 @@ bool KeySearch::step()
         }
         return true;
     });
-    if (!atEnd && m_found.count() == 0)
+    if (comparesBytes && !atEnd && m_found.count() == 0)
         m_misses = {m_next, m_counting.searched};
+    if (atEnd && !firstCandidate(m_matcher).isEmpty())
+        m_counting.searched = m_index.keyCount();
     m_cost += clock.nsecsElapsed();
     if (!atEnd && m_counting.undecided >= mostUndecided) {
         m_counting.gaveUp = true;

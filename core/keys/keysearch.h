@@ -88,6 +88,7 @@ private:
     Counts m_counting;
     QByteArray m_next;
     Misses m_misses;
+    KeyMatcher m_missed;  // the last substring, which m_misses is about
     quint64 m_keySet = 0; // KeyIndex::keySet() at the start of the pass
     qint64 m_cost = 0;    // in nanoseconds
 };
