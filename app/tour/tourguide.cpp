@@ -3,7 +3,7 @@
 
 #include "app/tour/tourstop.h"
 #include "app/tour/troublemenu.h"
-#include "core/models/valuematches.h"
+#include "core/models/searchresults.h"
 #include "core/session/session.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keys/keyspaceview.h"
@@ -68,8 +68,8 @@ void TourGuide::followPages()
     if (const Workspace *const keys = m_view.workspace("keys")) {
         for (ConditionSearch *const conditions : keys->findChildren<ConditionSearch *>())
             connect(&conditions->search(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
-        for (const ValueMatches *const values : keys->findChildren<ValueMatches *>())
-            connect(&values->search(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
+        for (const SearchResults *const results : keys->findChildren<SearchResults *>())
+            connect(&results->fullSearch(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
     }
     if (const Workspace *const watch = m_view.workspace("watch"))
         connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this, &TourGuide::noteEvent,

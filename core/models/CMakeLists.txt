@@ -13,8 +13,6 @@ etcdscope_room(
   operationlogmodel.h
   searchresults.cpp
   searchresults.h
-  valuematches.cpp
-  valuematches.h
   USES
   base
   values

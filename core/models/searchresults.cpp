@@ -1,110 +1,87 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/searchresults.h"
 
-#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "core/models/keytreemodel.h"
+#include "core/keys/rowdetails.h"
+#include "core/keys/wildcardpattern.h"
+#include "core/preferences/preferences.h"
+
+#include <QSet>
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
+#include <vector>
 
 namespace etcdscope {
 
-namespace {
-
-/// Each range of rows that comes or goes costs a view some microseconds, and moves what is behind it.
-constexpr int mostRanges = 100;
-
-/// Walks along two lists of the same order and tells the ranges that only one of them has: `gone(first,
-/// last)` of the old one and `come(first, last)` of the new one, `last` behind the range.
-template<class Gone, class Come>
-void compare(const std::vector<KeyHit> &before, const std::vector<KeyHit> &after, Gone gone, Come come)
-{
-    size_t i = 0;
-    size_t k = 0;
-    while (i < before.size() || k < after.size()) {
-        const size_t goneFrom = i;
-        while (i < before.size() && (k == after.size() || before[i].isBefore(after[k])))
-            ++i;
-        if (i > goneFrom)
-            gone(goneFrom, i);
-        const size_t comeFrom = k;
-        while (k < after.size() && (i == before.size() || after[k].isBefore(before[i])))
-            ++k;
-        if (k > comeFrom)
-            come(comeFrom, k);
-        while (i < before.size() && k < after.size() && before[i].key == after[k].key) {
-            ++i;
-            ++k;
-        }
-    }
-}
-
-} // namespace
-
-struct SearchResults::Facts
-{
-    qint64 modRevision = 0;
-    qint64 version = 0;
-    qint64 lease = 0;
-    bool isLoaded = false;
-    bool isGoing = false;
-};
-
 SearchResults::SearchResults(KeySpace &keys, QObject *parent)
-    : QAbstractTableModel(parent)
+    : QObject(parent)
     , m_space(keys)
     , m_search(keys.index(), this)
     , m_server(keys.store(), this)
+    , m_full(keys.store(), keys.index(), keys.feed(), keys.leases(), this)
+    , m_rules(keys.preferences().rules())
+    , m_values({keys.store(), keys.index(), keys.feed(), m_noDeadlines})
 {
-    connect(&m_search, &KeySearch::progressed, this, &SearchResults::takeHits);
-    connect(&m_server, &PrefixSearch::progressed, this, &SearchResults::takeEntries);
-    connect(&m_server, &PrefixSearch::finished, this, &SearchResults::takeEntries);
+    connect(&m_search, &KeySearch::progressed, this, &SearchResults::onNamesFound);
+    connect(&m_server, &PrefixSearch::progressed, this, &SearchResults::onNamesFound);
+    connect(&m_server, &PrefixSearch::finished, this, &SearchResults::onNamesFound);
     connect(&keys.feed(), &LiveFeed::applied, &m_search, &KeySearch::keysChanged);
     connect(&keys.feed(), &LiveFeed::progressed, &m_search, &KeySearch::keysChanged);
     connect(&keys.feed(), &LiveFeed::stateChanged, &m_search, &KeySearch::keysChanged);
+    connect(&m_full, &QuerySearch::aboutToChangeRows, this, [this] {
+        m_hasNewFullRows = true;
+        if (m_listsAll)
+            emit aboutToChangeRows();
+    });
+    connect(&m_full, &QuerySearch::progressed, this, &SearchResults::publish);
+    connect(&keys.preferences(), &Preferences::changed, this, &SearchResults::applyRules);
+    connect(&m_values, &RowCells::changed, this, &SearchResults::rowsChanged);
+    m_rest.setSingleShot(true);
+    m_rest.setInterval(RowDetails::restTime);
+    connect(&m_rest, &QTimer::timeout, this, &SearchResults::readShownValues);
+    connect(&keys.feed(), &QObject::destroyed, this, [this] { // and with it the index and the store
+        m_rest.stop();
+        m_values.reset({}, {});
+    });
+    resetValues();
 }
 
-std::optional<KeyMatcher::Fault> SearchResults::setPattern(const KeyPattern &pattern)
+// --- searching ---
+
+std::optional<KeyMatcher::Fault> SearchResults::start(const KeyPattern &names, QueryText values)
 {
-    KeyMatcher matcher(pattern);
+    KeyMatcher matcher(names);
     if (matcher.fault())
         return matcher.fault();
-    leaveServer();
-    m_fresh = true;
-    const bool isEmpty = matcher.isEmpty();
-    m_search.start(std::move(matcher));
-    if (isEmpty)
-        takeHits();
+    values.inValues = true;
+    values.isLiteral = true;
+    if (values.pattern.kind == KeyPattern::Kind::Fuzzy)
+        values.pattern.kind = KeyPattern::Kind::Substring; // in a long text nearly everything would match
+    if (values.isEmpty())
+        values = {};
+    const bool hasOtherNames = names != m_search.matcher().pattern();
+    const bool hasOtherValues = std::exchange(m_valueText, values).pattern != values.pattern;
+    if (hasOtherValues)
+        resetValues();
+    if (hasOtherNames)
+        m_search.start(std::move(matcher));
+    if (hasOtherNames || hasOtherValues)
+        restart(hasOtherNames ? Source::Loaded : m_source);
     return std::nullopt;
 }
 
 void SearchResults::searchServer(const QByteArray &prefix)
 {
-    beginResetModel();
-    m_source = Source::Server;
-    m_serverRows = 0;
     m_server.start(prefix);
-    endResetModel();
-    emit progressed();
+    restart(Source::Server);
 }
 
 void SearchResults::showLoaded()
 {
-    if (m_source == Source::Loaded)
-        return;
-    leaveServer();
-    emit progressed();
-}
-
-void SearchResults::leaveServer()
-{
-    m_server.cancel();
-    if (m_source == Source::Loaded)
-        return;
-    beginResetModel();
-    m_source = Source::Loaded;
-    m_hits = m_search.hits();
-    endResetModel();
+    if (m_source != Source::Loaded)
+        restart(Source::Loaded);
 }
 
 void SearchResults::cancelServer()
@@ -115,180 +92,208 @@ void SearchResults::cancelServer()
 
 bool SearchResults::isSearching() const
 {
-    return m_source == Source::Server ? m_server.isActive() : m_search.isFirstPass();
+    return m_isOutdated || (m_source == Source::Server ? m_server.isActive() : m_search.isFirstPass());
+}
+
+void SearchResults::restart(Source source)
+{
+    m_source = source;
+    if (source == Source::Loaded)
+        m_server.cancel();
+    if (std::exchange(m_listsAll, false))
+        m_rows = firstRowsOfFullSearch();
+    m_rowNumbers.clear();
+    m_order.reset();
+    m_isOutdated = true;
+    emit restarted();
+    startFullSearch();
+    if (source == Source::Server || !m_search.isFirstPass())
+        onNamesFound();
+}
+
+void SearchResults::startFullSearch()
+{
+    QueryNames names;
+    if (searchesValues() || (m_order && m_source == Source::Loaded)) {
+        names.pattern = m_search.matcher().pattern();
+    } else if (m_order) {
+        names.pattern = {WildcardPattern::escaped(m_server.prefix()) + u'*', KeyPattern::Kind::Wildcard,
+                         true};
+        names.prefix = m_server.prefix();
+    } else if (m_full.state() == QuerySearch::State::Idle) {
+        return;
+    }
+    m_full.start(Query(m_valueText), m_rules, m_order.value_or(QueryLayout()), names);
+}
+
+void SearchResults::sortBy(QuerySubject::Kind subject, bool isDescending)
+{
+    m_order = QueryLayout{.sortedBy = {subject}, .isDescending = isDescending, .isNatural = true};
+    if (m_full.state() == QuerySearch::State::Idle) {
+        startFullSearch();
+        return;
+    }
+    m_full.setLayout(*m_order);
+    m_full.resume();
+    publish();
+}
+
+void SearchResults::applyRules()
+{
+    const FormatRules former = std::exchange(m_rules, m_space.preferences().rules());
+    if (former == m_rules)
+        return;
+    resetValues();
+    m_rest.start();
+    emit rowsChanged(); // a secret that has become masked must leave the screen at once
+    if (former.encryptionKeys() != m_rules.encryptionKeys() || former.secrets() != m_rules.secrets())
+        startFullSearch();
+}
+
+// --- the rows ---
+
+void SearchResults::onNamesFound()
+{
+    m_isOutdated = false;
+    if (!m_listsAll)
+        listFirstMatches();
+    publish();
+}
+
+void SearchResults::publish()
+{
+    if (!m_listsAll && !m_isOutdated) {
+        if (isFullSearchListable()) {
+            emit aboutToChangeRows();
+            m_listsAll = true;
+        } else if (m_hasNewFullRows && searchesValues()) {
+            listFirstMatches();
+        }
+    }
+    emit rowsChanged();
+    emit progressed();
+}
+
+/// The full search knows no ranks, and the server's keys for a prefix need not match its pattern.
+bool SearchResults::isFullSearchListable() const
+{
+    return m_full.state() == QuerySearch::State::Complete &&
+           (m_order || (m_source == Source::Loaded && !m_search.matcher().isRanked()));
+}
+
+QByteArrayList SearchResults::firstRowsOfFullSearch() const
+{
+    QByteArrayList keys;
+    for (qint64 row = 0; row < std::min<qint64>(m_full.rowCount(), KeySearch::mostHits); ++row)
+        keys.append(m_full.row(row).key);
+    return keys;
+}
+
+void SearchResults::listFirstMatches()
+{
+    QByteArrayList rows;
+    if (m_source == Source::Server) {
+        for (qsizetype i = 0; i < m_server.entries().size(); ++i)
+            rows.append(m_server.entries().key(i).toByteArray());
+    } else {
+        std::ranges::transform(m_search.hits(), std::back_inserter(rows), &KeyHit::key);
+    }
+    if (searchesValues()) {
+        const qsizetype nameCount = rows.size();
+        const QSet<QByteArray> names(rows.cbegin(), rows.cend());
+        const QByteArrayList others = firstRowsOfFullSearch();
+        std::ranges::copy_if(others, std::back_inserter(rows),
+                             [&names](const QByteArray &key) { return !names.contains(key); });
+        if (!m_search.matcher().isRanked() && !m_order)
+            std::inplace_merge(rows.begin(), rows.begin() + nameCount, rows.end());
+    }
+    m_hasNewFullRows = false;
+    emit aboutToChangeRows();
+    m_rows = std::move(rows);
+    m_rowNumbers.clear();
+}
+
+int SearchResults::rowCount() const
+{
+    return int(m_listsAll ? m_full.rowCount() : m_rows.size());
 }
 
 QByteArray SearchResults::keyAt(int row) const
 {
-    return m_source == Source::Server ? m_server.entries().key(row).toByteArray() : m_hits[size_t(row)].key;
+    return m_listsAll ? m_full.row(row).key : m_rows.value(row);
 }
 
-void SearchResults::takeHits()
+int SearchResults::rowOf(const QByteArray &key) const
 {
-    if (m_source == Source::Loaded) {
-        if (std::exchange(m_fresh, false)) {
-            beginResetModel();
-            m_hits = m_search.hits();
-            endResetModel();
-        } else {
-            replaceChanged(m_search.hits());
-        }
+    if (key.isEmpty())
+        return -1;
+    if (m_listsAll)
+        return int(m_full.rowOf(key));
+    if (m_rowNumbers.isEmpty()) {
+        for (int row = 0; row < m_rows.size(); ++row)
+            m_rowNumbers.insert(m_rows[row], row);
     }
-    emit progressed();
+    return m_rowNumbers.value(key, -1);
 }
 
-void SearchResults::replaceChanged(const std::vector<KeyHit> &hits)
+MarkedText SearchResults::markedName(const QByteArray &key) const
 {
-    int ranges = 0;
-    const auto count = [&ranges](size_t, size_t) { ++ranges; };
-    compare(m_hits, hits, count, count);
-    if (ranges > mostRanges) {
-        beginResetModel();
-        m_hits = hits;
-        endResetModel();
-        return;
-    }
-    const std::vector<KeyHit> before = m_hits;
-    qsizetype moved = 0; // rows that came before this place, less those that went
-    const auto gone = [&](size_t first, size_t last) {
-        const qsizetype at = qsizetype(first) + moved;
-        const qsizetype size = qsizetype(last - first);
-        beginRemoveRows({}, int(at), int(at + size) - 1);
-        m_hits.erase(m_hits.begin() + at, m_hits.begin() + at + size);
-        endRemoveRows();
-        moved -= size;
-    };
-    const auto come = [&](size_t first, size_t last) {
-        beginInsertRows({}, int(first), int(last) - 1);
-        m_hits.insert(m_hits.begin() + qsizetype(first), hits.begin() + qsizetype(first),
-                      hits.begin() + qsizetype(last));
-        endInsertRows();
-        moved += qsizetype(last - first);
-    };
-    compare(before, hits, gone, come);
+    if (m_source == Source::Server && key.startsWith(m_server.prefix()))
+        return markedKey(key, {{0, m_server.prefix().size()}});
+    const KeyMatcher &matcher = m_search.matcher();
+    return markedKey(key, matcher.match(key) == KeyMatcher::Answer::Yes ? matcher.marks(key)
+                                                                        : std::vector<ByteRange>());
 }
 
-void SearchResults::takeEntries()
+bool SearchResults::matchesByValue(const QByteArray &key) const
 {
-    if (m_source != Source::Server)
-        return;
-    const int count = int(m_server.entries().size());
-    if (count > m_serverRows) {
-        beginInsertRows({}, m_serverRows, count - 1);
-        m_serverRows = count;
-        endInsertRows();
-    }
-    emit progressed();
-}
-
-int SearchResults::rowCount(const QModelIndex &parent) const
-{
-    if (parent.isValid())
-        return 0;
-    return m_source == Source::Server ? m_serverRows : int(m_hits.size());
-}
-
-int SearchResults::columnCount(const QModelIndex &parent) const
-{
-    return parent.isValid() ? 0 : KeyTreeModel::ColumnCount;
-}
-
-SearchResults::Facts SearchResults::factsOf(int row) const
-{
-    Facts facts;
-    if (const auto place = m_space.index().find(keyAt(row))) {
-        const KeyIndex::Row loaded = m_space.index().row(*place);
-        facts = {loaded.modRevision, loaded.version, loaded.lease.stored(), true, loaded.isGoing};
-    } else {
-        facts.isGoing = m_source == Source::Loaded;
-    }
-    if (m_source == Source::Server) {
-        const EntryBatch::Item &item = m_server.entries().at(row);
-        if (item.lease.isKnown() || facts.modRevision != item.modRevision)
-            facts.lease = item.lease.stored();
-        facts.modRevision = item.modRevision;
-        facts.version = item.version;
-    }
-    return facts;
-}
-
-QList<TextRange> SearchResults::marksOf(int row) const
-{
-    const QByteArray key = keyAt(row);
-    const std::vector<ByteRange> ranges = m_source == Source::Server
-                                              ? std::vector<ByteRange>{{0, m_server.prefix().size()}}
-                                              : m_search.matcher().marks(key);
-    return markedKey(key, ranges).marks;
-}
-
-QVariant SearchResults::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
-        return {};
-    const int row = index.row();
-    const bool isName = index.column() == KeyTreeModel::NameColumn;
-    const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
-    if (isText && isName)
-        return printable(keyAt(row));
-    switch (role) {
-    case KeyTreeModel::KeyBytesRole:
-        return keyAt(row);
-    case Qt::TextAlignmentRole:
-        return int((isName ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
-    case KeyTreeModel::StagedRole:
-        return int(KeyTreeModel::stagedIn(m_space.stage(), keyAt(row), false));
-    case KeyTreeModel::DraftRole:
-        return m_space.drafts().contains(keyAt(row));
-    case KeyTreeModel::IsDirectoryRole:
+    if (m_full.rowOf(key) < 0 || !searchesValues())
         return false;
-    case MarksRole:
-        return isName ? QVariant::fromValue(marksOf(row)) : QVariant();
-    case Qt::DisplayRole:
-    case Qt::AccessibleTextRole:
-    case NotLoadedRole:
-    case KeyTreeModel::GoingRole:
-    case KeyTreeModel::RecentRole:
-    case KeyTreeModel::LeaseRole:
-        break;
-    default:
-        return {};
+    return m_search.matcher().match(key) != KeyMatcher::Answer::Yes || !valueOf(key).excerpt.text.isEmpty();
+}
+
+// --- the values on screen ---
+
+void SearchResults::setShowsPreviews(bool showsPreviews)
+{
+    m_showsPreviews = showsPreviews;
+    resetValues();
+    m_rest.start();
+    emit rowsChanged();
+}
+
+void SearchResults::resetValues()
+{
+    m_values.reset({.query = Query(m_valueText), .rules = m_rules}, {}, m_showsPreviews);
+}
+
+void SearchResults::showRows(int first, int last)
+{
+    m_shownKeys.clear();
+    for (int row = first; row <= std::min(last, rowCount() - 1); ++row)
+        m_shownKeys.append(keyAt(row));
+    if (!m_rest.isActive())
+        m_rest.start();
+}
+
+void SearchResults::readShownValues()
+{
+    std::vector<QueryRow> rows;
+    for (const QByteArray &key : std::as_const(m_shownKeys)) {
+        if (!showsValues() || rowOf(key) < 0)
+            continue;
+        const std::optional<EntryBatch::Item> item = indexedItem(m_space.index(), key);
+        rows.push_back({.key = key,
+                        .modRevision = item ? item->modRevision : m_full.row(m_full.rowOf(key)).modRevision});
     }
-    const Facts facts = factsOf(row);
-    if (role == NotLoadedRole)
-        return m_source == Source::Server && !facts.isLoaded;
-    if (role == KeyTreeModel::GoingRole)
-        return facts.isGoing;
-    if (role == KeyTreeModel::RecentRole)
-        return m_source == Source::Loaded && m_space.feed().recentSince().isValid() &&
-               facts.modRevision > m_space.feed().recentSince().value;
-    if (m_source == Source::Loaded && !facts.isLoaded)
-        return {};
-    if (role == KeyTreeModel::LeaseRole || index.column() == KeyTreeModel::LeaseColumn)
-        return facts.lease != 0 ? QVariant(qlonglong(facts.lease)) : QVariant();
-    if (index.column() < KeyTreeModel::VersionColumn)
-        return {}; // values and times are not read for what was found
-    return qlonglong(index.column() == KeyTreeModel::VersionColumn ? facts.version : facts.modRevision);
+    m_values.show(rows);
 }
 
-QVariant SearchResults::headerData(int section, Qt::Orientation orientation, int role) const
+QueryRow SearchResults::valueOf(const QByteArray &key) const
 {
-    if (orientation != Qt::Horizontal || section < 0 || section >= KeyTreeModel::ColumnCount)
-        return {};
-    if (role == Qt::DisplayRole)
-        return m_headers[size_t(section)];
-    if (role == Qt::TextAlignmentRole)
-        return int((section == KeyTreeModel::NameColumn ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
-    return {};
-}
-
-bool SearchResults::setHeaderData(int section, Qt::Orientation orientation, const QVariant &value, int role)
-{
-    if (orientation != Qt::Horizontal || section < 0 || section >= KeyTreeModel::ColumnCount ||
-        (role != Qt::DisplayRole && role != Qt::EditRole))
-        return false;
-    m_headers[size_t(section)] = value;
-    emit headerDataChanged(orientation, section, section);
-    return true;
+    QueryRow row{.key = key};
+    m_values.fill(row);
+    return row;
 }
 
 } // namespace etcdscope

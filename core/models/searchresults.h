@@ -3,82 +3,125 @@
 
 #include "core/keys/keysearch.h"
 #include "core/keys/prefixsearch.h"
-#include "core/models/keytreemodel.h"
 #include "core/models/markedtext.h"
+#include "core/query/leasedeadlines.h"
+#include "core/query/querysearch.h"
+#include "core/query/rowcells.h"
 
-#include <QAbstractTableModel>
 #include <QByteArray>
+#include <QByteArrayList>
+#include <QHash>
+#include <QObject>
+#include <QTimer>
 
-#include <array>
-#include <vector>
+#include <optional>
 
 namespace etcdscope {
 
 class KeySpace;
 
-/// The keys that a search found, with the columns and roles of KeyTreeModel. There are two kinds of results:
-/// - loaded keys that match a pattern; the rows follow changes of the keys;
-/// - keys that the server returned for a prefix, as they were at one revision.
-///
-/// There are at most 10,000 rows. They arrive in batches. When results change, only rows that differ change.
-class SearchResults final : public QAbstractTableModel
+/// The keys that a search for plain text has found, each of them once. They come from up to two searches:
+/// - The quick search has the first 10,000 names, in byte order or by rank. It searches the loaded keys, or
+///   asks the server for a prefix.
+/// - The full search has every key that matches by name or by value. It only runs if values are searched or
+///   the user sorts, and its rows replace the others when it is complete.
+class SearchResults final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SearchResults)
 
 public:
     enum class Source { Loaded, Server };
-    enum Role {
-        MarksRole = Qt::UserRole + 100, ///< QList<TextRange>: the matching parts of the name
-        NotLoadedRole,                  ///< bool: returned by the server, not in the index
-    };
 
+    /// `keys` is borrowed.
     explicit SearchResults(KeySpace &keys, QObject *parent = nullptr);
 
-    /// Searches the loaded keys. The old rows stay until the first results are there. If the pattern is
-    /// invalid, nothing changes, and the error is returned.
-    std::optional<KeyMatcher::Fault> setPattern(const KeyPattern &pattern);
+    /// Searches the names for `names`, and the values for `values`, which is never read as a condition. Both
+    /// may be empty. The old rows stay until the first results are there. If `names` is invalid, nothing
+    /// changes, and the error is returned.
+    std::optional<KeyMatcher::Fault> start(const KeyPattern &names, QueryText values = {});
     /// Asks the server for all keys with this prefix, loaded or not, and shows them.
     void searchServer(const QByteArray &prefix);
     /// Shows the results for the pattern again, after searchServer().
     void showLoaded();
+    void cancelServer();
+    /// Sorts all matches by their keys or values. The order holds until another search starts.
+    void sortBy(QuerySubject::Kind subject, bool isDescending);
 
     [[nodiscard]] Source source() const { return m_source; }
     [[nodiscard]] const KeySearch &search() const { return m_search; }
     [[nodiscard]] const PrefixSearch &server() const { return m_server; }
-    void cancelServer();
-    /// Whether more rows may still arrive.
+    [[nodiscard]] QuerySearch &fullSearch() { return m_full; }
+    [[nodiscard]] const QuerySearch &fullSearch() const { return m_full; }
+    [[nodiscard]] bool searchesValues() const { return !m_valueText.isEmpty(); }
+    /// std::nullopt = the user has not sorted.
+    [[nodiscard]] const std::optional<QueryLayout> &order() const { return m_order; }
+    /// Whether the quick search is still running.
     [[nodiscard]] bool isSearching() const;
-    [[nodiscard]] QByteArray keyAt(int row) const;
+    /// Whether the rows are those of the full search, so that no match is left out.
+    [[nodiscard]] bool listsAll() const { return m_listsAll; }
+    /// Whether there are rows, and they do not belong to the previous search.
+    [[nodiscard]] bool hasMatches() const { return !m_isOutdated && rowCount() > 0; }
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    bool setHeaderData(int section, Qt::Orientation orientation, const QVariant &value, int role) override;
+    [[nodiscard]] int rowCount() const;
+    [[nodiscard]] QByteArray keyAt(int row) const;        ///< empty if there is no such row
+    [[nodiscard]] int rowOf(const QByteArray &key) const; ///< -1 = it is not listed
+    /// The key in its printable form, with the parts that match.
+    [[nodiscard]] MarkedText markedName(const QByteArray &key) const;
+    /// Whether the key is known to match by its value. If its name matches too, that needs showRows().
+    [[nodiscard]] bool matchesByValue(const QByteArray &key) const;
+
+    /// Whether values that do not match are shown too; true at first.
+    void setShowsPreviews(bool showsPreviews);
+    [[nodiscard]] bool showsValues() const { return m_showsPreviews || searchesValues(); }
+    /// Reads the values of these rows after a moment, unless they are known and unchanged. Other values are
+    /// forgotten. rowsChanged() follows.
+    void showRows(int first, int last);
+    /// The excerpt or the preview of a key that is on screen.
+    [[nodiscard]] QueryRow valueOf(const QByteArray &key) const;
 
 signals:
-    /// The rows, the counts or the source have changed, or a search has ended.
+    /// Another search has begun.
+    void restarted();
+    /// rowsChanged() follows in the same turn, with other rows.
+    void aboutToChangeRows();
+    /// The rows, or the values on screen, may have changed.
+    void rowsChanged();
+    /// The rows, the counts or the source have changed, or a search has ended. It comes after rowsChanged().
     void progressed();
 
 private:
-    struct Facts;
-
-    void leaveServer();
-    void takeHits();
-    void takeEntries();
-    void replaceChanged(const std::vector<KeyHit> &hits);
-    [[nodiscard]] Facts factsOf(int row) const;
-    [[nodiscard]] QList<TextRange> marksOf(int row) const;
+    void restart(Source source);
+    void startFullSearch();
+    void onNamesFound();
+    void publish();
+    void applyRules();
+    void resetValues();
+    void readShownValues();
+    void listFirstMatches();
+    [[nodiscard]] bool isFullSearchListable() const;
+    [[nodiscard]] QByteArrayList firstRowsOfFullSearch() const;
 
     KeySpace &m_space;
     KeySearch m_search;
     PrefixSearch m_server;
+    QuerySearch m_full;
     Source m_source = Source::Loaded;
-    bool m_fresh = false; // the rows still belong to the previous pattern
-    std::vector<KeyHit> m_hits;
-    int m_serverRows = 0; // how many entries of m_server are rows
-    std::array<QVariant, KeyTreeModel::ColumnCount> m_headers;
+    QueryText m_valueText;
+    FormatRules m_rules;
+    std::optional<QueryLayout> m_order;
+
+    QByteArrayList m_rows;                       // unless m_listsAll
+    mutable QHash<QByteArray, int> m_rowNumbers; // made by the first rowOf()
+    bool m_listsAll = false;
+    bool m_isOutdated = false; // the rows still belong to the previous search
+    bool m_hasNewFullRows = false;
+
+    LeaseDeadlines m_noDeadlines{nullptr};
+    RowCells m_values;
+    QByteArrayList m_shownKeys;
+    QTimer m_rest;
+    bool m_showsPreviews = true;
 };
 
 } // namespace etcdscope

@@ -40,6 +40,7 @@ public:
         , m_plan(plan)
         , m_how(how)
         , m_followsTime(plan.needs().timeToLive)
+        , m_names(plan.names.pattern)
     {
         if (plan.groupedBy)
             m_columns += *plan.groupedBy;
@@ -62,11 +63,37 @@ private:
                (i == m_how.first || i % 4 != 0 || (!m_turn.isCancelled && !m_end.hasExpired()));
     }
 
+    /// std::nullopt = the name does not decide, so the query has to.
+    [[nodiscard]] std::optional<QueryVerdict> verdictOfName(qsizetype i) const
+    {
+        const KeyMatcher::Answer answer = m_names.match(m_entries.key(i));
+        if (answer == KeyMatcher::Answer::Yes)
+            return QueryVerdict::Yes;
+        if (!m_plan.searchesOnlyNames())
+            return std::nullopt;
+        return answer == KeyMatcher::Answer::No ? QueryVerdict::No : QueryVerdict::TooCostly;
+    }
+
+    [[nodiscard]] QueryVerdict matchAndCount(qsizetype i)
+    {
+        const std::optional<QueryVerdict> verdict = verdictOfName(i);
+        if (!verdict)
+            return m_turn.matcher.match(m_turn.batch.at(i));
+        m_made.tally.count(*verdict);
+        return *verdict;
+    }
+
+    [[nodiscard]] QueryVerdict peek(qsizetype i) const
+    {
+        const std::optional<QueryVerdict> verdict = verdictOfName(i);
+        return verdict ? *verdict : m_turn.matcher.peek(m_turn.batch.at(i));
+    }
+
     qsizetype matchValues()
     {
         qsizetype i = m_how.first;
         for (; goesOn(i); ++i)
-            note(i, m_turn.batch.isKey(i) && m_turn.matcher.match(m_turn.batch.at(i)) == QueryVerdict::Yes);
+            note(i, m_turn.batch.isKey(i) && matchAndCount(i) == QueryVerdict::Yes);
         return i;
     }
 
@@ -78,7 +105,7 @@ private:
         qsizetype end = m_how.first;
         for (; goesOn(end); ++end) {
             const bool isKey = m_turn.batch.isKey(end);
-            verdicts.push_back(isKey ? m_turn.matcher.peek(m_turn.batch.at(end)) : QueryVerdict::No);
+            verdicts.push_back(isKey ? peek(end) : QueryVerdict::No);
             if (!hasToBeRead(end, verdicts.back()))
                 continue;
             if (!m_how.isByName && !runs.empty() && end - runs.back().second <= maxBridgedKeys)
@@ -153,6 +180,7 @@ private:
     const QueryPlan &m_plan;
     const Judging &m_how;
     const bool m_followsTime;
+    const KeyMatcher m_names;
     const QDeadlineTimer m_end{judgingTurn};
     QList<QuerySubject> m_columns;
     Findings m_findings;

@@ -2,6 +2,7 @@
 #include "core/query/hittable.h"
 
 #include "core/query/findings.h"
+#include "core/text/naturalorder.h"
 
 #include <algorithm>
 #include <functional>
@@ -75,16 +76,19 @@ bool HitOrder::operator()(const Hit *left, const Hit *right) const
 {
     if (left->group != right->group)
         return ranks[left->group] < ranks[right->group];
+    const auto compareNames = [&] {
+        return isNatural ? compareNaturally(left->key(), right->key()) : left->key().compare(right->key());
+    };
     int order = 0;
     if (sortedBy == QuerySubject::Kind::Key)
-        order = left->key().compare(right->key());
+        order = compareNames();
     else if (sortedBy == QuerySubject::Kind::Modified)
         order = int(left->modRevision > right->modRevision) - int(left->modRevision < right->modRevision);
     else if ((left->orderSize == 0) != (right->orderSize == 0))
         return right->orderSize == 0; // keys that lack the field are last in both directions
     else
         order = left->order().compare(right->order());
-    return order == 0 ? isNamedBefore(left, right) : (order < 0) != isDescending;
+    return order == 0 ? compareNames() < 0 : (order < 0) != isDescending;
 }
 
 HitTable::~HitTable()
@@ -122,9 +126,12 @@ std::shared_ptr<const HitTable> HitSorter::apply(const Changes &changes)
         }
     }
     const auto table = std::make_shared<HitTable>();
-    table->order = {.sortedBy = changes.layout.sortedBy.kind, .isDescending = changes.layout.isDescending};
-    bool sortsAll =
-        table->order.sortedBy != old.order.sortedBy || table->order.isDescending != old.order.isDescending;
+    table->order = {.sortedBy = changes.layout.sortedBy.kind,
+                    .isDescending = changes.layout.isDescending,
+                    .isNatural = changes.layout.isNatural};
+    bool sortsAll = table->order.sortedBy != old.order.sortedBy ||
+                    table->order.isDescending != old.order.isDescending ||
+                    table->order.isNatural != old.order.isNatural;
     if (!sortsAll && !m_hasRemoved && m_added.empty())
         return m_table;
 
@@ -139,7 +146,8 @@ std::shared_ptr<const HitTable> HitSorter::apply(const Changes &changes)
     if (!table->order.isByName()) {
         if (sortsAll)
             added = table->byName;
-        std::sort(added.begin(), added.end(), std::cref(table->order));
+        if (!std::is_sorted(added.begin(), added.end(), std::cref(table->order)))
+            std::sort(added.begin(), added.end(), std::cref(table->order));
         table->sorted =
             sortsAll ? std::move(added) : mergedHits(old.sorted, m_hasRemoved, added, table->order);
     }

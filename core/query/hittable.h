@@ -38,11 +38,12 @@ struct HitOrder
 {
     QuerySubject::Kind sortedBy = QuerySubject::Kind::Key;
     bool isDescending = false;
+    bool isNatural = false;
     std::vector<quint16> ranks = {}; ///< by Hit::group; empty without groups
 
     [[nodiscard]] bool isByName() const
     {
-        return sortedBy == QuerySubject::Kind::Key && !isDescending && ranks.empty();
+        return sortedBy == QuerySubject::Kind::Key && !isDescending && !isNatural && ranks.empty();
     }
     [[nodiscard]] bool operator()(const Hit *left, const Hit *right) const;
 };

@@ -33,9 +33,10 @@ KeyNeeds KeyNeeds::with(const KeyNeeds &other) const
             timeToLive || other.timeToLive};
 }
 
-QueryPlan QueryPlan::of(const Query &query, const FormatRules &rules, const QueryLayout &layout)
+QueryPlan QueryPlan::of(const Query &query, const FormatRules &rules, const QueryLayout &layout,
+                        const QueryNames &names)
 {
-    QueryPlan plan{.query = query, .rules = rules, .groupedBy = layout.groupedBy};
+    QueryPlan plan{.query = query, .rules = rules, .names = names, .groupedBy = layout.groupedBy};
     plan.ofQuery = KeyNeeds::of(query.subjects())
                        .with({.value = query.kind() == Query::Kind::Plain || query.needsValues()});
     if (!isKeptOfEveryMatch(layout.sortedBy))
@@ -48,6 +49,8 @@ QueryPlan QueryPlan::of(const Query &query, const FormatRules &rules, const Quer
 
 bool QueryPlan::hasIndexedFact() const
 {
+    if (searchesOnlyNames())
+        return true;
     return ofQuery.lease || query.uses(QuerySubject::Kind::Key) || query.uses(QuerySubject::Kind::Version) ||
            query.uses(QuerySubject::Kind::Modified);
 }

@@ -36,13 +36,18 @@ struct QueryPlan
 {
     Query query = {};
     FormatRules rules = {};
+    QueryNames names = {};
     std::optional<QuerySubject> groupedBy = {};
     std::optional<QuerySubject> orderedBy = {}; ///< unless every match keeps it anyway
     KeyNeeds ofQuery = {};
     KeyNeeds ofMatches = {};
 
-    [[nodiscard]] static QueryPlan of(const Query &query, const FormatRules &rules,
-                                      const QueryLayout &layout);
+    [[nodiscard]] static QueryPlan of(const Query &query, const FormatRules &rules, const QueryLayout &layout,
+                                      const QueryNames &names = {});
+    [[nodiscard]] bool searchesOnlyNames() const
+    {
+        return query.kind() == Query::Kind::Empty && !names.pattern.text.isEmpty();
+    }
     [[nodiscard]] KeyNeeds needs() const { return ofQuery.with(ofMatches); }
     /// Whether the index can rule keys out.
     [[nodiscard]] bool hasIndexedFact() const;

@@ -71,6 +71,7 @@ public:
     std::unique_ptr<QueryPass> pass;
     Purpose purpose = Purpose::First;
     QueryTally tally;
+    std::pair<qint64, qint64> layoutProgress;
     QueryTally nextTally;   // of a later pass over all keys
     bool hasFailed = false; // the pass, which is tried again
     Position position;
@@ -150,7 +151,7 @@ void QuerySearch::Private::forget()
 void QuerySearch::Private::begin()
 {
     forget();
-    plan = QueryPlan::of(plan.query, plan.rules, layout);
+    plan = QueryPlan::of(plan.query, plan.rules, layout, plan.names);
     cells.reset(plan, layout.columns);
     sinceBegan.start();
     tally = {};
@@ -183,7 +184,10 @@ void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArr
     } else {
         nextTally = {};
         hits.beginPass();
-        pass = std::make_unique<QueryPass>(sources, plan, sources.feed.ranges().minus(refused));
+        const KeyRanges ranges = sources.feed.ranges().minus(refused);
+        const QByteArray &prefix = plan.names.prefix;
+        pass = std::make_unique<QueryPass>(
+            sources, plan, prefix.isEmpty() ? ranges : ranges.within(KeyRange::prefix(prefix)));
     }
     connect(pass.get(), &QueryPass::began, &q, [this](Position since) {
         follower.follow(since);
@@ -204,6 +208,8 @@ void QuerySearch::Private::take(const Judged &part)
         tally.merge({.isPresent = part.tally.isPresent, .remarks = part.tally.remarks});
     else
         nextTally.merge(part.tally);
+    if (purpose == Purpose::Layout)
+        layoutProgress.first += part.tally.searched;
     tally.matches = qint64(table->byName.size());
     if (deadlines.countsDown())
         follower.addTimed(part.timed);
@@ -316,10 +322,12 @@ QuerySearch::QuerySearch(KeyStore &store, KeyIndex &index, LiveFeed &feed, Lease
 
 QuerySearch::~QuerySearch() = default;
 
-void QuerySearch::start(const Query &query, const FormatRules &rules, const QueryLayout &layout)
+void QuerySearch::start(const Query &query, const FormatRules &rules, const QueryLayout &layout,
+                        const QueryNames &names)
 {
-    const bool searches = query.kind() == Query::Kind::Plain || query.kind() == Query::Kind::Condition;
-    d->plan = QueryPlan::of(query, rules, layout);
+    d->plan = QueryPlan::of(query, rules, layout, names);
+    const bool searches = query.kind() == Query::Kind::Plain || query.kind() == Query::Kind::Condition ||
+                          d->plan.searchesOnlyNames();
     d->layout = layout;
     d->refused = {};
     d->state = searches ? State::Reading : State::Idle;
@@ -346,7 +354,8 @@ void QuerySearch::setLayout(const QueryLayout &layout)
     keys.reserve(matches.size());
     for (const Hit *const hit : matches)
         keys.push_back(hit->key().toByteArray());
-    d->plan = QueryPlan::of(d->plan.query, d->plan.rules, layout);
+    d->plan = QueryPlan::of(d->plan.query, d->plan.rules, layout, d->plan.names);
+    d->layoutProgress = {0, qint64(keys.size())};
     d->hits.clear(layout);
     d->holdsRows = layout.groupedBy == before.groupedBy;
     d->state = State::Reading;
@@ -429,6 +438,12 @@ qint64 QuerySearch::expected() const
         return d->tally.searched;
     const qint64 total = d->sources.index.unreadCount() == 0 ? d->sources.feed.totalKeys() : 0;
     return total == 0 ? 0 : std::max(total, d->tally.searched);
+}
+
+std::pair<qint64, qint64> QuerySearch::progress() const
+{
+    return d->purpose == Private::Purpose::Layout ? d->layoutProgress
+                                                  : std::pair(d->tally.searched, expected());
 }
 
 KeyRanges QuerySearch::denied() const

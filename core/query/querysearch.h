@@ -2,14 +2,17 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/keys/keymatcher.h"
 #include "core/query/querymatcher.h"
 #include "core/store/keyranges.h"
+#include "core/values/valueline.h"
 
 #include <QList>
 #include <QObject>
 
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -26,8 +29,16 @@ struct QueryLayout
     std::optional<QuerySubject> groupedBy = {};
     QuerySubject sortedBy = {QuerySubject::Kind::Key};
     bool isDescending = false;
+    bool isNatural = false; ///< names are ordered by compareNaturally(), not by their bytes
 
     bool operator==(const QueryLayout &) const = default;
+};
+
+/// The keys that a search finds by their names, whatever their values are.
+struct QueryNames
+{
+    KeyPattern pattern = {};
+    QByteArray prefix = {}; ///< the search reads only the keys that begin with it
 };
 
 struct QueryGroup
@@ -45,7 +56,8 @@ struct QueryRow
     qint64 modRevision = 0;
     /// For QueryLayout::columns. std::nullopt = not read yet, see QuerySearch::showRows().
     std::optional<std::vector<QueryCell>> cells = {};
-    MatchingLine excerpt = {}; ///< of plain text; it comes with the cells
+    MatchingLine excerpt = {};             ///< of plain text; it comes with the cells
+    std::optional<ValueLine> preview = {}; ///< instead of an excerpt, see RowCells::reset()
 };
 
 /// All keys that match a query, kept true while they change. A query on facts that the index has reads no
@@ -72,9 +84,10 @@ public:
     QuerySearch(KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases, QObject *parent = nullptr);
     ~QuerySearch() override;
 
-    /// Forgets the old results. An Empty or Mistaken query ends the search. Plain text is only searched in
-    /// values, because KeySearch has the names.
-    void start(const Query &query, const FormatRules &rules, const QueryLayout &layout = {});
+    /// Forgets the old results. Plain text is only searched in values, and `names` adds the keys whose names
+    /// match. Without `names`, an Empty or Mistaken query ends the search.
+    void start(const Query &query, const FormatRules &rules, const QueryLayout &layout = {},
+               const QueryNames &names = {});
     /// Groups or an order by something that was not kept read the matches again. Other groups begin without
     /// rows, at once.
     void setLayout(const QueryLayout &layout);
@@ -96,6 +109,9 @@ public:
     [[nodiscard]] KeyRanges denied() const;    ///< what the server has refused to this user
     [[nodiscard]] Position position() const;   ///< up to which the results are true
     [[nodiscard]] Position searchedAt() const; ///< of the pass that tally() counts
+    /// How many keys the running pass has read, and how many it will; 0 = unknown. Unlike tally(), it also
+    /// counts a pass for another layout.
+    [[nodiscard]] std::pair<qint64, qint64> progress() const;
     /// False while the results do not follow changes, because the watch is lost or has fallen behind.
     [[nodiscard]] bool isLive() const;
 

@@ -20,7 +20,7 @@ RowCells::RowCells(const QuerySources &sources)
 
 RowCells::~RowCells() = default;
 
-void RowCells::reset(const QueryPlan &plan, const QList<QuerySubject> &columns)
+void RowCells::reset(const QueryPlan &plan, const QList<QuerySubject> &columns, bool hasPreviews)
 {
     m_reading.cancel();
     m_making.cancel();
@@ -29,7 +29,8 @@ void RowCells::reset(const QueryPlan &plan, const QList<QuerySubject> &columns)
     m_keys.clear();
     m_columns = columns;
     m_hasExcerpts = plan.query.kind() == Query::Kind::Plain;
-    m_needs = KeyNeeds::of(columns).with({.value = m_hasExcerpts});
+    m_previewRules = hasPreviews ? std::optional(plan.rules) : std::nullopt;
+    m_needs = KeyNeeds::of(columns).with({.value = m_hasExcerpts || hasPreviews});
     m_pool = std::make_unique<MatcherPool>(plan.query, plan.rules,
                                            m_needs.timeToLive ? &m_sources.deadlines : nullptr,
                                            MatcherPool::PlainText::InValues);
@@ -54,6 +55,7 @@ void RowCells::fill(QueryRow &row) const
     if (const auto shown = m_rows.constFind(row.key); shown != m_rows.constEnd()) {
         row.cells = shown->row.cells;
         row.excerpt = shown->row.excerpt;
+        row.preview = shown->row.preview;
     }
 }
 
@@ -87,7 +89,7 @@ void RowCells::readNext()
 
 void RowCells::make(NamedKeyReader::Batch entries, bool hasValues)
 {
-    const auto work = [columns = m_columns, hasExcerpts = m_hasExcerpts,
+    const auto work = [columns = m_columns, hasExcerpts = m_hasExcerpts, previewRules = m_previewRules,
                        hasTimes = m_needs.timeToLive](const MatcherPool::Turn &turn) {
         Rows rows;
         for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.isCancelled; ++i) {
@@ -102,6 +104,9 @@ void RowCells::make(NamedKeyReader::Batch entries, bool hasValues)
             shown.isTimed = hasTimes && key.secondsLeft.value_or(QueriedKey::never) != QueriedKey::never;
             if (hasExcerpts)
                 shown.row.excerpt = turn.matcher.excerpt(key);
+            if (previewRules && key.value && shown.row.excerpt.text.isEmpty())
+                shown.row.preview =
+                    valueLine(key.value->toByteArray(), previewRules->ruleOf(shown.row.key).encoding);
         }
         return rows;
     };

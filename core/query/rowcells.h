@@ -26,8 +26,8 @@ public:
     explicit RowCells(const QuerySources &sources);
     ~RowCells() override;
 
-    /// Forgets all rows.
-    void reset(const QueryPlan &plan, const QList<QuerySubject> &columns);
+    /// Forgets all rows. With `hasPreviews`, a row without an excerpt gets the line that the tree shows.
+    void reset(const QueryPlan &plan, const QList<QuerySubject> &columns, bool hasPreviews = false);
     /// Takes the key and the revision of each row, and forgets all other rows.
     void show(const std::vector<QueryRow> &rows);
     /// Gives `row` its cells and its excerpt, if they are there.
@@ -53,6 +53,7 @@ private:
     QList<QuerySubject> m_columns;
     KeyNeeds m_needs;
     bool m_hasExcerpts = false;
+    std::optional<FormatRules> m_previewRules; // std::nullopt = no previews
     QHash<QByteArray, Shown> m_rows;
     std::vector<QByteArray> m_keys;    // of m_rows, from the top
     QHash<QByteArray, qint64> m_asked; // the revisions of the rows when they were asked for

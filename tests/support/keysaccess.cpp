@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/keysaccess.h"
 
-#include "ui/keylist/search/resultlist.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keytree/keytreeview.h"
@@ -43,11 +42,6 @@ FilterField *keyFilter(const SessionView &view)
 {
     const KeySpaceView *shown = viewOf(view, nullptr);
     return shown ? shown->findChild<FilterField *>(QStringLiteral("keyFilter")) : nullptr;
-}
-
-ResultList *resultList(const SessionView &view)
-{
-    return partOf<ResultList>(view);
 }
 
 KeyTreeView *keyTree(const SessionView &view, const KeySpace *keys)

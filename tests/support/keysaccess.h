@@ -8,7 +8,6 @@ namespace etcdscope {
 class FilterField;
 class KeySpace;
 class KeyTreeView;
-class ResultList;
 class SessionView;
 
 // The parts of the Keys workspace of a session in a window, for what drives it from outside.
@@ -19,9 +18,8 @@ class SessionView;
 [[nodiscard]] KeySpace *openKeySpace(const SessionView &view);
 [[nodiscard]] KeyTreeView *keyTree(const SessionView &view, const KeySpace *keys = nullptr);
 
-/// Where one types what is looked for among the keys, and what was found; null as above.
+/// Where one types what is looked for among the keys; null as above.
 [[nodiscard]] FilterField *keyFilter(const SessionView &view);
-[[nodiscard]] ResultList *resultList(const SessionView &view);
 
 /// Opens the directory with this prefix and all above it; with `children`, also the directories directly in
 /// it. Does nothing when there is none.

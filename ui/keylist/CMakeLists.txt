@@ -13,8 +13,12 @@ etcdscope_room(
   results/backtoresults.h
   results/columncheck.cpp
   results/columncheck.h
+  results/conditionmodel.cpp
+  results/conditionmodel.h
   results/layoutbuttons.cpp
   results/layoutbuttons.h
+  results/matchmodel.cpp
+  results/matchmodel.h
   results/namecopier.cpp
   results/namecopier.h
   results/querypage.cpp
@@ -37,14 +41,10 @@ etcdscope_room(
   search/conditionsearch.h
   search/exactrow.cpp
   search/exactrow.h
-  search/foundkeys.cpp
-  search/foundkeys.h
-  search/matchdelegate.cpp
-  search/matchdelegate.h
+  search/readingchooser.cpp
+  search/readingchooser.h
   search/resultcolumns.cpp
   search/resultcolumns.h
-  search/resultlist.cpp
-  search/resultlist.h
   search/searchbar.cpp
   search/searchbar.h
   search/searchnote.cpp
@@ -68,6 +68,7 @@ etcdscope_room(
   ui_text
   ui_workspace
   ui_query
+  ui_values
   ui_keytree
   LIBRARIES
   Qt6::Gui

@@ -5,19 +5,18 @@
 #include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
-#include "core/models/valuematches.h"
 #include "core/preferences/preferences.h"
+#include "core/query/keybatches.h"
 #include "ui/keylist/listbuttons.h"
 #include "ui/keylist/nokeysnotice.h"
 #include "ui/keylist/results/layoutbuttons.h"
+#include "ui/keylist/results/matchmodel.h"
 #include "ui/keylist/results/querypage.h"
 #include "ui/keylist/results/querystatus.h"
 #include "ui/keylist/results/resultbar.h"
 #include "ui/keylist/results/resulttable.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/exactrow.h"
-#include "ui/keylist/search/foundkeys.h"
-#include "ui/keylist/search/resultlist.h"
 #include "ui/keylist/search/searchbar.h"
 #include "ui/keylist/search/searchnote.h"
 #include "ui/keytree/directoryopener.h"
@@ -38,7 +37,9 @@
 #include "ui/workspace/pageframe.h"
 
 #include <QApplication>
+#include <QHeaderView>
 #include <QScopedValueRollback>
+#include <QSignalBlocker>
 #include <QTreeView>
 
 #include <functional>
@@ -49,6 +50,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int goingTime = 1'200; // milliseconds a deleted row is still seen
+constexpr int matchIndent = 8;   // as far in as the title of the column
 
 } // namespace
 
@@ -57,22 +59,20 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     , m_keys(keys)
     , m_model(new KeyTreeModel(keys.index(), this))
     , m_found(new SearchResults(keys, this))
-    , m_values(new QuerySearch(keys.store(), keys.index(), keys.feed(), keys.leases(), this))
-    , m_valueMatches(new ValueMatches(*m_values, this))
     , m_conditions(new ConditionSearch(keys, this))
-    , m_search(new SearchBar(keys, *m_found, *m_valueMatches, *m_conditions,
-                             (present ? present : &keys)->preferences(), this))
-    , m_layoutButtons(new LayoutButtons(*m_conditions, keys.store().features(), this))
+    , m_search(new SearchBar(keys, *m_found, *m_conditions, (present ? present : &keys)->preferences(), this))
     , m_status(new QueryStatus(keys, *m_conditions, this))
     , m_exact(new ExactRow(this))
     , m_missing(new MessageBar(this))
     , m_stack(new PageStack(this))
     , m_tree(new KeyTreeView(*m_model, this))
     , m_opener(new DirectoryOpener(keys, *m_tree))
-    , m_results(new FoundKeys(*m_found, *m_valueMatches, this))
+    , m_matches(new ResultTable(*new MatchModel(keys, *m_found, this), matchIndent, this))
     , m_queryPage(new QueryPage(keys, *m_conditions, this))
+    , m_layoutButtons(
+          new LayoutButtons(*m_conditions, m_queryPage->table().results(), keys.store().features(), this))
     , m_empty(new EmptyView(this))
-    , m_notice(new NoKeysNotice(keys, *m_found, *m_values, *m_search, *m_empty, this))
+    , m_notice(new NoKeysNotice(keys, *m_found, *m_search, *m_empty, this))
     , m_hidden(keys.store().features().hiddenKeys ? new HiddenKeys(keys, this) : nullptr)
     , m_load(new LoadLine(keys, this))
     , m_bar(new ResultBar(!keys.store().features().changes ? ResultBar::Source::Snapshot
@@ -85,13 +85,13 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     nameColumns(*m_model, features, environmentLabel(environment));
     if (auto *const delegate = qobject_cast<KeyTreeDelegate *>(m_tree->itemDelegate()))
         delegate->setClock(&(present ? present : &keys)->feed().clock());
-    nameColumns(*m_found, features, environmentLabel(environment));
     m_model->setDraftTest([&drafts = keys.drafts()](const QByteArray &key) { return drafts.contains(key); });
     m_model->setSlotNames(std::bind_front(&SlotNames::name, new SlotNames(keys, m_model)));
     connect(&keys.preferences(), &Preferences::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
     sizeColumns(*m_tree, m_tree->header(), features);
     buildLayout();
     connectSearch();
+    connectMatches();
     connectResults();
     connect(m_tree, &KeyTreeView::targetChanged, this, [this](const KeyTarget &target) {
         m_awaited.clear();
@@ -125,6 +125,8 @@ KeyBrowser::~KeyBrowser()
 {
     m_queryPage->table().disconnect(this);
     m_queryPage->disconnect(this);
+    m_matches->disconnect(this);
+    delete m_matches;
     delete m_queryPage; // before its search
     delete m_tree;      // before its model
 }
@@ -135,7 +137,11 @@ void KeyBrowser::buildLayout()
     m_empty->setObjectName(QStringLiteral("browserEmpty"));
     m_tree->setFrameShape(QFrame::NoFrame);
     m_stack->addWidget(m_tree);
-    m_stack->addWidget(m_results);
+    m_matches->setObjectName(QStringLiteral("searchResults"));
+    m_matches->setAccessibleName(tr("Matching keys"));
+    // Earlier releases have stored a header with other columns under the name of the list.
+    m_matches->horizontalHeader()->setObjectName(QStringLiteral("searchResultColumns"));
+    m_stack->addWidget(m_matches);
     m_empty->setFocusPolicy(Qt::ClickFocus); // so that keys can be pasted into an empty cluster
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_queryPage);
@@ -201,11 +207,11 @@ void KeyBrowser::connectFeed()
     connect(feed, &LiveFeed::recentChanged, this, [this] {
         if (const Position since = m_keys.feed().recentSince(); since.isValid())
             m_model->setRecentSince(since.value);
-        m_results->updateRows();
+        refreshResults();
     });
     connect(&m_keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
         m_model->noteDraft(key);
-        m_results->updateRows();
+        refreshResults();
     });
     m_model->setStage(&m_keys.stage());
     m_model->readStage();
@@ -213,7 +219,7 @@ void KeyBrowser::connectFeed()
         changeStagedRows(&KeyTreeModel::readStage);
         updatePage();
         tree().viewport()->update();
-        m_results->updateRows();
+        refreshResults();
     });
     m_purge.setSingleShot(true);
     m_purge.setInterval(goingTime);
@@ -255,7 +261,7 @@ void KeyBrowser::applied()
     }
     if (m_search->isActive())
         m_search->updateScope();
-    m_results->updateRows();
+    m_matches->refresh();
 }
 
 void KeyBrowser::setRights(const QString &missing, const QString &refusal)
@@ -281,9 +287,9 @@ void KeyBrowser::updatePage()
     const bool showsStaged = !isSearch && m_keys.feed().state() == LiveFeed::State::Live;
     const bool treeIsEmpty =
         (showsStaged ? m_model->rowCount() : m_keys.index().rowCount(rootDirectory)) == 0;
-    const bool mayFindValues = m_search->searchesValues() &&
-                               (m_values->rowCount() > 0 || m_values->state() == QuerySearch::State::Reading);
-    const bool noResult = isSearch && m_found->rowCount() == 0 && !m_found->isSearching() && !mayFindValues;
+    const bool mayFindMore =
+        m_found->isSearching() || m_found->fullSearch().state() == QuerySearch::State::Reading;
+    const bool noResult = isSearch && m_found->rowCount() == 0 && !mayFindMore;
     Page page = isSearch ? ResultsPage : TreePage;
     if ((treeIsEmpty && !isServer) || noResult)
         page = EmptyPage;
@@ -291,7 +297,6 @@ void KeyBrowser::updatePage()
         page = ConditionPage;
     if (page == EmptyPage)
         m_notice->update();
-    m_results->setValuesShown(m_search->searchesValues());
     if (page != m_stack->currentIndex())
         turnTo(page);
     updateHeads();
@@ -302,7 +307,7 @@ void KeyBrowser::turnTo(Page page)
 {
     const bool standsIn = std::exchange(m_fieldStandsIn, false) &&
                           m_search->isAncestorOf(window()->focusWidget()) && m_search->text().isEmpty();
-    const bool hadFocus = m_stack->currentWidget()->hasFocus() || m_results->hasKeyboard() ||
+    const bool hadFocus = m_stack->currentWidget()->hasFocus() ||
                           m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
     const bool wasWide = isWide();
     const bool wereResults = m_hadResults || m_stack->currentIndex() == ResultsPage || wasWide;
@@ -310,6 +315,11 @@ void KeyBrowser::turnTo(Page page)
     m_stack->setCurrentIndex(page);
     if (wasWide != isWide())
         emit wideChanged(isWide());
+    if (page == TreePage && wereResults) {
+        m_lastFound = std::exchange(m_chosen, {});
+        if (!m_lastFound.isEmpty() && !m_revealing)
+            reveal(m_lastFound);
+    }
     if (hadFocus)
         focusList();
     if (!wereResults || page != TreePage || m_revealing)
@@ -363,7 +373,12 @@ KeyTarget KeyBrowser::currentTarget() const
     if (const QByteArray key = m_queryPage->table().currentKey();
         isWide() && m_conditions->isCurrent() && !key.isEmpty())
         return {.kind = KeyTarget::Kind::Key, .bytes = key};
-    return m_stack->currentIndex() == ResultsPage ? m_results->currentTarget() : KeyTarget();
+    const QByteArray key =
+        m_stack->currentIndex() == ResultsPage ? m_matches->highlightedKey() : QByteArray();
+    if (key.isEmpty())
+        return {};
+    const bool isGone = m_keys.feed().isComplete() && !indexedItem(m_keys.index(), key);
+    return {.kind = KeyTarget::Kind::Key, .bytes = key, .isGoing = isGone};
 }
 
 SelectedKeys KeyBrowser::selection() const
@@ -379,7 +394,7 @@ QList<KeyTarget> KeyBrowser::selectedRows(int most) const
 {
     if (hasSelectedResults()) {
         QList<KeyTarget> rows;
-        const QByteArrayList keys = m_queryPage->table().selectedKeys(most);
+        const QByteArrayList keys = resultTable().selectedKeys(most);
         for (const QByteArray &key : keys)
             rows.append({.kind = KeyTarget::Kind::Key, .bytes = key});
         return rows;
@@ -414,32 +429,26 @@ void KeyBrowser::selectionChanged()
     emit targetChanged(m_tree->currentTarget());
 }
 
-void KeyBrowser::revealResult(const QByteArray &key)
-{
-    m_lastSearch = m_search->query().text();
-    m_lastFound = key;
-    reveal(key);
-    if (m_awaited.isEmpty()) {
-        emit targetChanged(m_tree->currentTarget()); // also when it was current already
-        focusList();
-    } else {
-        emit keyActivated(key); // not loaded: it can be worked on all the same
-    }
-}
-
 void KeyBrowser::focusList()
 {
     switch (m_stack->currentIndex()) {
     case TreePage:
-        if (!m_tree->currentIndex().isValid())
+        if (!m_tree->currentIndex().isValid()) {
+            // The first row must not take the place of a key that is still to be loaded.
+            const QByteArray awaited = m_awaited;
+            const QSignalBlocker quiet(awaited.isEmpty() ? nullptr : this);
             m_tree->setCurrentIndex(m_model->index(0, 0));
+            if (!awaited.isEmpty())
+                await(awaited);
+        }
         m_tree->setFocus(Qt::OtherFocusReason);
         break;
     case ResultsPage:
-        m_results->focusFirst();
+        m_matches->setFocus(Qt::OtherFocusReason);
         break;
     case ConditionPage:
-        m_queryPage->hasResults() ? m_queryPage->focusFirst() : m_search->focusEnd();
+        m_queryPage->hasResults() ? m_queryPage->table().setFocus(Qt::OtherFocusReason)
+                                  : m_search->focusEnd();
         break;
     default:
         m_search->focusText();
@@ -462,7 +471,7 @@ void KeyBrowser::showHidden(bool show)
 void KeyBrowser::focusFilter()
 {
     m_fieldStandsIn = false;
-    m_search->focusText();
+    m_search->focusLastText();
 }
 
 void KeyBrowser::focusAddress(const QByteArray &key)

@@ -22,7 +22,6 @@ class ConditionSearch;
 class DirectoryOpener;
 class EmptyView;
 class ExactRow;
-class FoundKeys;
 class HiddenKeys;
 class KeySpace;
 class KeyTreeModel;
@@ -33,12 +32,11 @@ class MessageBar;
 class NameCopier;
 class NoKeysNotice;
 class QueryPage;
-class QuerySearch;
 class QueryStatus;
 class ResultBar;
+class ResultTable;
 class SearchBar;
 class SearchResults;
-class ValueMatches;
 struct Environment;
 
 /// The left side of a key space: the field for finding keys, and below it the tree or what was found.
@@ -84,10 +82,8 @@ public:
     bool openFolder(const QByteArray &prefix);
     /// Whether the open key has no row, so that currentTarget() is another key.
     [[nodiscard]] bool isElsewhere() const { return !m_awaited.isEmpty(); }
-    /// Ends the wait of reveal() for a key that is not loaded.
-    void stopAwaiting() { m_awaited.clear(); }
     void focusList();
-    /// Gives the focus to the field, for a search.
+    /// Gives the focus to the field, for a search. It offers the text of the last one.
     void focusFilter();
     /// Gives the focus to the field with this key in it.
     void focusAddress(const QByteArray &key);
@@ -100,6 +96,8 @@ public:
     /// Whether the user's rights leave keys out, which every search then says.
     void setLimitedByRights(bool isLimited);
     [[nodiscard]] bool isLimitedByRights() const;
+    /// Whether the matches of a text show their values, as the tree does; true in the beginning.
+    void setShowsValues(bool showsValues);
     /// Whether an empty tree offers to make a key; true in the beginning.
     void setWritable(bool writable);
     /// The cluster has keys of another API too, in a tree of their own.
@@ -134,6 +132,7 @@ private:
 
     void buildLayout();
     void connectSearch();
+    void connectMatches();
     void connectResults();
     void connectFeed();
     void connectApps(KeySpace *present);
@@ -143,11 +142,17 @@ private:
     void turnTo(Page page);
     void updateHeads();
     void updateResults();
+    void updateSelection();
+    void refreshResults();
     void leaveResults();
     [[nodiscard]] bool showsCondition() const;
+    [[nodiscard]] ResultTable &resultTable() const;
+    [[nodiscard]] bool showsResults() const;
     [[nodiscard]] bool hasSelectedResults() const;
     [[nodiscard]] SelectedKeys selectedResults() const;
     [[nodiscard]] ResultScope resultScope() const;
+    [[nodiscard]] ResultScope conditionScope() const;
+    [[nodiscard]] ResultScope textScope() const;
     void copyNames(NameCopier &copier);
     void searchChanged();
     [[nodiscard]] std::optional<QByteArray> folderNamed(const QByteArray &name) const;
@@ -155,26 +160,23 @@ private:
     [[nodiscard]] bool meansExactKey() const;
     void enter(bool exactly);
     void step(bool forward);
-    void revealResult(const QByteArray &key);
     void await(const QByteArray &key);
     void selectionChanged();
 
     KeySpace &m_keys;
     KeyTreeModel *m_model;
     SearchResults *m_found;
-    QuerySearch *m_values; // for plain text
-    ValueMatches *m_valueMatches;
     ConditionSearch *m_conditions;
     SearchBar *m_search;
-    LayoutButtons *m_layoutButtons;
     QueryStatus *m_status;
     ExactRow *m_exact;
     MessageBar *m_missing;
     QStackedWidget *m_stack;
     KeyTreeView *m_tree;
     DirectoryOpener *m_opener;
-    FoundKeys *m_results;
+    ResultTable *m_matches; // of plain text
     QueryPage *m_queryPage;
+    LayoutButtons *m_layoutButtons;
     EmptyView *m_empty;
     NoKeysNotice *m_notice; // what m_empty says
     HiddenKeys *m_hidden;   // null where nothing is hidden
@@ -186,11 +188,12 @@ private:
     QTimer m_purge;       // deleted rows are seen to go
     QByteArray m_awaited; // to be shown when it is loaded
     QString m_missingText;
-    QString m_entered;               // with Enter, while nothing was found yet
-    QueryText m_lastSearch;          // before the person chose a key, for F3
-    QByteArray m_lastFound;          // the key that was chosen
+    QString m_entered;        // with Enter, while nothing was found yet
+    QByteArray m_highlighted; // among the matches
+    QByteArray m_chosen;      // the match that was opened with Enter; the tree shows it when the search ends
+    QByteArray m_lastFound;   // m_chosen of the last search, for F3
     std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
-    bool m_hasSeveralResults = false;
+    qint64 m_selectedResults = 0;
     bool m_revealing = false;
     bool m_hadResults = false;    // since the tree was last shown, so one of them may be open
     bool m_fieldStandsIn = false; // it has the focus only because there was no list

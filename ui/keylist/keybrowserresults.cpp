@@ -36,16 +36,20 @@ QByteArrayList namesFoundBy(const QuerySearch &search)
 
 void KeyBrowser::connectResults()
 {
-    const ResultTable *const table = &m_queryPage->table();
-    connect(table, &ResultTable::chosen, this, &KeyBrowser::keyActivated);
-    connect(table, &ResultTable::left, this, &KeyBrowser::leaveResults);
-    connect(table, &ResultTable::leftUp, m_search, &SearchBar::focusEnd);
-    connect(table, &ResultTable::menuRequested, this, &KeyBrowser::menuRequested);
-    connect(table, &ResultTable::placeChanged, this, [this] {
-        const bool hadSeveral = std::exchange(m_hasSeveralResults, hasSelectedResults());
-        m_bar->setScope(resultScope());
-        if (hadSeveral != m_hasSeveralResults)
-            emit selectionSettled();
+    for (const ResultTable *const table : {m_matches, &m_queryPage->table()}) {
+        connect(table, &ResultTable::chosen, this, &KeyBrowser::keyActivated);
+        connect(table, &ResultTable::left, this, &KeyBrowser::leaveResults);
+        connect(table, &ResultTable::leftUp, m_search, &SearchBar::focusEnd);
+        connect(table, &ResultTable::menuRequested, this, &KeyBrowser::menuRequested);
+        connect(table, &ResultTable::placeChanged, this, &KeyBrowser::updateSelection);
+    }
+    connect(m_bar, &ResultBar::menuFilled, this,
+            [this](QMenu &menu) { resultTable().results().addSortMenu(menu); });
+    connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
+        ResultTable &table = resultTable();
+        table.setFocus(Qt::OtherFocusReason); // the link is about to go
+        // A single row that is selected would still mean only itself.
+        table.results().rowCount() > 1 ? table.selectAll() : table.clearSelection();
     });
     connect(m_queryPage, &QueryPage::currentKeyChanged, this, [this] {
         m_awaited.clear();
@@ -87,7 +91,7 @@ bool KeyBrowser::isConditionRun() const
 /// What could be text too shows its matches as text, if it has any, until it is run.
 bool KeyBrowser::showsCondition() const
 {
-    const bool hasTextMatches = m_found->rowCount() > 0 || m_values->rowCount() > 0;
+    const bool hasTextMatches = m_found->rowCount() > 0;
     return m_search->isCondition() &&
            (m_conditions->isCurrent() || !m_search->query().couldBeText() || !hasTextMatches);
 }
@@ -99,7 +103,7 @@ void KeyBrowser::updateResults()
             m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
             !isWide());
     else // its hints are about the text as it was typed
-        m_status->showText(m_search->exactQuery(), *m_values, m_found->rowCount());
+        m_status->showText(m_search->exactQuery(), m_found->fullSearch(), m_found->search().matches());
     if (isWide())
         m_queryPage->follow();
     m_layoutButtons->setVisible(isWide());
@@ -110,18 +114,42 @@ void KeyBrowser::updateResults()
     m_bar->setVisible(isWide() || m_stack->currentIndex() == ResultsPage);
 }
 
+void KeyBrowser::refreshResults()
+{
+    m_matches->refresh();
+    m_queryPage->table().refresh();
+}
+
+void KeyBrowser::updateSelection()
+{
+    m_bar->setScope(resultScope());
+    const qint64 selected = hasSelectedResults() ? resultTable().selectedCount() : 0;
+    if (std::exchange(m_selectedResults, selected) != selected)
+        QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
+}
+
+ResultTable &KeyBrowser::resultTable() const
+{
+    return isWide() ? m_queryPage->table() : *m_matches;
+}
+
+bool KeyBrowser::showsResults() const
+{
+    return isWide() ? m_conditions->isCurrent() : m_stack->currentIndex() == ResultsPage;
+}
+
 bool KeyBrowser::hasSelectedResults() const
 {
-    return isWide() && m_conditions->isCurrent() && m_queryPage->table().hasDeliberateSelection();
+    return showsResults() && resultTable().hasDeliberateSelection();
 }
 
 SelectedKeys KeyBrowser::selectedResults() const
 {
     SelectedKeys selected;
-    selected.rows = m_queryPage->table().selectedCount();
+    selected.rows = resultTable().selectedCount();
     const QByteArrayList keys = selected.rows > ResultTable::maxSelected
                                     ? QByteArrayList()
-                                    : m_queryPage->table().selectedKeys(selected.rows);
+                                    : resultTable().selectedKeys(selected.rows);
     if (keys.size() == 1)
         selected.only = {.kind = KeyTarget::Kind::Key, .bytes = keys.first()};
     for (const QByteArray &key : keys)
@@ -129,34 +157,47 @@ SelectedKeys KeyBrowser::selectedResults() const
     return selected;
 }
 
+/// The highlighted rows. Without any, or with all of them, it is every result, also those that are not
+/// listed.
 ResultScope KeyBrowser::resultScope() const
 {
     if (!m_search->isActive())
         return {};
-    const QString unfinished = tr("The search is not complete.");
-    ResultScope scope{.query = m_search->query().text()};
-    if (isWide()) {
-        const ResultTable &table = m_queryPage->table();
-        if (m_search->query().mistake())
-            scope.refusal = queryMistakeSentence(m_search->query());
-        else if (!m_conditions->isCurrent() || m_conditions->search().state() != QuerySearch::State::Complete)
-            scope.refusal = unfinished;
-        else
-            scope.count = m_conditions->search().rowCount();
-        scope.isSelection = hasSelectedResults() && !table.isAllSelected();
-        if (scope.isSelection)
-            scope.count = table.selectedCount();
-        if (scope.isSelection && scope.count > ResultTable::maxSelected)
-            scope.refusal =
-                tr("Select at most %1 rows, or all of them.").arg(formatNumber(ResultTable::maxSelected));
-        else if (scope.isSelection && scope.count == 0)
-            scope.refusal = tr("Only groups are selected. Expand them and select their keys.");
-        else if (scope.isSelection)
-            scope.selected = table.selectedKeys(ResultTable::maxSelected);
+    ResultScope scope = isWide() ? conditionScope() : textScope();
+    const ResultTable &table = resultTable();
+    const bool hasRows = table.selectedCount() > 0 || table.hasDeliberateSelection();
+    if (!showsResults() || !hasRows || table.isAllSelected())
         return scope;
-    }
+    if (!isWide()) // a name may be listed as the record of a DNS name, which the query would not find again
+        scope = {};
+    scope.isSelection = true;
+    scope.count = table.selectedCount();
+    if (scope.count > ResultTable::maxSelected)
+        scope.refusal =
+            tr("Select at most %1 rows, or all of them.").arg(formatNumber(ResultTable::maxSelected));
+    else if (scope.selected = table.selectedKeys(ResultTable::maxSelected); scope.selected.isEmpty())
+        scope.refusal = tr("Only groups are selected. Expand them and select their keys.");
+    return scope;
+}
+
+ResultScope KeyBrowser::conditionScope() const
+{
+    ResultScope scope{.query = m_search->query().text()};
+    if (m_search->query().mistake())
+        scope.refusal = queryMistakeSentence(m_search->query());
+    else if (!m_conditions->isCurrent() || m_conditions->search().state() != QuerySearch::State::Complete)
+        scope.refusal = tr("The search is not complete.");
+    else
+        scope.count = m_conditions->search().rowCount();
+    return scope;
+}
+
+ResultScope KeyBrowser::textScope() const
+{
+    const QString unfinished = tr("The search is not complete.");
+    const bool hasAll = m_found->fullSearch().state() == QuerySearch::State::Complete;
+    ResultScope scope{.query = m_search->query().text()};
     scope.query.isLiteral = m_search->isCondition() || scope.query.isLiteral;
-    const bool hasValues = m_search->searchesValues();
     if (m_found->source() == SearchResults::Source::Server) {
         scope = {.prefix = m_found->server().prefix(), .count = m_found->server().total()};
         if (m_found->isSearching() || !m_found->server().position().isValid() || m_found->server().error())
@@ -164,13 +205,14 @@ ResultScope KeyBrowser::resultScope() const
     } else if (KeyMatcher(scope.query.pattern).fault()) {
         scope.refusal = tr("Invalid regular expression.");
     } else if (m_found->isSearching() || m_found->search().gaveUp() ||
-               (hasValues && m_values->state() != QuerySearch::State::Complete)) {
+               (m_found->searchesValues() && !hasAll)) {
         scope.refusal = unfinished;
-    } else if (!m_keys.feed().isComplete()) {
+    } else if (hasAll) {
+        scope.count = m_found->fullSearch().rowCount();
+    } else if (m_keys.feed().isComplete()) {
+        scope.count = m_found->search().matches();
+    } else {
         scope.hasUnloaded = true;
-    } else if (const qint64 names = m_found->search().matches();
-               !hasValues || names == 0 || m_values->rowCount() == 0) {
-        scope.count = names + m_values->rowCount(); // otherwise a key may be in both
     }
     return scope;
 }
@@ -178,13 +220,16 @@ ResultScope KeyBrowser::resultScope() const
 void KeyBrowser::copyNames(NameCopier &copier)
 {
     const ResultScope &scope = m_bar->scope();
-    if (isWide())
-        return copier.copy(scope.isSelection ? scope.selected : namesFoundBy(m_conditions->search()));
+    if (scope.isSelection)
+        return copier.copy(scope.selected);
+    const QuerySearch &all = isWide() ? m_conditions->search() : m_found->fullSearch();
+    if (all.state() == QuerySearch::State::Complete)
+        return copier.copy(namesFoundBy(all));
     const bool isServer = m_found->source() == SearchResults::Source::Server;
     if (isServer ? scope.count != m_found->rowCount() : scope.hasUnloaded)
         return emit noted(tr("Nothing was copied: some keys are not loaded. Export the results instead."));
     if (!isServer)
-        return copier.copy(namesFoundBy(*m_values), scope.query.pattern);
+        return copier.copy({}, m_found->search().matcher().pattern());
     QByteArrayList keys;
     for (int row = 0; row < m_found->rowCount(); ++row)
         keys.append(m_found->keyAt(row));

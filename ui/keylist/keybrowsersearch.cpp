@@ -9,7 +9,6 @@
 #include "ui/keylist/results/resulttable.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/exactrow.h"
-#include "ui/keylist/search/foundkeys.h"
 #include "ui/keylist/search/searchbar.h"
 #include "ui/keylist/search/searchnote.h"
 #include "ui/keytree/keytreeview.h"
@@ -44,22 +43,40 @@ void KeyBrowser::connectSearch()
         emit keyTyped(typed, m_keys.index().find(typed) || !folderNamed(typed));
     });
     connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
-    connect(m_search, &SearchBar::listRequested, this, &KeyBrowser::focusList);
-    connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
-    connect(m_results, &FoundKeys::chosen, this,
-            [this](const QByteArray &key) { isOnValueHit() ? emit keyActivated(key) : revealResult(key); });
-    connect(m_results, &FoundKeys::menuRequested, this, &KeyBrowser::menuRequested);
-    connect(m_results, &FoundKeys::fieldRequested, m_search, &SearchBar::focusText);
-    connect(m_results, &FoundKeys::left, this, &KeyBrowser::leaveResults);
-    connect(m_results, &FoundKeys::targetChanged, this, [this](const KeyTarget &target) {
-        if (m_stack->currentIndex() == ResultsPage)
-            emit targetChanged(target);
+    connect(m_search, &SearchBar::listRequested, this, [this] {
+        // Other ways into the list highlight no row, because that would change what the bar acts on.
+        if (showsResults())
+            resultTable().highlightRow();
+        focusList();
     });
+    connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
+}
+
+/// Changes of the results open no other key, so the one that the user works on stays when its row leaves.
+void KeyBrowser::connectMatches()
+{
+    connect(m_matches, &ResultTable::moved, this, [this] {
+        const QByteArray key = m_matches->highlightedKey();
+        if (key.isEmpty() || key == m_highlighted || m_stack->currentIndex() != ResultsPage)
+            return;
+        m_chosen.clear();
+        emit targetChanged(currentTarget());
+        if (hasSelectedResults()) // the page of that key must not stand for several
+            QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
+    });
+    connect(m_matches, &ResultTable::placeChanged, this,
+            [this] { m_highlighted = m_matches->highlightedKey(); });
+    connect(m_matches, &ResultTable::chosen, this, [this](const QByteArray &key) { m_chosen = key; });
+}
+
+void KeyBrowser::setShowsValues(bool showsValues)
+{
+    m_found->setShowsPreviews(showsValues);
 }
 
 bool KeyBrowser::isOnValueHit() const
 {
-    return m_stack->currentIndex() == ResultsPage && m_results->isOnValueHit();
+    return m_stack->currentIndex() == ResultsPage && m_found->matchesByValue(m_matches->highlightedKey());
 }
 
 void KeyBrowser::leaveResults()
@@ -80,8 +97,7 @@ void KeyBrowser::updateHeads()
     m_tree->header()->setVisible(need != LoadLine::Need::Passing);
     const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
     const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
-    const bool isNoName =
-        describesKeys(m_search->query()) && !meansExactKey() && !m_results->firstKey().isEmpty();
+    const bool isNoName = describesKeys(m_search->query()) && m_found->rowCount() > 0 && !isLoaded;
     m_exact->setVisible(isSearch && !isNoName && typed.problem.isEmpty() && (isLoaded || !isWide()));
     if (m_exact->isHidden())
         return;
@@ -124,10 +140,10 @@ bool KeyBrowser::meansExactKey() const
         return m_keys.index().find(typed) || folderNamed(typed);
     if (m_keys.index().find(typed) || folderNamed(typed))
         return true;
-    if (describesKeys(m_search->query()) && !m_results->firstKey().isEmpty())
+    if (describesKeys(m_search->query()) && m_found->hasMatches())
         return false;
     return m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted ||
-           (m_results->firstKey().isEmpty() && !m_found->isSearching() && looksLikeKey());
+           (!m_found->hasMatches() && !m_found->isSearching() && looksLikeKey());
 }
 
 void KeyBrowser::enter(bool exactly)
@@ -147,15 +163,13 @@ void KeyBrowser::enter(bool exactly)
     } else if (m_search->query().kind() == Query::Kind::Condition || isWide()) {
         m_entered.clear();
         if (m_queryPage->hasResults() && m_conditions->search().state() != QuerySearch::State::Stopped)
-            focusList();
+            emit m_search->listRequested();
         else
             m_conditions->run();
-    } else if (const QByteArray first = m_results->firstKey(); !first.isEmpty()) {
+    } else if (m_found->hasMatches()) {
         m_entered.clear();
-        if (m_found->rowCount() > 0)
-            return revealResult(first);
-        m_results->focusFirst();
-        emit keyActivated(m_results->currentTarget().bytes);
+        focusList(); // a value that is still being read would not take the focus from the field
+        m_matches->chooseCurrent();
     } else if (m_found->isSearching()) {
         m_entered = m_search->text(); // the first match opens as soon as it is found
     } else if (m_search->query().kind() == Query::Kind::Plain && !m_search->searchesValues()) {
@@ -167,19 +181,19 @@ void KeyBrowser::searchChanged()
 {
     updatePage();
     if (!m_entered.isEmpty() && !m_search->isChoosingReading() &&
-        (!m_results->firstKey().isEmpty() || !m_found->isSearching())) {
+        (m_found->hasMatches() || !m_found->isSearching())) {
         if (std::exchange(m_entered, {}) == m_search->text())
             enter(false);
     }
     if (m_stepAfter && !m_found->isSearching())
-        m_results->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
+        m_matches->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
 }
 
 /// F3 and Shift+F3 walk through the matches, also once one was opened.
 bool KeyBrowser::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
-        (m_search->isActive() || !m_lastSearch.isEmpty())) {
+        (m_search->isActive() || !m_lastFound.isEmpty())) {
         event->accept(); // else it would search in the value
         return true;
     }
@@ -204,10 +218,9 @@ void KeyBrowser::step(bool forward)
         if (m_queryPage->hasResults())
             m_queryPage->table().step(forward);
     } else if (m_search->isActive()) {
-        m_results->step(forward);
-    } else if (!m_lastSearch.isEmpty()) {
+        m_matches->step(forward);
+    } else if (!m_lastFound.isEmpty() && m_search->focusLastText()) {
         m_stepAfter = forward;
-        m_search->setQuery(m_lastSearch, false);
     }
 }
 

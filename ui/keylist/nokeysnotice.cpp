@@ -18,17 +18,19 @@
 
 namespace etcdscope {
 
-NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, QuerySearch &values, SearchBar &search,
-                           EmptyView &view, QObject *parent)
+NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, SearchBar &search, EmptyView &view,
+                           QObject *parent)
     : QObject(parent)
     , m_keys(keys)
     , m_found(found)
-    , m_values(values)
+    , m_values(found.fullSearch())
     , m_search(search)
     , m_view(view)
     , m_similar(new SimilarNames(keys.index(), this))
 {
     connect(m_similar, &SimilarNames::finished, this, &NoKeysNotice::showSimilarNames);
+    connect(&found, &SearchResults::restarted, this,
+            [this] { m_similar->start({}); }); // it would slow the search
     connect(&view, &EmptyView::linkActivated, this,
             [this](qsizetype index) { m_search.goTo(m_similar->names().value(index)); });
     connect(&view, &EmptyView::activated, this, &NoKeysNotice::takeRemedy);
@@ -61,7 +63,7 @@ void NoKeysNotice::takeRemedy()
         emit searchContinued();
         break;
     case Remedy::GoOn:
-        m_search.toggleValueSearch();
+        m_search.toggleFullSearch();
         break;
     }
 }

@@ -22,8 +22,8 @@ class NoKeysNotice final : public QObject
 
 public:
     /// All but the parent are borrowed.
-    NoKeysNotice(KeySpace &keys, const SearchResults &found, QuerySearch &values, SearchBar &search,
-                 EmptyView &view, QObject *parent);
+    NoKeysNotice(KeySpace &keys, const SearchResults &found, SearchBar &search, EmptyView &view,
+                 QObject *parent);
 
     /// Finds out the reason again. The browser calls this for every change while no key is listed.
     void update();
@@ -55,7 +55,7 @@ private:
 
     KeySpace &m_keys;
     const SearchResults &m_found;
-    QuerySearch &m_values;
+    const QuerySearch &m_values;
     SearchBar &m_search;
     EmptyView &m_view;
     SimilarNames *m_similar;

@@ -42,6 +42,7 @@ etcdscope_test_classes(
   keytree
   keywords
   largevalues
+  resultlist
   searchreadings
   searchresults
   treerows

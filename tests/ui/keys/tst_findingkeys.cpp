@@ -55,7 +55,7 @@ private:
     void openWindow(LoadMode mode, const QByteArrayList &prefixes = {});
     [[nodiscard]] QLineEdit *field() const { return f->find<QLineEdit>("keyFilter"); }
     [[nodiscard]] QString note() const { return f->find<QLabel>("filterNote")->text(); }
-    [[nodiscard]] QStringList found(const char *list) const;
+    [[nodiscard]] QStringList found() const;
     [[nodiscard]] const OpenKey &open() const { return f->workspace->current(); }
     void search(const QString &text);
 
@@ -111,10 +111,10 @@ void TestFindingKeys::cleanup()
     f.reset();
 }
 
-QStringList TestFindingKeys::found(const char *list) const
+QStringList TestFindingKeys::found() const
 {
     QStringList keys;
-    const auto *const model = f->find<QTreeView>(list)->model();
+    const auto *const model = f->find<QAbstractItemView>("searchResults")->model();
     for (int row = 0; row < model->rowCount(); ++row)
         keys += model->index(row, 0).data().toString();
     return keys;
@@ -142,15 +142,15 @@ void TestFindingKeys::enterOpensTheFirstMatch()
     search(QStringLiteral("imit"));
     f->press(Qt::Key_Return); // maybe before anything was found
     QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
-    QTRY_VERIFY(f->tree()->isVisible());
-    QCOMPARE(f->currentKey(), QByteArray("/config/payments/limits.json"));
-    QVERIFY(field()->text().isEmpty());
+    QTRY_COMPARE(QApplication::focusWidget(), f->text());
+    QVERIFY(f->isShown("searchResults"));
+    QCOMPARE(field()->text(), QStringLiteral("imit"));
 }
 
 void TestFindingKeys::enterOpensTheTypedKeyBeforeMatches()
 {
     search(QStringLiteral("/other"));
-    QTRY_COMPARE(found("searchResults").size(), 1);
+    QTRY_COMPARE(found().size(), 1);
     f->press(Qt::Key_Return);
     QTRY_COMPARE(f->text()->toPlainText(), QStringLiteral("nothing"));
     f->workspace->focusFirst(); // in the value Ctrl+F searches that
@@ -200,7 +200,7 @@ void TestFindingKeys::escapeBringsBackTheTreeAsItWas()
     const int scrolled = f->tree()->verticalScrollBar()->value();
     QVERIFY(scrolled > 0);
     search(QStringLiteral("limit"));
-    QTRY_COMPARE(found("searchResults").size(), 2);
+    QTRY_COMPARE(found().size(), 2);
     f->press(Qt::Key_Down);
     QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
     f->press(Qt::Key_Escape);
@@ -247,7 +247,7 @@ void TestFindingKeys::theFirstKeyDoesNotTakeTheFocusFromTheAddress()
 void TestFindingKeys::f3WalksThroughTheMatches()
 {
     search(QStringLiteral("limit"));
-    QTRY_COMPARE(found("searchResults").size(), 2);
+    QTRY_COMPARE(found().size(), 2);
     f->press(Qt::Key_F3);
     QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
     f->press(Qt::Key_F3);
@@ -256,6 +256,7 @@ void TestFindingKeys::f3WalksThroughTheMatches()
     f->press(Qt::Key_F3, Qt::ShiftModifier);
     QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
     f->press(Qt::Key_Return);
+    QTest::keyClick(f->find<QWidget>("searchResults"), Qt::Key_Escape);
     QTRY_COMPARE(QApplication::focusWidget(), f->tree());
     f->press(Qt::Key_F3); // goes on behind the match that was opened
     QTRY_COMPARE(open().key(), QByteArray("/config/shop/rate-limit"));
@@ -265,23 +266,22 @@ void TestFindingKeys::manyMatchesDoNotMakeTheWindowHigher()
 {
     const auto leastHeight = [this] { return f->window().layout()->totalMinimumSize().height(); };
     search(QStringLiteral("/many/"));
-    QTRY_VERIFY(f->find<QTreeView>("searchResults")->model()->rowCount() > 100);
-    QTRY_VERIFY(f->find<QTreeView>("searchResults")->isVisible());
+    QTRY_VERIFY(f->find<QAbstractItemView>("searchResults")->model()->rowCount() > 100);
+    QTRY_VERIFY(f->find<QAbstractItemView>("searchResults")->isVisible());
     QVERIFY2(leastHeight() < f->window().height() * 2 / 3, qPrintable(QString::number(leastHeight())));
 }
 
 void TestFindingKeys::valuesAreFoundOnRequest()
 {
     search(QStringLiteral("LIMIT"));
-    QTRY_COMPARE(found("searchResults").size(), 2);
-    QVERIFY(!f->isShown("valueResults"));
+    QTRY_COMPARE(found().size(), 2);
     f->find<QToolButton>("searchValues")->click();
-    QTRY_COMPARE(found("valueResults"), (QStringList{QStringLiteral("/config/payments/owners"),
-                                                     QStringLiteral("/config/shop/banner")}));
-    QTRY_VERIFY2(note().endsWith(QLatin1String("2 of 3,005 values match")), qPrintable(note()));
-    const auto *const values = f->find<QTreeView>("valueResults")->model();
-    QTRY_COMPARE(values->index(1, 1).data().toString(), QStringLiteral("only a limited number"));
-    QCOMPARE(values->index(1, 2).data().toInt(), 21);
+    QTRY_COMPARE(found().join(u' '), QStringLiteral("/config/payments/limits.json /config/payments/owners "
+                                                    "/config/shop/banner /config/shop/rate-limit"));
+    QTRY_COMPARE(note(), QStringLiteral("2 name(s) and 2 value(s) match"));
+    const auto *const rows = f->find<QAbstractItemView>("searchResults")->model();
+    QTRY_COMPARE(rows->index(2, 1).data().toString(), QStringLiteral("only a limited number"));
+    QTRY_COMPARE(rows->index(3, 1).data().toString(), QStringLiteral("300"));
     f->find<QToolButton>("searchMatchCase")->click();
     QTRY_VERIFY(f->isShown("browserEmpty"));
     QTRY_VERIFY(
@@ -293,11 +293,11 @@ void TestFindingKeys::matchesInValuesFollowChanges()
     search(QStringLiteral("a limited number"));
     QTRY_VERIFY(f->isShown("browserEmpty"));
     emit f->find<EmptyView>("browserEmpty")->activated(); // Search in Values
-    QTRY_VERIFY2(note().endsWith(QLatin1String("1 of 3,005 values match")), qPrintable(note()));
+    QTRY_VERIFY2(note().endsWith(QLatin1String("1 value(s) match")), qPrintable(note()));
     m_server.etcdctl({"put", "/later", "a limited number too"});
     const auto clearUp = qScopeGuard([this] { m_server.etcdctl({"del", "/later"}); });
-    QTRY_COMPARE(found("valueResults").size(), 2);
-    QTRY_VERIFY2(note().contains(QLatin1String(" 2 of 3,00")), qPrintable(note()));
+    QTRY_COMPARE(found().size(), 2);
+    QTRY_VERIFY2(note().contains(QLatin1String(" 2 value(s)")), qPrintable(note()));
 }
 
 void TestFindingKeys::aNarrowFieldKeepsRoomForItsText()
@@ -309,7 +309,7 @@ void TestFindingKeys::aNarrowFieldKeepsRoomForItsText()
     f->find<QToolButton>("searchOptions")->click();
     QApplication::activePopupWidget()->actions().last()->trigger();
     QApplication::activePopupWidget()->close();
-    QTRY_COMPARE(found("valueResults").size(), 2);
+    QTRY_COMPARE(found().size(), 4);
 }
 
 void TestFindingKeys::furtherColumnsLeaveTheKeysTheirRoom()
@@ -329,8 +329,8 @@ void TestFindingKeys::manyMatchesLeaveTheWindowItsSize()
     const int smallest = f->window().minimumSizeHint().height();
     f->find<QToolButton>("searchValues")->click();
     search(QStringLiteral("a"));
-    QTRY_VERIFY(found("searchResults").size() > 100 && found("valueResults").size() > 100);
-    QTRY_VERIFY(f->find<QTreeView>("searchResults")->height() > 100);
+    QTRY_VERIFY(found().size() > 3'000);
+    QTRY_VERIFY(f->find<QAbstractItemView>("searchResults")->height() > 100);
     QVERIFY2(f->window().minimumSizeHint().height() < smallest + 100,
              qPrintable(QString::number(f->window().minimumSizeHint().height())));
 }
@@ -348,8 +348,8 @@ void TestFindingKeys::aStoppedSearchInValuesSaysHowFarItCameAndGoesOn()
     auto *const goOn = empty->findChild<QPushButton *>();
     QCOMPARE(goOn->text(), QStringLiteral("Continue"));
     QTest::mouseClick(goOn, Qt::LeftButton);
-    QTRY_COMPARE(found("valueResults"), QStringList{QStringLiteral("/many/key12999")});
-    QTRY_VERIFY2(note().endsWith(QLatin1String("1 of 3,005 values match")), qPrintable(note()));
+    QTRY_COMPARE(found(), QStringList{QStringLiteral("/many/key12999")});
+    QTRY_VERIFY2(note().endsWith(QLatin1String("1 value(s) match")), qPrintable(note()));
     QVERIFY(!f->isShown("searchStop"));
 }
 
@@ -357,15 +357,12 @@ void TestFindingKeys::theArrowsLeadFromNamesToValues()
 {
     f->find<QToolButton>("searchValues")->click();
     search(QStringLiteral("limit"));
-    QTRY_COMPARE(found("searchResults").size(), 2);
-    QTRY_COMPARE(found("valueResults").size(), 2);
-    f->press(Qt::Key_Down);
+    QTRY_COMPARE(found().size(), 4);
     f->press(Qt::Key_Down);
     f->press(Qt::Key_Down);
     QTRY_COMPARE(open().key(), QByteArray("/config/payments/owners"));
     f->press(Qt::Key_Up);
-    QTRY_COMPARE(open().key(), QByteArray("/config/shop/rate-limit"));
-    f->press(Qt::Key_Up);
+    QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
     f->press(Qt::Key_Up);
     QCOMPARE(QApplication::focusWidget(), field());
 }
@@ -380,7 +377,7 @@ void TestFindingKeys::aSearchInValuesLeavesTheWindowTime()
     search(QStringLiteral("value 12"));
     since.start();
     heartbeat.start(0);
-    QTRY_VERIFY(note().endsWith(QLatin1String("values match")));
+    QTRY_VERIFY(note().endsWith(QLatin1String("value(s) match")));
     reportTime("longest gap of a search in values", longest, 200);
 }
 

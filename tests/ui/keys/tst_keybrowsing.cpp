@@ -69,7 +69,7 @@ private slots:
     void columnsKeepTheirHeadsWhileAProxyHoldsChangesBack();
 
 private:
-    [[nodiscard]] QTreeView *results() const { return f->find<QTreeView>("searchResults"); }
+    [[nodiscard]] QAbstractItemView *results() const { return f->find<QAbstractItemView>("searchResults"); }
     void filter(const QString &text);
     [[nodiscard]] QStringList nameless() const;
 
@@ -318,6 +318,8 @@ void TestKeyBrowsing::theFilterListsMatchesAndRevealsOne()
     f->press(Qt::Key_Down);
     QTRY_COMPARE(f->workspace->current().key(), QByteArray("/app/many/1152"));
     f->press(Qt::Key_Return);
+    QVERIFY(results()->isVisible());
+    QTest::keyClick(results(), Qt::Key_Escape);
     QVERIFY(f->tree()->isVisible());
     QCOMPARE(QApplication::focusWidget(), f->tree());
     QCOMPARE(f->currentKey(), QByteArray("/app/many/1152"));

@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QToolButton>
 
 using namespace etcdscope;
@@ -39,7 +40,7 @@ private slots:
 private:
     void search(const QString &text);
     void stopHalfway();
-    [[nodiscard]] QTreeView *results() const { return f->find<QTreeView>("searchResults"); }
+    [[nodiscard]] QAbstractItemView *results() const { return f->find<QAbstractItemView>("searchResults"); }
     [[nodiscard]] QString note() const { return f->find<QLabel>("filterNote")->text(); }
     [[nodiscard]] QStringList shown() const;
 
@@ -164,7 +165,7 @@ void TestKeySearching::theCurrentKeyStaysWhileTheOrderChanges()
     QTRY_VERIFY(f->workspace->current().state() != OpenKey::State::Reading);
     const int scrolled = results()->verticalScrollBar()->value();
     QVERIFY(scrolled > 0);
-    f->store->forgetRequests();
+    const QSignalSpy opened(&f->workspace->current(), &OpenKey::opened);
     for (int i = 0; i < 200; i += 2) // better ones come in front, every second one goes: the list is put anew
         if (const QByteArray key = "/app/many/" + QByteArray::number(1000 + i); key != current) {
             f->store->remove(key);
@@ -174,7 +175,7 @@ void TestKeySearching::theCurrentKeyStaysWhileTheOrderChanges()
     QCOMPARE(results()->currentIndex().data(KeyTreeModel::KeyBytesRole).toByteArray(), current);
     QVERIFY(results()->selectionModel()->isSelected(results()->currentIndex()));
     QCOMPARE(f->workspace->current().key(), current);
-    QVERIFY2(f->store->gets().isEmpty(), "it was not opened anew");
+    QVERIFY2(opened.isEmpty(), "it was not opened anew");
 }
 
 /// The frame of the focus lies over the colours of the current row.
@@ -186,7 +187,7 @@ static bool isNear(const QColor &one, const QColor &other)
 }
 
 /// The share of pixels in the row that have the colour of marks.
-static double markedShare(QTreeView *view, int row, const QColor &mark)
+static double markedShare(QAbstractItemView *view, int row, const QColor &mark)
 {
     const QImage image = view->viewport()->grab().toImage();
     const QRect place = view->visualRect(view->model()->index(row, 0));
@@ -259,6 +260,7 @@ void TestKeySearching::aKeyThatIsNotLoadedOpens()
     f->press(Qt::Key_Return);
     QTRY_COMPARE(f->workspace->current().key(), QByteArray("/app/alphabet"));
     QTRY_VERIFY(f->workspace->current().current().has_value());
+    QTest::keyClick(results(), Qt::Key_Escape);
     QVERIFY(f->tree()->isVisible());
     f->keys->feed().refresh();
     QTRY_COMPARE(f->currentKey(), QByteArray("/app/alphabet")); // shown as soon as it is loaded

@@ -5,11 +5,11 @@
 #include "ui/keylist/search/exactrow.h"
 #include "ui/keylist/search/searchbar.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTest>
-#include <QTreeView>
 
 #include <memory>
 
@@ -30,7 +30,7 @@ class TestSearchReadings : public QObject
     [[nodiscard]] QString note() const { return f->find<QLabel>("filterNote")->text(); }
     [[nodiscard]] QString results() const
     {
-        const QAbstractItemModel *const model = f->find<QTreeView>("searchResults")->model();
+        const QAbstractItemModel *const model = f->find<QAbstractItemView>("searchResults")->model();
         QStringList names;
         for (int row = 0; row < model->rowCount(); ++row)
             names += model->index(row, 0).data().toString();
@@ -102,11 +102,40 @@ private slots:
         QTRY_COMPARE(results(), u"/sess/*|/sess/1|/sess/22"_s);
     }
 
+    void aRestoredSearchKeepsItsTextAndReading_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QByteArray>("exactKey");
+        QTest::newRow("pattern") << u"APP.*"_s << "/app.*"_ba;
+        QTest::newRow("words") << u"timeout payments"_s << "/timeout payments"_ba;
+        QTest::newRow("quoted") << u"'dark'"_s << "/'dark'"_ba;
+    }
+
+    void aRestoredSearchKeepsItsTextAndReading()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QByteArray, exactKey);
+        search(typed);
+        QTRY_VERIFY(f->isShown("searchExactText"));
+        const QueryText shown = bar().query().text();
+        bar().clear();
+        f->store->put(exactKey, "x");
+        QTRY_VERIFY(f->keys->index().find(exactKey));
+        bar().setQuery(shown, true);
+        QTRY_VERIFY(f->isShown("searchExactText"));
+        QVERIFY(bar().query().text() == shown && results().contains(u'|'));
+        QCOMPARE(bar().text(), typed);
+        f->click("searchExactText");
+        QTRY_COMPARE(results(), QString::fromUtf8(exactKey));
+    }
+
     void aRestoredPatternIsNotOfferedAsAKey()
     {
         bar().setQuery({.pattern = {u"*.yaml"_s, KeyPattern::Kind::Wildcard}}, true);
         QTRY_COMPARE(results(), u"/payments/app.yaml"_s);
         QTRY_VERIFY(f->window().findChild<ExactRow *>()->isHidden());
+        f->click("searchExactText");
+        QTRY_VERIFY(f->isShown("browserEmpty"));
     }
 
     void aQueryThatWasSavedAsTextStaysText()
@@ -120,10 +149,9 @@ private slots:
     {
         search(u"internal retries"_s);
         bar().searchValuesToo();
-        QTRY_VERIFY2(note().startsWith(u"All words") && note().contains(u"1 of 11 values match"),
-                     qPrintable(note()));
+        QTRY_VERIFY2(note() == u"0 name(s) and 1 value(s) have all words", qPrintable(note()));
         search(u"pg-*.internal"_s);
-        QTRY_VERIFY2(note().startsWith(u"Pattern") && note().contains(u"1 of 11 values match"),
+        QTRY_VERIFY2(note().startsWith(u"Pattern") && note().contains(u"1 value(s) match"),
                      qPrintable(note()));
     }
 

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
-#include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keylist/search/matchdelegate.h"
+#include "ui/keylist/results/matchmodel.h"
+#include "ui/keylist/results/resultdelegate.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
-#include <QSignalSpy>
+#include <QRandomGenerator>
 #include <QTest>
+
+#include <algorithm>
+#include <set>
 
 using namespace etcdscope;
 
@@ -27,9 +30,10 @@ private slots:
 
     void matches_data();
     void matches();
+    void shortcutsOfTheSearchLoseNoKey();
     void moreThanTheBoundAreCounted();
     void anotherTextDropsTheSearchUnderWay();
-    void changesMoveOnlyWhatDiffers();
+    void aKeyIsFoundAgainAfterChanges();
     void manyChangesAtOnceAreRight_data();
     void manyChangesAtOnceAreRight();
     void anUnusablePatternChangesNothing();
@@ -41,12 +45,13 @@ private slots:
     void theServersKeysCanBeStoppedAndFail();
 
 private:
-    void look(const KeyPattern &pattern) { QVERIFY(!m_results->setPattern(pattern)); }
+    void look(const KeyPattern &pattern) { QVERIFY(!m_results->start(pattern)); }
     [[nodiscard]] QStringList found() const;
 
     std::unique_ptr<KeySpace> m_keys;
     MemoryKeyStore *m_store = nullptr;
     std::unique_ptr<SearchResults> m_results;
+    std::unique_ptr<MatchModel> m_model;
     std::unique_ptr<QAbstractItemModelTester> m_tester;
 };
 
@@ -60,13 +65,15 @@ void TestSearchResults::init()
     for (const QByteArray &key : keys)
         m_store->put(key, "x");
     m_results = std::make_unique<SearchResults>(*m_keys);
+    m_model = std::make_unique<MatchModel>(*m_keys, *m_results, nullptr);
     m_tester = std::make_unique<QAbstractItemModelTester>(
-        m_results.get(), QAbstractItemModelTester::FailureReportingMode::Fatal);
+        m_model.get(), QAbstractItemModelTester::FailureReportingMode::Fatal);
 }
 
 void TestSearchResults::cleanup()
 {
     m_tester.reset();
+    m_model.reset();
     m_results.reset();
     m_keys.reset();
 }
@@ -74,8 +81,8 @@ void TestSearchResults::cleanup()
 QStringList TestSearchResults::found() const
 {
     QStringList keys;
-    for (int row = 0; row < m_results->rowCount(); ++row)
-        keys += m_results->index(row, 0).data().toString();
+    for (int row = 0; row < m_model->rowCount(); ++row)
+        keys += m_model->index(row, 0).data().toString();
     return keys;
 }
 
@@ -108,6 +115,43 @@ void TestSearchResults::matches()
     QCOMPARE(m_results->search().matches(), keys.size());
 }
 
+/// The search skips keys by their folders and by what earlier keystrokes have missed.
+void TestSearchResults::shortcutsOfTheSearchLoseNoKey()
+{
+    QRandomGenerator random(94);
+    const auto textOf = [&random](QByteArrayView alphabet, int maxSize) {
+        QByteArray text;
+        for (int left = 1 + random.bounded(maxSize); left > 0; --left)
+            text += alphabet[random.bounded(int(alphabet.size()))];
+        return text;
+    };
+    std::set<QByteArray> keys;
+    while (keys.size() < 6'000)
+        keys.insert(textOf("/abAB1/", 9));
+    EntryBatch batch;
+    for (const QByteArray &key : keys)
+        batch.append(key, {}, {.modRevision = 1, .version = 1});
+    m_keys->index().insertListing(batch, 0, batch.size());
+    KeySearch search(m_keys->index());
+    for (int round = 0; round < 60; ++round) {
+        const QString text = QString::fromLatin1(textOf("/abB1*? ", 6));
+        for (qsizetype size = 1; size <= text.size(); ++size) {
+            for (const Kind kind : {Kind::Substring, Kind::Wildcard, Kind::Words}) {
+                const KeyMatcher matcher({text.first(size), kind, round % 4 == 0});
+                search.start(matcher);
+                while (search.isFirstPass())
+                    QCoreApplication::processEvents();
+                const auto isMatch = [&matcher](const QByteArray &key) {
+                    return matcher.match(key) == KeyMatcher::Answer::Yes;
+                };
+                QVERIFY2(search.matches() == std::ranges::count_if(keys, isMatch),
+                         qPrintable(text.first(size)));
+                QVERIFY(matcher.isEmpty() || search.searched() == 6'000);
+            }
+        }
+    }
+}
+
 void TestSearchResults::moreThanTheBoundAreCounted()
 {
     EntryBatch batch;
@@ -116,7 +160,7 @@ void TestSearchResults::moreThanTheBoundAreCounted()
     m_keys->index().insertListing(batch, 0, batch.size());
     look({QStringLiteral("many")});
     QTRY_COMPARE(m_results->search().matches(), 12'000);
-    QCOMPARE(m_results->rowCount(), int(KeySearch::mostHits));
+    QCOMPARE(m_model->rowCount(), int(KeySearch::mostHits));
     QCOMPARE(m_results->search().searched(), 12'000);
 }
 
@@ -129,56 +173,51 @@ void TestSearchResults::anotherTextDropsTheSearchUnderWay()
     QTRY_VERIFY(!m_results->isSearching());
     QCOMPARE(found(), QStringList{QStringLiteral("/app/beta")});
     look({QString()});
-    QCOMPARE(m_results->rowCount(), 0);
+    QCOMPARE(m_model->rowCount(), 0);
 }
 
-void TestSearchResults::changesMoveOnlyWhatDiffers()
+void TestSearchResults::aKeyIsFoundAgainAfterChanges()
 {
     m_keys->feed().start(KeyRange::all());
     QTRY_COMPARE(m_keys->feed().state(), LiveFeed::State::Live);
     look({QStringLiteral("app")});
-    QTRY_COMPARE(m_results->rowCount(), 3);
-    const QPersistentModelIndex beta = m_results->index(2, 0);
-    QCOMPARE(beta.data().toString(), QStringLiteral("/app/beta"));
+    QTRY_COMPARE(m_model->rowCount(), 3);
+    QCOMPARE(m_results->rowOf("/app/alpha/one"), 1);
     m_store->put("/app/Aa", "x");
     m_store->remove("/app/alpha/one");
     m_store->put("/app/z", "x");
     QTRY_COMPARE(found(), (QStringList{QStringLiteral("/app/Aa"), QStringLiteral("/app/Alpha"),
                                        QStringLiteral("/app/beta"), QStringLiteral("/app/z")}));
-    QVERIFY(beta.isValid());
-    QCOMPARE(beta.data().toString(), QStringLiteral("/app/beta"));
+    QCOMPARE(m_results->rowOf("/app/z"), 3);
+    QCOMPARE(m_results->rowOf("/app/alpha/one"), -1);
 }
 
 void TestSearchResults::manyChangesAtOnceAreRight_data()
 {
     QTest::addColumn<int>("step"); // each so many-th key goes, and others come
-    QTest::addColumn<bool>("resets");
-    QTest::newRow("a few") << 100 << false;
-    QTest::newRow("most") << 2 << true;
+    QTest::newRow("a few") << 100;
+    QTest::newRow("most") << 2;
 }
 
 void TestSearchResults::manyChangesAtOnceAreRight()
 {
     QFETCH(const int, step);
-    QFETCH(const bool, resets);
     for (int i = 1'000; i < 2'000; ++i)
         m_store->put("/many/" + QByteArray::number(i), "x");
     m_keys->feed().start(KeyRange::all());
     QTRY_COMPARE(m_keys->feed().state(), LiveFeed::State::Live);
     look({QStringLiteral("my"), Kind::Fuzzy});
-    QTRY_COMPARE(m_results->rowCount(), 1'000);
-    QSignalSpy reset(m_results.get(), &QAbstractItemModel::modelReset);
+    QTRY_COMPARE(m_model->rowCount(), 1'000);
     for (int i = 1'000; i < 2'000; i += step) {
         m_store->remove("/many/" + QByteArray::number(i));
         m_store->put("/many/my" + QByteArray::number(i), "x"); // better ones
     }
     QTRY_COMPARE(found().first(), QStringLiteral("/many/my1000"));
-    QCOMPARE(reset.size() > 0, resets);
     QStringList expected;
     for (const KeyHit &hit : m_results->search().hits())
         expected += QString::fromUtf8(hit.key);
     QCOMPARE(found(), expected);
-    QCOMPARE(m_results->rowCount(), 1'000);
+    QCOMPARE(m_model->rowCount(), 1'000);
 }
 
 void TestSearchResults::anUnusablePatternChangesNothing()
@@ -186,11 +225,11 @@ void TestSearchResults::anUnusablePatternChangesNothing()
     m_keys->feed().start(KeyRange::all());
     QTRY_COMPARE(m_keys->feed().state(), LiveFeed::State::Live);
     look({QStringLiteral("a.p"), Kind::RegularExpression});
-    QTRY_COMPARE(m_results->rowCount(), 3);
-    const auto fault = m_results->setPattern({QStringLiteral("a.p("), Kind::RegularExpression});
+    QTRY_COMPARE(m_model->rowCount(), 3);
+    const auto fault = m_results->start({QStringLiteral("a.p("), Kind::RegularExpression});
     QVERIFY(fault);
     QCOMPARE(fault->position, 4);
-    QCOMPARE(m_results->rowCount(), 3);
+    QCOMPARE(m_model->rowCount(), 3);
     QVERIFY(!m_results->isSearching());
 }
 
@@ -223,12 +262,12 @@ void TestSearchResults::marksAreOfTheTextShown()
     look(pattern);
     QTRY_VERIFY(!m_results->isSearching());
     int row = 0;
-    while (row < m_results->rowCount() && m_results->keyAt(row) != key)
+    while (row < m_model->rowCount() && m_results->keyAt(row) != key)
         ++row;
-    QVERIFY(row < m_results->rowCount());
-    const QModelIndex name = m_results->index(row, 0);
+    QVERIFY(row < m_model->rowCount());
+    const QModelIndex name = m_model->index(row, 0);
     QStringList parts;
-    for (const TextRange &mark : name.data(SearchResults::MarksRole).value<QList<TextRange>>())
+    for (const TextRange &mark : name.data(ResultModel::MarksRole).value<QList<TextRange>>())
         parts += name.data().toString().mid(mark.begin, mark.end - mark.begin);
     QCOMPARE(parts, marked);
 }
@@ -263,7 +302,7 @@ void TestSearchResults::marksFollowTheTextThatIsCut()
         text.remove(close, 1);
         marks.append({open, close});
     }
-    CutText shown = cutInTheMiddle(text, cut, marks);
+    MarkedText shown = cutInTheMiddle(text, cut, marks);
     for (auto mark = shown.marks.crbegin(); mark != shown.marks.crend(); ++mark) {
         shown.text.insert(mark->end, u']');
         shown.text.insert(mark->begin, u'[');
@@ -276,21 +315,19 @@ void TestSearchResults::theServersKeysCanBeShown()
     // Nothing is loaded.
     look({QStringLiteral("/app")});
     QTRY_VERIFY(!m_results->isSearching());
-    QCOMPARE(m_results->rowCount(), 0);
+    QCOMPARE(m_model->rowCount(), 0);
     m_results->searchServer("/app/a");
     QVERIFY(m_results->isSearching());
     QTRY_VERIFY(!m_results->isSearching());
     QCOMPARE(found(), QStringList{QStringLiteral("/app/alpha/one")});
     QCOMPARE(m_results->server().total(), 1);
     QCOMPARE(m_results->server().position().value, m_store->revision());
-    QVERIFY(m_results->index(0, 0).data(SearchResults::NotLoadedRole).toBool());
-    QVERIFY(!m_results->index(0, 0).data(KeyTreeModel::GoingRole).toBool());
-    QCOMPARE(m_results->index(0, KeyTreeModel::VersionColumn).data().toInt(), 1);
-    const auto marks = m_results->index(0, 0).data(SearchResults::MarksRole).value<QList<TextRange>>();
+    QVERIFY(m_model->index(0, 0).data(Qt::FontRole).value<QFont>().italic());
+    const auto marks = m_model->index(0, 0).data(ResultModel::MarksRole).value<QList<TextRange>>();
     QCOMPARE(marks.size(), 1);
     QCOMPARE(marks.first().end, 6);
     m_results->showLoaded();
-    QCOMPARE(m_results->rowCount(), 0);
+    QCOMPARE(m_model->rowCount(), 0);
     QCOMPARE(m_results->source(), SearchResults::Source::Loaded);
 }
 
@@ -303,11 +340,11 @@ void TestSearchResults::theServersKeysCanBeStoppedAndFail()
     QVERIFY(!m_results->isSearching());
     m_store->holdListings(false);
     m_results->searchServer("/app/");
-    QTRY_COMPARE(m_results->rowCount(), 3);
+    QTRY_COMPARE(m_model->rowCount(), 3);
     m_store->setOnline(false);
     m_results->searchServer("/app/");
     QTRY_VERIFY(m_results->server().error());
-    QCOMPARE(m_results->rowCount(), 0);
+    QCOMPARE(m_model->rowCount(), 0);
     QVERIFY(!m_results->isSearching());
 }
 

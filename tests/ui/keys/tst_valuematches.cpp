@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 #include "core/models/searchresults.h"
-#include "core/models/valuematches.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keylist/results/resultmodel.h"
+#include "ui/keylist/results/conditionmodel.h"
+#include "ui/keylist/results/matchmodel.h"
 #include "ui/keylist/search/conditionsearch.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QTest>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -24,15 +25,14 @@ class TestValueMatches : public QObject
 
     void find(const QString &text)
     {
-        m_model->start({.pattern = {text}}, {});
-        QTRY_COMPARE(m_search->state(), QuerySearch::State::Complete);
-        QTRY_COMPARE(m_model->rowCount(), std::min<qint64>(m_search->rowCount(), ValueMatches::maxRows));
+        QVERIFY(!m_search->start({text}, {.pattern = {text}}));
+        QTRY_VERIFY(m_search->listsAll());
     }
 
     std::optional<KeySpace> m_keys;
     MemoryKeyStore *m_store = nullptr;
-    std::optional<QuerySearch> m_search;
-    std::optional<ValueMatches> m_model;
+    std::optional<SearchResults> m_search;
+    std::optional<MatchModel> m_model;
 
 private slots:
     void init()
@@ -44,8 +44,8 @@ private slots:
             m_store->put("/many/" + QByteArray::number(10'000 + i), "value " + QByteArray::number(i));
         m_keys->feed().start(KeyRange::all());
         QTRY_COMPARE(m_keys->feed().state(), LiveFeed::State::Live);
-        m_search.emplace(m_keys->store(), m_keys->index(), m_keys->feed(), nullptr);
-        m_model.emplace(*m_search);
+        m_search.emplace(*m_keys);
+        m_model.emplace(*m_keys, *m_search, nullptr);
         new QAbstractItemModelTester(&*m_model, QAbstractItemModelTester::FailureReportingMode::Fatal,
                                      &*m_model);
     }
@@ -64,10 +64,48 @@ private slots:
         QCOMPARE(m_model->index(0, 0).data().toString(), u"/many/10100"_s);
         m_store->put("/a", "value 100 too");
         QTRY_COMPARE(m_model->index(0, 0).data().toString(), u"/a"_s);
-        m_model->start({.pattern = {u"value"_s}}, {});
-        QCOMPARE(m_model->rowCount(), 0);
-        QTRY_COMPARE(m_search->rowCount(), 1'501);
-        QTRY_COMPARE(m_model->rowCount(), ValueMatches::maxRows);
+        find(u"value"_s);
+        QCOMPARE(m_model->rowCount(), 1'501);
+    }
+
+    void aKeyThatMatchesBothWaysIsListedOnce()
+    {
+        m_store->put("/both/needle", "a needle");
+        m_store->put("/name/needle", "hay");
+        m_store->put("/c", "needle");
+        QTRY_VERIFY(m_keys->index().find("/c"));
+        int mostRows = 0;
+        const QObject listener;
+        connect(&*m_model, &ResultModel::changed, &listener,
+                [&] { mostRows = std::max(mostRows, m_model->rowCount()); });
+        find(u"needle"_s);
+        QCOMPARE(mostRows, 3);
+        m_search->showRows(0, 2);
+        QTRY_COMPARE(m_model->index(2, MatchModel::ValueColumn).data().toString(), u"hay"_s);
+        QVERIFY(m_search->matchesByValue("/both/needle") && m_search->matchesByValue("/c"));
+        QVERIFY(!m_search->matchesByValue("/name/needle"));
+    }
+
+    void sortingTakesInMatchesBeyondTheListedOnes()
+    {
+        EntryBatch batch;
+        for (int i = 1; i <= 12'000; ++i)
+            batch.append("/web-" + QByteArray::number(i), {}, {.modRevision = 1, .version = 1});
+        m_keys->index().insertListing(batch, 0, batch.size());
+        m_store->forgetRequests();
+        QVERIFY(!m_search->start({u"web-"_s}));
+        QTRY_VERIFY(!m_search->isSearching());
+        QCOMPARE(m_model->keyAt(1), "/web-10");
+        m_model->sortBy(MatchModel::KeyColumn);
+        QTRY_COMPARE(m_model->rowCount(), 12'000);
+        for (int row = 0; row < 12'000; ++row)
+            QCOMPARE(m_model->keyAt(row), "/web-" + QByteArray::number(row + 1));
+        m_model->sortBy(MatchModel::KeyColumn);
+        QTRY_COMPARE(m_model->keyAt(0), "/web-12000");
+        QCOMPARE(m_search->rowOf("/web-2"), 11'998);
+        QVERIFY(m_store->lists() == 0 && m_store->gets().isEmpty());
+        m_store->put("/web-99999", "x");
+        QTRY_COMPARE(m_model->keyAt(0), "/web-99999");
     }
 
     void theExcerptIsOneLineAroundTheMatch()
@@ -77,20 +115,19 @@ private slots:
         QTRY_VERIFY(m_keys->index().find("/one"));
         find(u"needle=1"_s);
         m_search->showRows(0, 0);
-        const QModelIndex cell = m_model->index(0, ValueMatches::ValueColumn);
-        QTRY_VERIFY(cell.data().isValid());
+        const QModelIndex cell = m_model->index(0, MatchModel::ValueColumn);
+        QTRY_VERIFY(!cell.data().toString().isEmpty());
         const QString text = cell.data().toString();
-        const auto marks = cell.data(SearchResults::MarksRole).value<QList<TextRange>>();
+        const auto marks = cell.data(ResultModel::MarksRole).value<QList<TextRange>>();
         QCOMPARE(marks.size(), 1);
         QCOMPARE(text.mid(marks[0].begin - 2, marks[0].end - marks[0].begin + 2), u"\u00fc needle=1"_s);
         QVERIFY(text.size() < 300 && !text.contains(u'\n'));
-        QCOMPARE(m_model->index(0, ValueMatches::SizeColumn).data().toLongLong(), value.size());
     }
 
     void aConditionOnNamesReadsNothingAndItsGroupsFold()
     {
         ConditionSearch search(*m_keys, nullptr);
-        ResultModel model(search, m_store->features(), '/', nullptr);
+        ConditionModel model(*m_keys, search, nullptr);
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
         m_store->forgetRequests();
         search.setTyped(Query({.pattern = {u"@key ~ /1000"_s}}));

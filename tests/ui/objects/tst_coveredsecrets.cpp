@@ -119,7 +119,7 @@ private:
     void visitSearch()
     {
         QVERIFY(goTo(folder) && w->type("keyFilter", "password") && w->click("searchValues"));
-        QVERIFY(w->select("valueResults", "password: ••••••••") && !isRevealed());
+        QVERIFY(w->select("searchResults", "password: ••••••••") && !isRevealed());
         QVERIFY(w->type("keyFilter", "kind = Secret and has data.password and has metadata.annotations"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);
         QVERIFY(w->select("queryResults", "|••••••••|") && covers("resultLines"));

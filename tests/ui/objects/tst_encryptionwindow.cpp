@@ -124,7 +124,7 @@ private slots:
         QVERIFY(tells("queryLineText", "Choose EncryptionConfiguration…"));
         picture("query");
         emit w->part<QLabel>("queryLineText")->linkActivated(u"decrypt"_s);
-        QVERIFY(answer(w->window, m_file) && w->select(isPlain ? "valueResults" : "queryResults", "db"));
+        QVERIFY(answer(w->window, m_file) && w->select(isPlain ? "searchResults" : "queryResults", "db"));
         QVERIFY(tells("session.messages", "in encryption-config.yaml. Keys stay"));
         ETCDSCOPE_SOON(!w->says("queryLineText", "Choose EncryptionConfiguration…"));
         QVERIFY(w->trigger("session.endDecryption") && tells("queryLineText", "are encrypted"));

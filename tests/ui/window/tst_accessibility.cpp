@@ -32,7 +32,8 @@ private slots:
         const QByteArray wanted =
             "AboutDialog AccountPage AccountSheet AcquireSheet AlarmsPage BreakSheet BulkRunView "
             "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage DeleteKeySheet "
-            "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog FoundKeys "
+            "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog "
+            "ResultTable "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "

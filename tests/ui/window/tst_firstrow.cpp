@@ -88,10 +88,10 @@ bool isFramed(const QWidget &part)
     return part.layout() && part.layout()->objectName() == u"pageFrame";
 }
 
-/// Cards and sheets are forms, and the sections of a list or a review have heads of their own.
+/// Cards and sheets are forms, and the sections of a review have heads of their own.
 bool isInFormOrList(const QWidget *part)
 {
-    const QByteArrayList owners{"Card", "SheetLayer", "TargetHeader", "FoundKeys", "ReviewSection"};
+    const QByteArrayList owners{"Card", "SheetLayer", "TargetHeader", "ReviewSection"};
     for (; part; part = part->parentWidget()) {
         if (owners.contains(QByteArray(part->metaObject()->className()).replace("etcdscope::", "")))
             return true;

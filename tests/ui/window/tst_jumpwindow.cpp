@@ -59,16 +59,16 @@ private slots:
                        value + ')'));
         open();
         QVERIFY(w->type("keyFilter", "DB.old") && w->trigger("keys.searchValues"));
-        ETCDSCOPE_SOON(!w->row("valueResults", "/a").isEmpty());
+        ETCDSCOPE_SOON(!w->row("searchResults", "/a").isEmpty());
         press(Qt::Key_Return);
         ETCDSCOPE_SOON(selectsHostIn(u"first"_s));
         press(Qt::Key_F3);
         ETCDSCOPE_SOON(selectsHostIn(u"second"_s));
 
-        QVERIFY(w->select("valueResults", "/b"));
-        QTest::keyClick(w->part("valueResults"), Qt::Key_Return);
+        QVERIFY(w->select("searchResults", "/b"));
+        QTest::keyClick(w->part("searchResults"), Qt::Key_Return);
         ETCDSCOPE_SOON(selectsHostIn(u"other"_s));
-        QVERIFY(w->part("valueResults") && w->part("valueFindText") && goTo("/a"));
+        QVERIFY(w->part("searchResults") && w->part("valueFindText") && goTo("/a"));
         ETCDSCOPE_SOON(!w->part("valueFindText"));
     }
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotopening.h"
-#include "core/models/searchresults.h"
+#include "core/models/markedtext.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keylist/results/resulttable.h"
 #include "ui/query/catalogsample.h"
@@ -108,7 +108,7 @@ private slots:
         press(Qt::Key_Return);
         QVERIFY(lineSays("4 key") && lineSays("Searched 13 key") && lineSays("1 name"));
         QCOMPARE(column(), "/svc/100 /svc/103 /svc/106 /svc/109");
-        QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results:"));
+        QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results"));
 
         QTest::keyClicks(w->window.focusWidget(), u"dish"_s);
         QVERIFY(lineSays("Press Enter to read the values") && lineSays("from the previous search") &&
@@ -151,7 +151,7 @@ private slots:
         QVERIFY(run("team = red and spec.image ~ nginx") && w->select("queryResults", "/svc/400"));
         table()->setFocus();
         press(Qt::Key_Down, Qt::ShiftModifier);
-        QVERIFY(tells("resultScope", "2 selected:"));
+        QVERIFY(tells("resultScope", "2 selected"));
         ETCDSCOPE_SOON(textOf("resultLines").contains("nginx:1.303") &&
                        !textOf("resultLines").contains("zone"));
         QVERIFY(w->says("resultNote", "matching lines only"));
@@ -189,12 +189,12 @@ private slots:
             QTest::keyClick(table(), Qt::Key_Left);
         }
         takeOutSecondRow();
-        QVERIFY(tells("resultScope", "0 selected:") && !w->part("resultDelete")->isEnabled());
+        QVERIFY(tells("resultScope", "0 selected") && !w->part("resultDelete")->isEnabled());
 
         QVERIFY(w->click("resultGroup") && w->pick("No Groups") && run("team = red and zone = east"));
         ETCDSCOPE_SOON(column() == "/svc/100 /svc/106");
         takeOutSecondRow();
-        QVERIFY(tells("resultScope", "1 selected:") && w->click("resultDelete"));
+        QVERIFY(tells("resultScope", "1 selected") && w->click("resultDelete"));
         QVERIFY(tells("bulkDeleteConfirm", "Delete 1 key") && w->click("bulkDeleteConfirm"));
         ETCDSCOPE_SOON(keys().index().keyCount() == 11);
         QVERIFY(ctl("get /svc/100").isEmpty() && !ctl("get /svc/106").isEmpty());
@@ -205,14 +205,9 @@ private slots:
         show();
         QVERIFY(run("team = red and spec.image ~ NGINX"));
         ETCDSCOPE_SOON(column(u"zone"_s) == "east west east west");
-        QCOMPARE(table()
-                     ->model()
-                     ->index(0, 2)
-                     .data(SearchResults::MarksRole)
-                     .value<QList<TextRange>>()
-                     .value(0)
-                     .end,
-                 5);
+        QCOMPARE(
+            table()->model()->index(0, 2).data(ResultModel::MarksRole).value<QList<TextRange>>().value(0).end,
+            5);
         QVERIFY(w->click("resultColumns") && w->pick("Size") && w->click("resultColumns") && w->pick("zone"));
         ETCDSCOPE_SOON(column(u"Size"_s) == "66 B 66 B 66 B 66 B" && column(u"zone"_s).isEmpty());
         QHeaderView *const head = table()->horizontalHeader();
@@ -230,7 +225,7 @@ private slots:
         QTest::keyClick(table(), Qt::Key_Left);
         QCOMPARE(column(), "east · 2 key(s) · 132 B west · 2 key(s) · 132 B /svc/109 /svc/103");
         QTest::keyClick(table(), Qt::Key_A, Qt::ControlModifier);
-        QVERIFY(tells("resultScope", "All 4 results:"));
+        QVERIFY(tells("resultScope", "All 4 results"));
         QCOMPARE(namelessWidgets(*w->view), QString());
         w->window.resize(900, 600);
         ETCDSCOPE_SOON(!w->part("resultGroup"));
@@ -243,9 +238,9 @@ private slots:
         show();
         QVERIFY(w->type("keyFilter", "nginx:1.7"));
         press(Qt::Key_Return);
-        ETCDSCOPE_SOON(!w->row("valueResults", "/svc/107").isEmpty());
+        ETCDSCOPE_SOON(!w->row("searchResults", "/svc/107").isEmpty());
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"nginx:1.7"_s);
-        QVERIFY(w->type("keyFilter", "image: apache") && tells("filterNote", "0 of 12 values"));
+        QVERIFY(w->type("keyFilter", "image: apache") && tells("filterNote", "0 value(s) have all words"));
         press(Qt::Key_Return);
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"image: apache"_s);
         QVERIFY(lineSays("Did you mean image = apache"));
@@ -355,8 +350,9 @@ private slots:
         QTest::keyClick(table(), Qt::Key_Down, Qt::ShiftModifier);
         QVERIFY(w->click("resultDelete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 270);
-        QVERIFY(w->click("resultBack") && tells("resultScope", "All 89 results:") &&
+        QVERIFY(w->click("resultBack") && tells("resultScope", "All 89 results") &&
                 w->select("queryResults", "/svc/106"));
+        QVERIFY(tells("resultScope", "1 selected") && w->click("resultSelectAll"));
         QVERIFY(w->trigger("keys.delete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 181);
         QVERIFY(!all().contains("red"));
@@ -371,14 +367,27 @@ private slots:
         ctl("put /other hay");
         ctl("put /value /svc/");
         show(10'050);
-        QVERIFY(w->type("keyFilter", "/svc/") && tells("resultScope", "All 10,050 results:"));
+        QVERIFY(w->type("keyFilter", "/svc/") && tells("resultScope", "All 10,050 results"));
         QCOMPARE(w->part<QAbstractItemView>("searchResults")->model()->rowCount(), 10'000);
-        QVERIFY(w->click("searchValues") && w->select("valueResults", "/value") &&
-                tells("filterNote", "values match"));
+        QVERIFY(w->click("searchValues") && tells("filterNote", "10,050 name(s) and 1 value(s) match"));
         QVERIFY(w->click("resultMore") && w->pick("Copy Names"));
         ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().count(u'\n') == 10'050);
         QVERIFY(w->click("resultDelete") && tells("bulkDeleteTitle", "10,051"));
+        QVERIFY(w->select("searchResults", "/value") && tells("resultScope", "1 selected"));
         QVERIFY(w->trigger("keys.delete") && !w->part("deleteSheet")); // only the key that is open
+    }
+
+    void theBarActsOnTheHighlightedMatches()
+    {
+        show();
+        QVERIFY(w->type("keyFilter", "svc/10") && w->select("searchResults", "/svc/103"));
+        QVERIFY(tells("resultScope", "1 selected") && w->click("resultExport"));
+        QCOMPARE(exported().count("\"key\":\"/svc/"), 1);
+        QVERIFY(w->trigger("view.keys"));
+        QTest::keyClick(w->part("searchResults"), Qt::Key_Down, Qt::ShiftModifier);
+        QVERIFY(tells("resultScope", "2 selected") && w->click("resultDelete") && w->confirm("bulkDelete"));
+        ETCDSCOPE_SOON(contentsOf(*server).size() == 10);
+        QVERIFY(ctl("get /svc/103").isEmpty() && ctl("get /svc/104").isEmpty());
     }
 
     void thePastIsSearchedAndExportedAsItWas()

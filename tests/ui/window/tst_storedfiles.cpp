@@ -176,10 +176,8 @@ private slots:
         QHeaderView *const header = keyTree(view)->header();
         header->showSection(KeyTreeModel::RevisionColumn);
         QTEST(header->sectionSize(KeyTreeModel::RevisionColumn), "revisionWidth");
-        const QHeaderView *const results =
-            view.findChild<QWidget *>(u"searchResults"_s)->findChild<QHeaderView *>();
-        QVERIFY(results->count() == KeyTreeModel::ColumnCount &&
-                results->isSectionHidden(KeyTreeModel::SizeColumn));
+        const auto *const results = view.findChild<QHeaderView *>(u"searchResultColumns"_s);
+        QVERIFY(results->count() == 2 && results->hiddenSectionCount() == 0 && results->sectionsClickable());
         QCOMPARE(view.findChild<QAbstractButton *>(u"searchMatchCase"_s)->isChecked(),
                  layout.startsWith(storedPath({})) && release != u"af243ec");
     }

@@ -162,7 +162,7 @@ private slots:
                 w->says("valueInspector", "40056 or -25480"));
 
         QVERIFY(w->type("keyFilter", "\"needle\"") && w->click("searchValues") &&
-                w->select("valueResults", "/c"));
+                w->select("searchResults", "/c"));
     }
 
     void aSchemaIsChosenForAPattern()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/results/layoutbuttons.h"
 
+#include "ui/keylist/results/resultmodel.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/resultcolumns.h"
 #include "ui/widgets/glyphs.h"
@@ -20,9 +21,11 @@
 
 namespace etcdscope {
 
-LayoutButtons::LayoutButtons(ConditionSearch &search, const StoreFeatures &features, QWidget *parent)
+LayoutButtons::LayoutButtons(ConditionSearch &search, ResultModel &results, const StoreFeatures &features,
+                             QWidget *parent)
     : QWidget(parent)
     , m_search(search)
+    , m_results(results)
     , m_facts(factsOfStore(features))
     , m_group(new MenuButton(
           QStringLiteral("resultGroup"), [this](QMenu &menu) { fillGroups(menu); }, this))
@@ -74,22 +77,13 @@ void LayoutButtons::fillColumns(QMenu &menu)
                 [this](const QuerySubject &chosen, bool isOn) { m_search.setColumnShown(chosen, isOn); });
 }
 
-/// The heads of the table sort too, but only with a mouse.
 void LayoutButtons::fillMore(QMenu &menu)
 {
     if (m_group->isHidden()) {
         fillGroups(*menu.addMenu(tr("Group by")));
         fillColumns(*menu.addMenu(tr("Columns")));
     }
-    QMenu &order = *menu.addMenu(tr("Sort by"));
-    const QueryLayout &layout = m_search.layout();
-    const QList<QuerySubject> subjects = QList{QuerySubject{QuerySubject::Kind::Key}} + layout.columns;
-    for (const QuerySubject &subject : subjects)
-        addChoice(order, subjectTitle(subject, subjects), subject == layout.sortedBy,
-                  [this, subject] { m_search.sortBy(subject); });
-    order.addSeparator();
-    addChoice(order, tr("Descending"), layout.isDescending,
-              [this, subject = layout.sortedBy] { m_search.sortBy(subject); });
+    m_results.addSortMenu(menu);
 }
 
 /// The usual fields, the facts, and a line in which any other field can be typed.

@@ -14,6 +14,7 @@ namespace etcdscope {
 
 class ConditionSearch;
 class MenuButton;
+class ResultModel;
 struct StoreFeatures;
 
 /// "Group by" and "Columns" beside the field, and a button "⋯" with the order. In a narrow window all three
@@ -24,8 +25,9 @@ class LayoutButtons final : public QWidget
     Q_DISABLE_COPY_MOVE(LayoutButtons)
 
 public:
-    /// `search` is borrowed.
-    LayoutButtons(ConditionSearch &search, const StoreFeatures &features, QWidget *parent);
+    /// `search` and its `results` are borrowed.
+    LayoutButtons(ConditionSearch &search, ResultModel &results, const StoreFeatures &features,
+                  QWidget *parent);
 
     void setNarrow(bool isNarrow);
 
@@ -38,6 +40,7 @@ private:
     void showGrouping();
 
     ConditionSearch &m_search;
+    ResultModel &m_results;
     const QList<QuerySubject> m_facts;
     MenuButton *m_group;
     MenuButton *m_columns;

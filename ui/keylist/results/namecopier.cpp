@@ -32,9 +32,6 @@ void NameCopier::copy(QByteArrayList keys, const KeyPattern &pattern)
 
 bool NameCopier::step()
 {
-    const auto matches = [this](QByteArrayView key) {
-        return m_matcher.match(key) == KeyMatcher::Answer::Yes;
-    };
     const auto add = [this](QByteArrayView key) {
         m_text += printable(key) + u'\n';
         ++m_count;
@@ -46,7 +43,7 @@ bool NameCopier::step()
             if (left-- == 0) {
                 m_next = key.toByteArray();
                 m_isInIndex = true;
-            } else if (matches(key)) {
+            } else if (m_matcher.match(key) == KeyMatcher::Answer::Yes) {
                 add(key);
             }
             return !m_isInIndex;
@@ -55,8 +52,7 @@ bool NameCopier::step()
     }
     if (m_keys.isEmpty())
         return false;
-    if (const QByteArray key = m_keys.takeFirst(); m_matcher.isEmpty() || !matches(key) || !m_index.find(key))
-        add(key);
+    add(m_keys.takeFirst());
     return true;
 }
 

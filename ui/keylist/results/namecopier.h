@@ -23,7 +23,7 @@ public:
     /// `index` is borrowed.
     NameCopier(const KeyIndex &index, QObject *parent);
 
-    /// Copies the keys of the index that match `pattern`, and then those of `keys` that are not among them.
+    /// Copies the keys of the index that match `pattern`, and then `keys`.
     void copy(QByteArrayList keys, const KeyPattern &pattern = {});
 
 signals:

@@ -2,7 +2,8 @@
 #include "ui/keylist/results/querypage.h"
 
 #include "core/edit/keyspace.h"
-#include "ui/keylist/results/resultmodel.h"
+#include "ui/keylist/results/conditionmodel.h"
+#include "ui/keylist/results/resultdelegate.h"
 #include "ui/keylist/results/resultpreview.h"
 #include "ui/keylist/results/resulttable.h"
 #include "ui/keylist/search/conditionsearch.h"
@@ -21,12 +22,12 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     , m_search(search)
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
-    , m_table(new ResultTable(*new ResultModel(search, keys.store().features(), keys.index().separator(),
-                                               this, &keys.feed().clock()),
-                              search, this))
+    , m_model(new ConditionModel(keys, search, this))
+    , m_table(new ResultTable(*m_model, ResultDelegate::groupIndent, this))
     , m_preview(new ResultPreview(keys, this))
 {
     setObjectName(QStringLiteral("queryPage"));
+    m_table->setObjectName(QStringLiteral("queryResults"));
     m_empty->setObjectName(QStringLiteral("queryEmpty"));
     auto *const parts = new QSplitter(Qt::Vertical, this);
     parts->addWidget(m_table);
@@ -44,13 +45,6 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
 bool QueryPage::hasResults() const
 {
     return m_search.isCurrent() && m_table->model()->rowCount() > 0;
-}
-
-void QueryPage::focusFirst()
-{
-    if (!m_table->currentIndex().isValid())
-        m_table->step(true);
-    m_table->setFocus(Qt::OtherFocusReason);
 }
 
 void QueryPage::follow()
@@ -76,7 +70,7 @@ void QueryPage::followPlace()
     if (!isVisible())
         return;
     const QByteArray key = m_table->currentKey();
-    m_preview->present(key, m_table->currentRevision(), m_search.search().query());
+    m_preview->present(key, m_model->revisionAt(m_table->currentIndex().row()), m_search.search().query());
     if (std::exchange(m_key, key) != key)
         emit currentKeyChanged(key);
 }

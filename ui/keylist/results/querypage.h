@@ -8,6 +8,7 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class ConditionModel;
 class ConditionSearch;
 class EmptyView;
 class KeySpace;
@@ -28,8 +29,6 @@ public:
     [[nodiscard]] ResultTable &table() const { return *m_table; }
     /// Whether the table has rows, and they belong to the typed condition.
     [[nodiscard]] bool hasResults() const;
-    /// Gives the focus to the table, at the first key unless the user stands on a row. Requires hasResults().
-    void focusFirst();
     /// Call this when the typed condition has changed.
     void follow();
 
@@ -46,6 +45,7 @@ private:
     ConditionSearch &m_search;
     QStackedWidget *m_stack;
     EmptyView *m_empty;
+    ConditionModel *m_model;
     ResultTable *m_table;
     ResultPreview *m_preview;
     QByteArray m_key;

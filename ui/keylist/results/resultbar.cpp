@@ -3,6 +3,7 @@
 
 #include "core/query/query.h"
 #include "ui/text/format.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"
@@ -19,12 +20,20 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     : FrameRow(Kind::Actions, parent)
     , m_source(source)
     , m_label(plainLabel({}, this))
+    , m_selectAll(new QPushButton(tr("Select All"), this))
 {
     setObjectName(QStringLiteral("resultBar"));
     m_label->setObjectName(QStringLiteral("resultScope"));
     m_label->setForegroundRole(QPalette::PlaceholderText);
-    parts().addStretch(1);
+    m_selectAll->setObjectName(QStringLiteral("resultSelectAll"));
+    m_selectAll->setAutoDefault(false);
+    setButtonRole(*m_selectAll, ButtonRole::Link);
+    connect(m_selectAll, &QPushButton::clicked, this, &ResultBar::selectAllRequested);
+    parts().setContentsMargins(12, parts().contentsMargins().top(), 4, parts().contentsMargins().bottom());
+    parts().setSpacing(4); // so that all buttons fit into half a window
     parts().addWidget(m_label);
+    parts().addWidget(m_selectAll);
+    parts().addStretch(1);
     const auto add = [this](ResultAction action, const char *name, const QIcon &icon) {
         auto *const button = new QPushButton(icon, titleOf(action), this);
         button->setObjectName(QLatin1String(name));
@@ -106,12 +115,12 @@ QString ResultBar::titleOf(ResultAction action) const
 QString ResultBar::scopeTitle() const
 {
     if (m_scope.isSelection)
-        return tr("%1 selected:").arg(formatNumber(m_scope.count.value_or(0)));
+        return tr("%1 selected").arg(formatNumber(m_scope.count.value_or(0)));
     if (m_scope.hasUnloaded)
-        return tr("All results, loaded or not:");
+        return tr("All results, loaded or not");
     if (m_scope.count.value_or(0) == 0)
-        return tr("All results:");
-    return m_scope.count == 1 ? tr("1 result:") : tr("All %1 results:").arg(formatNumber(*m_scope.count));
+        return tr("All results");
+    return m_scope.count == 1 ? tr("1 result") : tr("All %1 results").arg(formatNumber(*m_scope.count));
 }
 
 void ResultBar::fillMore(QMenu &menu)
@@ -135,11 +144,14 @@ void ResultBar::fillMore(QMenu &menu)
         entry->setToolTip(plainToolTip(refusalOf(action)));
     }
     menu.addActions(QWidget::actions()); // added by other features
+    menu.addSeparator();
+    emit menuFilled(menu);
 }
 
 void ResultBar::present()
 {
     m_label->setText(scopeTitle());
+    m_selectAll->setVisible(m_scope.isSelection);
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         const QString refusal = refusalOf(action);
         button->setEnabled(refusal.isEmpty());
@@ -153,7 +165,9 @@ void ResultBar::fit()
 {
     const QMargins margins = parts().contentsMargins();
     int room = width() - margins.left() - margins.right() - m_label->sizeHint().width() -
-               m_more->sizeHint().width() - 2 * parts().spacing();
+               m_more->sizeHint().width() - parts().spacing();
+    if (m_scope.isSelection)
+        room -= m_selectAll->sizeHint().width() + parts().spacing();
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         room -= button->sizeHint().width() + parts().spacing();
         button->setVisible(room >= 0);

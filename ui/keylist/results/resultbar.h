@@ -15,8 +15,8 @@ class QPushButton;
 
 namespace etcdscope {
 
-/// Below the results of a search: "All 16 results:" and what can be done with them. A button for which there
-/// is no room goes into the menu "⋯".
+/// Below the results of a search: "All 16 results" or "2 selected", and what can be done with them. A button
+/// for which there is no room goes into the menu "⋯".
 class ResultBar final : public FrameRow
 {
     Q_OBJECT
@@ -37,6 +37,9 @@ public:
 signals:
     void requested(etcdscope::ResultAction action);
     void refusalsChanged();
+    void selectAllRequested();
+    /// The menu "⋯" is about to open, and a receiver may add to it.
+    void menuFilled(QMenu &menu);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -52,6 +55,7 @@ private:
     ResultScope m_scope;
     QString m_writeRefusal;
     QLabel *m_label;
+    QPushButton *m_selectAll;
     QList<std::pair<ResultAction, QPushButton *>> m_buttons;
     QWidget *m_more = nullptr;
 };

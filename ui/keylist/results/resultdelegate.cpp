@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/results/resultdelegate.h"
 
-#include "core/models/searchresults.h"
+#include "core/models/keytreemodel.h"
 #include "ui/keylist/results/resultmodel.h"
-#include "ui/keylist/search/matchdelegate.h"
 #include "ui/widgets/palette.h"
 
 #include <QPainter>
 #include <QStyle>
+#include <QTextLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -34,14 +35,14 @@ void paintGroupHead(QPainter &painter, const QStyleOptionViewItem &cell, const Q
     };
     painter.setFont(cell.font);
     painter.setPen(muted);
-    draw(14, ResultDelegate::indent, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
+    draw(14, ResultDelegate::groupIndent, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
 
     QFont bold = cell.font;
     bold.setBold(true);
     const QFontMetrics metrics(bold);
     const QString name = metrics.elidedText(head.data(ResultModel::GroupNameRole).toString(), Qt::ElideRight,
                                             row.width() * 2 / 3);
-    const int left = ResultDelegate::indent + 8;
+    const int left = ResultDelegate::groupIndent + 8;
     const int width = metrics.horizontalAdvance(name) + 10;
     draw(left + width, row.width() - left - width, head.data(ResultModel::GroupFactsRole).toString());
     painter.setFont(bold);
@@ -50,32 +51,148 @@ void paintGroupHead(QPainter &painter, const QStyleOptionViewItem &cell, const Q
     painter.restore();
 }
 
+QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group)
+{
+    QTextCharFormat format;
+    format.setBackground(toneEmphasis(palette, Tone::Warning));
+    format.setForeground(palette.color(group, QPalette::Text));
+    format.setFontWeight(QFont::Bold); // also for who does not see the colour
+    return format;
+}
+
+/// Drops the beginning of a line if its first mark would be cut off.
+MarkedText withFirstMarkInView(MarkedText line, qsizetype characters)
+{
+    if (line.marks.isEmpty() || line.marks.first().end < characters)
+        return line;
+    qsizetype dropped = std::min(line.marks.first().begin, line.marks.first().end - characters * 2 / 3);
+    if (dropped < 2 || dropped >= line.text.size())
+        return line;
+    dropped -= line.text[dropped].isLowSurrogate() ? 1 : 0;
+    line.text.replace(0, dropped, QChar(u'…'));
+    for (TextRange &mark : line.marks)
+        mark = {mark.begin - dropped + 1, mark.end - dropped + 1};
+    return line;
+}
+
+/// Paints the text with its marks in bold on a background, and its beginning muted. Returns its width.
+int paintMarked(QPainter &painter, const QStyleOptionViewItem &item, const QRect &place,
+                const MarkedText &text, int mutedLength)
+{
+    const QString cut = QFontMetrics(item.font).elidedText(text.text, item.textElideMode, place.width());
+    const MarkedText shown = cutInTheMiddle(text.text, cut, text.marks);
+    const QPalette::ColorGroup group = !item.state.testFlag(QStyle::State_Enabled) ? QPalette::Disabled
+                                       : item.state.testFlag(QStyle::State_Active) ? QPalette::Normal
+                                                                                   : QPalette::Inactive;
+    QList<QTextLayout::FormatRange> formats;
+    if (mutedLength > 0) {
+        QTextCharFormat muted;
+        muted.setForeground(
+            toneText(item.palette, Tone::Muted,
+                     item.state & QStyle::State_Selected ? QPalette::Highlight : QPalette::Base));
+        formats.append({0, int(cutInTheMiddle(text.text, cut, {{0, mutedLength}}).marks.first().end), muted});
+    }
+    for (const TextRange &mark : shown.marks)
+        formats.append({int(mark.begin), int(mark.end - mark.begin), markFormat(item.palette, group)});
+    QTextLayout layout(shown.text, item.font, painter.device());
+    QTextOption plain;
+    plain.setWrapMode(QTextOption::NoWrap);
+    layout.setTextOption(plain);
+    layout.setFormats(formats);
+    layout.beginLayout();
+    const QTextLine line = layout.createLine();
+    layout.endLayout();
+    painter.setPen(item.palette.color(group, QPalette::Text));
+    layout.draw(&painter, QPointF(place.left(), place.top() + (place.height() - line.height()) / 2));
+    return int(line.naturalTextWidth());
+}
+
 } // namespace
 
-ResultDelegate::ResultDelegate(QObject *parent)
-    : QStyledItemDelegate(parent)
+MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<TextRange> &marks)
 {
+    if (cut == text)
+        return {text, marks};
+    const auto differ = std::mismatch(cut.begin(), cut.end(), text.begin(), text.end());
+    const qsizetype head = differ.first - cut.begin();
+    const qsizetype tail = std::max<qsizetype>(0, cut.size() - head - 1); // behind the ellipsis
+    const qsizetype tailBegin = text.size() - tail;
+    const auto placeOf = [&](qsizetype at, bool isEnd) {
+        if (at <= head)
+            return at;
+        if (at >= tailBegin && (at > tailBegin || !isEnd))
+            return at - tailBegin + head + 1;
+        return isEnd ? head + 1 : head;
+    };
+    MarkedText result{cut, {}};
+    for (const TextRange &mark : marks) {
+        const TextRange placed{placeOf(mark.begin, false), placeOf(mark.end, true)};
+        if (!result.marks.isEmpty() && result.marks.back().end >= placed.end)
+            continue; // the ellipsis is marked already
+        result.marks.append(placed);
+    }
+    return result;
+}
+
+ResultDelegate::ResultDelegate(int indent, QObject *parent)
+    : QStyledItemDelegate(parent)
+    , m_indent(indent)
+{
+}
+
+void ResultDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+{
+    QStyledItemDelegate::initStyleOption(option, index);
+    if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedDeletion)
+        option->font.setStrikeOut(true);
+    if (index.data(KeyTreeModel::RecentRole).toBool()) {
+        option->font.setBold(true); // for those who do not see the tint
+        option->backgroundBrush = toneBackground(option->palette, Tone::Recent);
+    }
 }
 
 void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                            const QModelIndex &index) const
 {
+    constexpr int dotSize = 8;
     const auto &model = static_cast<const ResultModel &>(*index.model());
     QStyleOptionViewItem item = option;
     if (!item.state.testFlag(QStyle::State_Enabled)) // grey on grey cannot be read
         item.state.setFlag(QStyle::State_Selected, false);
     if (model.isHead(index.row()))
         return paintGroupHead(*painter, item, index.siblingAtColumn(0), model.isFolded(index.row()));
-    const auto marks = index.data(SearchResults::MarksRole).value<QList<TextRange>>();
-    if (index.column() > 0 && marks.isEmpty())
+    const auto marks = index.data(ResultModel::MarksRole).value<QList<TextRange>>();
+    const int mutedLength = index.data(ResultModel::MutedLengthRole).toInt();
+    const bool isKey = index.column() == 0;
+    if (!isKey && marks.isEmpty() && mutedLength == 0)
         return QStyledItemDelegate::paint(painter, item, index);
+
     initStyleOption(&item, index);
-    if (index.column() == 0) {
+    const QStyle &style = *item.widget->style();
+    const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
+    const bool hasDraft = isKey && index.data(KeyTreeModel::DraftRole).toBool();
+    QRect place = style.subElementRect(QStyle::SE_ItemViewItemText, &item, item.widget)
+                      .adjusted(margin, 0, -margin - (hasDraft ? 2 * dotSize : 0), 0);
+    if (isKey)
+        place.setLeft(item.rect.left() + m_indent);
+    MarkedText text{std::exchange(item.text, {}), marks};
+    if (isKey)
         item.textElideMode = Qt::ElideMiddle;
-        item.features |= QStyleOptionViewItem::HasDecoration; // an empty one, as the indent
-        item.decorationSize = {indent - 8, 1};
+    else
+        text = withFirstMarkInView(text,
+                                   place.width() / std::max(1, QFontMetrics(item.font).averageCharWidth()));
+    style.drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
+    painter->save();
+    painter->setClipRect(item.rect, Qt::IntersectClip);
+    const int width = paintMarked(*painter, item, place, text, mutedLength);
+    if (hasDraft) {
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(item.palette.color(QPalette::Link));
+        painter->drawEllipse(place.left() + width + dotSize, place.top() + (place.height() - dotSize) / 2,
+                             dotSize, dotSize);
     }
-    paintMarked(painter, item, marks, index.data(ResultModel::MutedLengthRole).toInt());
+    painter->restore();
 }
 
 } // namespace etcdscope

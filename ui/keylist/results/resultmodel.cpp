@@ -1,279 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keylist/results/resultmodel.h"
 
-#include "core/base/printable.h"
-#include "core/keys/keyindex.h"
+#include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
-#include "core/models/searchresults.h"
-#include "core/query/kubectlcolumns.h"
-#include "ui/keylist/search/conditionsearch.h"
-#include "ui/keylist/search/resultcolumns.h"
-#include "ui/text/format.h"
-#include "ui/text/keytext.h"
-#include "ui/widgets/listhabits.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/plaintext.h"
-#include "ui/workspace/clocktext.h"
+#include "core/query/keybatches.h"
+#include "ui/keytree/keytreedelegate.h"
+#include "ui/widgets/headersort.h"
+#include "ui/widgets/menubutton.h"
 
-#include <algorithm>
-#include <iterator>
+#include <QMenu>
 
 namespace etcdscope {
 
-namespace {
-
-constexpr qint64 maxUnfoldedResults = 50; // with more, the first group would hide the others
-
-QString obstacleTitle(QueryVerdict obstacle)
-{
-    return obstacle == QueryVerdict::Encrypted     ? ResultModel::tr("Encrypted")
-           : obstacle == QueryVerdict::Undecodable ? ResultModel::tr("Not readable")
-                                                   : ResultModel::tr("Not known");
-}
-
-bool isNumberCell(const QueryRow &row, int column)
-{
-    return column > 0 && row.cells && size_t(column) <= row.cells->size() &&
-           (*row.cells)[size_t(column) - 1].isNumber;
-}
-
-QByteArray groupId(const QueryGroup &group)
-{
-    if (group.isRest)
-        return "*";
-    if (group.name.obstacle)
-        return '?' + QByteArray::number(int(*group.name.obstacle));
-    return group.name.text ? QByteArray('=' + *group.name.text) : QByteArray("!");
-}
-
-} // namespace
-
-ResultModel::ResultModel(ConditionSearch &search, const StoreFeatures &features, char separator,
-                         QObject *parent, const RevisionClock *clock)
+ResultModel::ResultModel(KeySpace &keys, QObject *parent)
     : QAbstractTableModel(parent)
-    , m_search(search.search())
-    , m_features(features)
-    , m_separator(separator)
-    , m_clock(clock)
+    , m_keys(keys)
 {
-    connect(&m_search, &QuerySearch::aboutToChangeRows, this, &ResultModel::aboutToChange);
-    connect(&m_search, &QuerySearch::progressed, this, &ResultModel::update);
-    connect(&search, &ConditionSearch::layoutChanged, this, &ResultModel::update);
-    connect(&search, &ConditionSearch::restarted, this, &ResultModel::restart);
-}
-
-void ResultModel::restart()
-{
-    beginResetModel();
-    m_rows = 0;
-    m_heads.clear();
-    m_markers.clear();
-    m_numberColumns.clear();
-    resetFolding();
-    if (m_search.query().kind() == Query::Kind::Condition)
-        collectMarkers(m_search.query().root());
-    endResetModel();
-    update();
-}
-
-/// Only a part of a cell is worth a mark, and only if it is why the key matches.
-void ResultModel::collectMarkers(const QueryNode &node)
-{
-    KeyPattern pattern{.text = node.literal, .matchCase = m_search.query().text().pattern.matchCase};
-    if (node.kind == QueryNode::Kind::Matches)
-        pattern.kind = KeyPattern::Kind::RegularExpression;
-    if (node.kind == QueryNode::Kind::Contains || node.kind == QueryNode::Kind::Matches) {
-        m_markers.emplace_back(node.subject, KeyMatcher(pattern));
-    } else if (node.kind == QueryNode::Kind::Text) {
-        for (const auto kind : {QuerySubject::Kind::Key, QuerySubject::Kind::Value})
-            m_markers.emplace_back(QuerySubject{kind}, KeyMatcher(pattern));
-    } else if (node.kind != QueryNode::Kind::Not) {
-        for (const QueryNode &child : node.children)
-            collectMarkers(child);
-    }
-}
-
-void ResultModel::update()
-{
-    updateColumns();
-    if (std::exchange(m_groupedBy, m_search.layout().groupedBy) != m_search.layout().groupedBy)
-        resetFolding();
-    chooseFolding();
-    m_heads.clear();
-    qint64 rows = m_search.groups().empty() ? m_search.rowCount() : 0;
-    for (const QueryGroup &group : m_search.groups()) {
-        m_heads.push_back(int(rows));
-        rows += 1 + (isGroupFolded(group) ? 0 : group.count);
-    }
-    if (rows > m_rows) {
-        beginInsertRows({}, m_rows, int(rows) - 1);
-        m_rows = int(rows);
-        endInsertRows();
-    } else if (rows < m_rows) {
-        beginRemoveRows({}, int(rows), m_rows - 1);
-        m_rows = int(rows);
-        endRemoveRows();
-    }
-    findCommonFolder();
-    findNumberColumns();
-    if (m_rows > 0)
-        emit dataChanged(index(0, 0), index(m_rows - 1, columnCount() - 1));
-    emit changed();
-}
-
-void ResultModel::resetFolding()
-{
-    m_toggled.clear();
-    m_startsFolded = false;
-    m_isFoldingChosen = false;
-}
-
-/// Only while the groups are first read, so that later changes fold nothing under the user's eyes.
-void ResultModel::chooseFolding()
-{
-    if (std::exchange(m_isFoldingChosen,
-                      m_isFoldingChosen || m_search.state() == QuerySearch::State::Complete))
-        return;
-    m_startsFolded = m_search.groups().size() > 1 && m_search.rowCount() > maxUnfoldedResults;
-}
-
-void ResultModel::updateColumns()
-{
-    const QList<QuerySubject> wanted = m_search.layout().columns;
-    if (wanted == m_columns)
-        return;
-    emit aboutToChange();
-    beginResetModel();
-    m_columns = wanted;
-    endResetModel();
-}
-
-/// By a sample, which is exact while the rows are in the order of their keys.
-void ResultModel::findCommonFolder()
-{
-    constexpr qint64 steps = 64;
-    const qint64 last = m_search.rowCount() - 1;
-    m_commonFolder = last < 0 ? QByteArray() : m_search.row(0).key;
-    for (qint64 step = 1; step <= steps && !m_commonFolder.isEmpty(); ++step) {
-        const QByteArray key = m_search.row(last * step / steps).key;
-        const auto differ =
-            std::mismatch(m_commonFolder.cbegin(), m_commonFolder.cend(), key.cbegin(), key.cend());
-        m_commonFolder.truncate(differ.first - m_commonFolder.cbegin());
-    }
-    m_commonFolder.truncate(directorySize(m_commonFolder, m_separator));
-}
-
-/// By the first rows. It is remembered, because their cells may be dropped when they are out of view.
-void ResultModel::findNumberColumns()
-{
-    constexpr qint64 sample = 20;
-    for (qint64 result = 0; result < std::min(sample, m_search.rowCount()); ++result) {
-        for (int column = 1; column < columnCount(); ++column) {
-            if (isNumberCell(m_search.row(result), column) && !m_numberColumns.contains(subjectAt(column))) {
-                m_numberColumns += subjectAt(column);
-                emit headerDataChanged(Qt::Horizontal, column, column);
-            }
-        }
-    }
-}
-
-// --- rows ---
-
-/// -1 = there are no groups.
-qsizetype ResultModel::groupAt(int row) const
-{
-    const qsizetype group = std::ranges::upper_bound(m_heads, row) - m_heads.begin() - 1;
-    return group < qsizetype(m_search.groups().size()) ? group : -1;
-}
-
-/// The row of the search; -1 for a head, and for a row that is about to go.
-qint64 ResultModel::resultAt(int row) const
-{
-    qint64 result = row;
-    if (const qsizetype group = groupAt(row); group >= 0) {
-        const int below = row - m_heads[size_t(group)];
-        result = below == 0 ? -1 : m_search.groups()[size_t(group)].first + below - 1;
-    }
-    return result < m_search.rowCount() ? result : -1;
-}
-
-bool ResultModel::isHead(int row) const
-{
-    const qsizetype group = groupAt(row);
-    return group >= 0 && m_heads[size_t(group)] == row;
-}
-
-int ResultModel::headsIn(int first, int last) const
-{
-    return int(std::ranges::upper_bound(m_heads, last) - std::ranges::lower_bound(m_heads, first));
-}
-
-QByteArray ResultModel::keyAt(int row) const
-{
-    const qint64 result = resultAt(row);
-    return result < 0 ? QByteArray() : m_search.row(result).key;
-}
-
-qint64 ResultModel::revisionAt(int row) const
-{
-    const qint64 result = resultAt(row);
-    return result < 0 ? 0 : m_search.row(result).modRevision;
-}
-
-ResultModel::Mark ResultModel::markOf(int row) const
-{
-    return isHead(row) ? Mark{groupId(m_search.groups()[size_t(groupAt(row))]), true} : Mark{keyAt(row)};
-}
-
-int ResultModel::rowOf(const Mark &mark) const
-{
-    const std::vector<QueryGroup> &groups = m_search.groups();
-    if (mark.id.isEmpty() || groups.size() != m_heads.size())
-        return -1;
-    if (mark.isHead) {
-        const auto found = std::ranges::find(groups, mark.id, groupId);
-        return found == groups.end() ? -1 : m_heads[size_t(found - groups.begin())];
-    }
-    const qint64 result = m_search.rowOf(mark.id);
-    if (result < 0 || groups.empty())
-        return int(result);
-    const auto group = std::ranges::upper_bound(groups, result, {}, &QueryGroup::first) - 1;
-    const int head = m_heads[size_t(group - groups.begin())];
-    return isFolded(head) ? -1 : head + 1 + int(result - group->first);
-}
-
-bool ResultModel::isGroupFolded(const QueryGroup &group) const
-{
-    return m_startsFolded != (!m_toggled.isEmpty() && m_toggled.contains(groupId(group)));
-}
-
-bool ResultModel::isFolded(int head) const
-{
-    return isHead(head) && isGroupFolded(m_search.groups()[size_t(groupAt(head))]);
-}
-
-void ResultModel::setFolded(int head, bool isFolded)
-{
-    if (!isHead(head))
-        return;
-    emit aboutToChange();
-    m_isFoldingChosen = true;
-    if (isFolded != m_startsFolded)
-        m_toggled.insert(markOf(head).id);
-    else
-        m_toggled.remove(markOf(head).id);
-    update();
-}
-
-void ResultModel::showRows(int first, int last)
-{
-    std::vector<qint64> results;
-    for (int row = first; row <= last; ++row) {
-        if (const qint64 result = resultAt(row); result >= 0)
-            results.push_back(result);
-    }
-    if (!results.empty())
-        m_search.showRows(results);
 }
 
 int ResultModel::rowCount(const QModelIndex &parent) const
@@ -281,127 +23,67 @@ int ResultModel::rowCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : m_rows;
 }
 
-int ResultModel::columnCount(const QModelIndex &parent) const
+void ResultModel::setRowCount(int rows)
 {
-    return parent.isValid() ? 0 : 1 + int(m_columns.size());
-}
-
-// --- cells ---
-
-QuerySubject ResultModel::subjectAt(int column) const
-{
-    return m_columns.value(column - 1, {QuerySubject::Kind::Key});
-}
-
-MarkedText ResultModel::textOf(const QueryRow &row, int column, bool withMarks) const
-{
-    const QuerySubject subject = subjectAt(column);
-    QueryCell cell;
-    if (column == 0)
-        cell.text = row.key;
-    else if (subject.kind == QuerySubject::Kind::Modified && row.modRevision > 0)
-        cell.text = QByteArray::number(row.modRevision);
-    else if (row.cells && size_t(column) <= row.cells->size())
-        cell = (*row.cells)[size_t(column) - 1];
-    if (!cell.shown.isEmpty())
-        cell.text = cell.shown;
-    if (!cell.text || isNumericFact(subject) || !kubectlHeading(subject.path).isEmpty())
-        return {resultCellText(subject, cell)};
-    std::vector<ByteRange> marks;
-    for (const auto &[marked, matcher] : m_markers) {
-        if (withMarks && marked == subject && matcher.match(*cell.text) == KeyMatcher::Answer::Yes)
-            std::ranges::copy(matcher.marks(*cell.text), std::back_inserter(marks));
-    }
-    std::ranges::sort(marks, {}, &ByteRange::begin);
-    return column == 0 ? markedKey(row.key, marks) : markedValue(*cell.text, marks);
-}
-
-QVariant ResultModel::headData(int row, int role) const
-{
-    const QueryGroup &group = m_search.groups()[size_t(groupAt(row))];
-    const QuerySubject subject = m_groupedBy.value_or(QuerySubject{QuerySubject::Kind::Key});
-    const QString name = group.isRest                 ? tr("Other values")
-                         : group.name.obstacle        ? obstacleTitle(*group.name.obstacle)
-                         : !group.name.text           ? tr("Without %1").arg(subjectTitle(subject))
-                         : group.name.text->isEmpty() ? tr("Empty string")
-                                                      : resultCellText(subject, group.name);
-    QString facts = keysText(group.count);
-    if (group.bytes)
-        facts += QStringLiteral(" · ") + formatSize(*group.bytes);
-    switch (role) {
-    case GroupNameRole:
-        return name;
-    case GroupFactsRole:
-        return facts;
-    case Qt::DisplayRole:
-    case Qt::AccessibleTextRole:
-        return QString(name + QStringLiteral(" · ") + facts);
-    case Qt::AccessibleDescriptionRole:
-        return isFolded(row) ? tr("Collapsed group") : tr("Expanded group");
-    default:
-        return {};
+    if (rows > m_rows) {
+        beginInsertRows({}, m_rows, rows - 1);
+        m_rows = rows;
+        endInsertRows();
+    } else if (rows < m_rows) {
+        beginRemoveRows({}, rows, m_rows - 1);
+        m_rows = rows;
+        endRemoveRows();
     }
 }
 
-QVariant ResultModel::data(const QModelIndex &index, int role) const
+void ResultModel::emitChanged()
 {
-    if (!index.isValid())
-        return {};
-    const int column = index.column();
-    if (isHead(index.row()))
-        return column == 0 ? headData(index.row(), role) : QVariant();
-    const qint64 result = resultAt(index.row());
-    if (result < 0)
-        return {};
+    if (m_rows > 0)
+        emit dataChanged(index(0, 0), index(m_rows - 1, columnCount() - 1));
+    emit changed();
+}
+
+QVariant ResultModel::keyData(const QModelIndex &index, int role) const
+{
     switch (role) {
-    case Qt::DisplayRole:
-    case Qt::AccessibleTextRole:
-        return textOf(m_search.row(result), column, false).text;
-    case Qt::ToolTipRole:
-        return plainToolTip(
-            withRevisionTime(textOf(m_search.row(result), column, false).text,
-                             subjectAt(column).kind == QuerySubject::Kind::Modified ? m_clock : nullptr,
-                             m_search.row(result).modRevision));
-    case SearchResults::MarksRole:
-        return QVariant::fromValue(textOf(m_search.row(result), column, true).marks);
     case KeyTreeModel::KeyBytesRole:
-        return m_search.row(result).key;
-    case MutedLengthRole:
-        return column == 0 && m_search.row(result).key.startsWith(m_commonFolder)
-                   ? int(printable(m_commonFolder).size())
-                   : 0;
-    case Qt::FontRole:
-        return column == 0 ? monospaceFont() : valueCellFont();
-    case Qt::TextAlignmentRole:
-        return isNumberCell(m_search.row(result), column) ? QVariant(numberAlignment)
-                                                          : headerData(column, Qt::Horizontal, role);
+        return keyAt(index.row());
+    case KeyTreeModel::DraftRole:
+        return m_keys.drafts().contains(keyAt(index.row()));
+    case KeyTreeModel::StagedRole:
+        return int(KeyTreeModel::stagedIn(m_keys.stage(), keyAt(index.row()), false));
+    case KeyTreeModel::RecentRole: {
+        const Position since = m_keys.feed().recentSince();
+        const auto item = since.isValid() ? indexedItem(m_keys.index(), keyAt(index.row())) : std::nullopt;
+        return item && item->modRevision > since.value;
+    }
+    case Qt::AccessibleDescriptionRole:
+        return index.column() == 0 ? KeyTreeDelegate::stateText(index) : QString();
     default:
         return {};
     }
 }
 
-QVariant ResultModel::headerData(int section, Qt::Orientation orientation, int role) const
+QString ResultModel::withSortArrow(const QString &title, int column) const
 {
-    if (orientation != Qt::Horizontal)
-        return {};
-    const QuerySubject subject = subjectAt(section);
-    switch (role) {
-    case Qt::DisplayRole:
-        if (subject != m_search.layout().sortedBy)
-            return subjectTitle(subject, m_columns);
-        return QString(subjectTitle(subject, m_columns) +
-                       (m_search.layout().isDescending ? QStringLiteral(" ↓") : QStringLiteral(" ↑")));
-    case Qt::AccessibleTextRole:
-        return subjectTitle(subject, m_columns);
-    case Qt::ToolTipRole:
-        return plainToolTip(subjectName(subject));
-    case Qt::TextAlignmentRole:
-        return isNumericFact(subject) || m_numberColumns.contains(subject)
-                   ? numberAlignment
-                   : int(Qt::AlignLeft | Qt::AlignVCenter);
-    default:
-        return {};
-    }
+    if (column != order().column)
+        return title;
+    return title + sortArrow(order().isDescending ? Qt::DescendingOrder : Qt::AscendingOrder);
+}
+
+void ResultModel::addSortMenu(QMenu &menu)
+{
+    QMenu &choices = *menu.addMenu(tr("Sort By"));
+    const Order current = order();
+    for (int column = 0; column < columnCount(); ++column)
+        addChoice(choices, headerData(column, Qt::Horizontal, Qt::AccessibleTextRole).toString(),
+                  column == current.column, [this, column] { sortBy(column); });
+    choices.addSeparator();
+    addChoice(choices, tr("Descending"), current.isDescending, [this] {
+        if (order().column < 0)
+            sortBy(0);
+        sortBy(order().column);
+    });
 }
 
 } // namespace etcdscope

@@ -1,42 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keymatcher.h"
-#include "core/models/markedtext.h"
-#include "core/query/querysearch.h"
-#include "core/store/keystore.h"
-
 #include <QAbstractTableModel>
 #include <QByteArray>
-#include <QList>
-#include <QSet>
 
-#include <optional>
-#include <utility>
-#include <vector>
+class QMenu;
 
 namespace etcdscope {
 
-class RevisionClock;
-class ConditionSearch;
+class ColumnPolicy;
+class KeySpace;
 
-/// The results of a condition as a table: the key, then the chosen columns. Each group has a row as its head,
-/// and can be folded. The groups of many results start folded.
+/// The rows of a ResultTable: the key, and then further columns. A model may have groups, each with a row as
+/// its head.
 ///
 /// A million rows cannot be compared at each change. So rows only come and go at the end, and all others get
 /// new contents. A view keeps its place with markOf() and rowOf(), between aboutToChange() and changed().
 ///
-/// Roles: KeyTreeModel::KeyBytesRole, SearchResults::MarksRole, and those below.
-class ResultModel final : public QAbstractTableModel
+/// Roles: those below, and KeyBytesRole, DraftRole, StagedRole and RecentRole of KeyTreeModel.
+class ResultModel : public QAbstractTableModel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ResultModel)
 
 public:
     enum Role {
-        MutedLengthRole = Qt::UserRole + 200, ///< int: of the folder that all keys have in common
-        GroupNameRole,                        ///< of a head
-        GroupFactsRole,                       ///< of a head: "5 keys · 12 KiB"
+        MarksRole = Qt::UserRole + 200, ///< QList<TextRange>: the parts of the cell that match
+        MutedLengthRole,                ///< int: of the beginning of the cell that matters less
+        GroupNameRole,                  ///< of a head
+        GroupFactsRole,                 ///< of a head: "5 keys · 12 KiB"
     };
     /// What a row is about, wherever it stands.
     struct Mark
@@ -46,61 +38,53 @@ public:
 
         bool operator==(const Mark &) const = default;
     };
+    struct Order
+    {
+        int column = -1; ///< -1 = the rows are in the order in which they were found
+        bool isDescending = false;
+    };
 
-    /// `search` is borrowed.
-    ResultModel(ConditionSearch &search, const StoreFeatures &features, char separator, QObject *parent,
-                const RevisionClock *clock = nullptr);
-
-    [[nodiscard]] Mark markOf(int row) const;
-    [[nodiscard]] int rowOf(const Mark &mark) const; ///< -1 = it is gone or folded away
-    [[nodiscard]] bool isHead(int row) const;
-    [[nodiscard]] int headsIn(int first, int last) const;
-    [[nodiscard]] QByteArray keyAt(int row) const; ///< empty for a head
-    [[nodiscard]] qint64 revisionAt(int row) const;
-    [[nodiscard]] QuerySubject subjectAt(int column) const;
-    [[nodiscard]] bool isFolded(int head) const;
-    void setFolded(int head, bool isFolded);
+    [[nodiscard]] virtual QByteArray keyAt(int row) const = 0; ///< empty for a head
+    [[nodiscard]] virtual Mark markOf(int row) const { return {keyAt(row)}; }
+    [[nodiscard]] virtual int rowOf(const Mark &mark) const = 0; ///< -1 = it is gone or folded away
     /// Reads the cells of these rows.
-    void showRows(int first, int last);
+    virtual void showRows(int first, int last) = 0;
+
+    [[nodiscard]] virtual bool isHead(int /*row*/) const { return false; }
+    [[nodiscard]] virtual int headsIn(int /*first*/, int /*last*/) const { return 0; }
+    [[nodiscard]] virtual bool isFolded(int /*head*/) const { return false; }
+    virtual void setFolded(int /*head*/, bool /*isFolded*/) {}
+
+    [[nodiscard]] virtual Order order() const = 0;
+    /// Sorts in ascending order. The same column again reverses the order.
+    virtual void sortBy(int column) = 0;
+    /// Adds "Sort By", which does by keyboard what a click on a header does.
+    void addSortMenu(QMenu &menu);
+    /// Sets the rules for a table that is `width` digits wide.
+    virtual void arrangeColumns(ColumnPolicy &columns, int width) const = 0;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
-    [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
-    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
+    /// Another search has begun, so the user's place means nothing any more.
+    void restarted();
     void aboutToChange();
     /// Also emitted by itself, when only cells have changed.
     void changed();
 
-private:
-    void restart();
-    void update();
-    void resetFolding();
-    void chooseFolding();
-    void updateColumns();
-    void findCommonFolder();
-    void findNumberColumns();
-    void collectMarkers(const QueryNode &node);
-    [[nodiscard]] bool isGroupFolded(const QueryGroup &group) const;
-    [[nodiscard]] qsizetype groupAt(int row) const;
-    [[nodiscard]] qint64 resultAt(int row) const;
-    [[nodiscard]] QVariant headData(int row, int role) const;
-    [[nodiscard]] MarkedText textOf(const QueryRow &row, int column, bool withMarks) const;
+protected:
+    /// `keys` is borrowed.
+    ResultModel(KeySpace &keys, QObject *parent);
 
-    QuerySearch &m_search;
-    const StoreFeatures m_features;
-    const char m_separator;
-    const RevisionClock *const m_clock;  // for the tooltips of revisions
-    QList<QuerySubject> m_columns;       // after the key
-    QList<QuerySubject> m_numberColumns; // fields whose headings stand above numbers
-    std::optional<QuerySubject> m_groupedBy;
-    std::vector<int> m_heads;   // the row of each group
-    QSet<QByteArray> m_toggled; // the groups that are not as m_startsFolded says
-    bool m_startsFolded = false;
-    bool m_isFoldingChosen = false;
-    std::vector<std::pair<QuerySubject, KeyMatcher>> m_markers;
-    QByteArray m_commonFolder;
+    [[nodiscard]] KeySpace &keys() const { return m_keys; }
+    void setRowCount(int rows);
+    void emitChanged();
+    /// Answers the roles of KeyTreeModel, and the accessible description.
+    [[nodiscard]] QVariant keyData(const QModelIndex &index, int role) const;
+    [[nodiscard]] QString withSortArrow(const QString &title, int column) const;
+
+private:
+    KeySpace &m_keys;
     int m_rows = 0;
 };
 

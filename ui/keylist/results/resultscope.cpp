@@ -55,6 +55,8 @@ SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys)
         for (const KeyRange &range : keys.feed().ranges().within(KeyRange::prefix(scope.prefix)))
             searched.parts.push_back({range, {}});
     }
+    if (scope.selected.size() == 1 && scope.query.isEmpty())
+        searched.only = {.kind = KeyTarget::Kind::Key, .bytes = scope.selected.first()};
     searched.rows = scope.count.value_or(qint64(searched.parts.size()));
     return searched;
 }

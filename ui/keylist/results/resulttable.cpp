@@ -2,8 +2,6 @@
 #include "ui/keylist/results/resulttable.h"
 
 #include "ui/keylist/results/resultdelegate.h"
-#include "ui/keylist/search/conditionsearch.h"
-#include "ui/keylist/search/resultcolumns.h"
 #include "ui/keylist/search/shownrows.h"
 #include "ui/widgets/columnpolicy.h"
 
@@ -11,57 +9,38 @@
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QScrollBar>
 
 #include <algorithm>
 
 namespace etcdscope {
 
-namespace {
-
-/// Columns leave from the right, unless the user has chosen them.
-QList<ColumnRule> resultColumnRules(const ResultModel &model, bool areChosen)
-{
-    QList<ColumnRule> rules{{.min = 34, .max = ColumnRule::unlimited}};
-    for (int column = 1; column < model.columnCount(); ++column) {
-        const bool isNumber = isNumericFact(model.subjectAt(column));
-        rules += ColumnRule{.min = isNumber ? 11 : 13,
-                            .max = isNumber ? 14 : 36,
-                            .priority = areChosen || column == 1 ? ColumnRule::essential : -column};
-    }
-    return rules;
-}
-
-} // namespace
-
-ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent)
+ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     : RowTable(model, {}, parent)
     , m_model(model)
     , m_shown(new ShownRows(*this, [&model](int first, int last) { model.showRows(first, last); }))
 {
-    setObjectName(QStringLiteral("queryResults"));
     setAccessibleName(tr("Results"));
-    setItemDelegate(new ResultDelegate(this));
+    setItemDelegate(new ResultDelegate(indent, this));
     setVerticalScrollMode(ScrollPerItem);
     setHorizontalScrollMode(ScrollPerPixel);
-    ColumnPolicy *const columns = ColumnPolicy::of(*this);
-    connect(&model, &ResultModel::modelReset, columns, &ColumnPolicy::forgetWidths);
-    connect(&model, &ResultModel::changed, columns, [columns, &model, &search] {
-        columns->setScrolls(search.hasChosenColumns());
-        columns->setRules(resultColumnRules(model, search.hasChosenColumns()));
-    });
+    connect(&model, &ResultModel::modelReset, ColumnPolicy::of(*this), &ColumnPolicy::forgetWidths);
+    connect(&model, &ResultModel::changed, this, &ResultTable::arrangeColumns);
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);
     // QTableView would select the column, and so every row.
     disconnect(head, &QHeaderView::sectionPressed, this, nullptr);
     disconnect(head, &QHeaderView::sectionEntered, this, nullptr);
-    connect(head, &QHeaderView::sectionClicked, this,
-            [this, &search](int column) { search.sortBy(m_model.subjectAt(column)); });
+    connect(head, &QHeaderView::sectionClicked, this, [this](int column) {
+        scrollToTop();
+        m_model.sortBy(column);
+    });
     connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberPlace);
     connect(&model, &ResultModel::changed, this, &ResultTable::restorePlace);
-    connect(&search, &ConditionSearch::layoutChanged, m_shown, &ShownRows::forget);
-    connect(&search, &ConditionSearch::restarted, this, [this] {
+    connect(&model, &ResultModel::restarted, this, [this] {
+        m_place.reset();
         selectionModel()->clear();
         scrollToTop();
     });
@@ -72,14 +51,32 @@ ResultTable::ResultTable(ResultModel &model, ConditionSearch &search, QWidget *p
     connect(this, &QAbstractItemView::doubleClicked, this, &ResultTable::chooseCurrent);
 }
 
+void ResultTable::arrangeColumns()
+{
+    ColumnPolicy &columns = *ColumnPolicy::of(*this);
+    m_model.arrangeColumns(columns, columns.digitsIn(maximumViewportSize().width()));
+}
+
+void ResultTable::resizeEvent(QResizeEvent *event)
+{
+    RowTable::resizeEvent(event);
+    arrangeColumns();
+}
+
+void ResultTable::refresh()
+{
+    m_shown->forget();
+    viewport()->update();
+}
+
 QByteArray ResultTable::currentKey() const
 {
     return m_model.keyAt(currentIndex().row());
 }
 
-qint64 ResultTable::currentRevision() const
+QByteArray ResultTable::highlightedKey() const
 {
-    return m_model.revisionAt(currentIndex().row());
+    return selectionModel()->isSelected(currentIndex()) ? currentKey() : selectedKeys(1).value(0);
 }
 
 bool ResultTable::hasDeliberateSelection() const
@@ -123,10 +120,14 @@ QByteArrayList ResultTable::selectedKeys(qsizetype limit) const
     return keys;
 }
 
-void ResultTable::step(bool forward)
+void ResultTable::step(bool forward, const QByteArray &from)
 {
     const int rows = m_model.rowCount();
-    int row = currentIndex().isValid() ? currentIndex().row() : forward ? -1 : rows;
+    int row = currentIndex().isValid() ? currentIndex().row() : m_model.rowOf({from});
+    if (row < 0 && !forward)
+        row = rows;
+    else if (currentIndex().isValid() && !selectionModel()->hasSelection())
+        row += forward ? -1 : 1; // the user has not been on the current row yet
     const bool hasKeys = m_model.headsIn(0, rows - 1) < rows;
     for (int tried = 0; tried < rows; ++tried) {
         row = (row + (forward ? 1 : -1) + rows) % rows;
@@ -137,8 +138,16 @@ void ResultTable::step(bool forward)
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
+void ResultTable::highlightRow()
+{
+    if (!selectionModel()->hasSelection())
+        step(true);
+}
+
 void ResultTable::chooseCurrent()
 {
+    if (!currentIndex().isValid())
+        step(true);
     const QByteArray key = currentKey();
     if (key.isEmpty())
         return;
@@ -220,11 +229,18 @@ void ResultTable::restorePlace()
 
 // --- the user ---
 
+void ResultTable::reportMove()
+{
+    if (m_place)
+        return;
+    emit moved();
+    emit placeChanged();
+}
+
 void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     RowTable::currentChanged(current, previous);
-    if (!m_place)
-        emit placeChanged();
+    reportMove();
 }
 
 void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
@@ -235,8 +251,7 @@ void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSe
         viewport()->update();
     else
         RowTable::selectionChanged(selected, deselected);
-    if (!m_place)
-        emit placeChanged();
+    reportMove();
 }
 
 void ResultTable::keyPressEvent(QKeyEvent *event)
@@ -250,6 +265,8 @@ void ResultTable::keyPressEvent(QKeyEvent *event)
         m_model.setFolded(row, (key == Qt::Key_Left) != isRightToLeft());
     else if (isEnter)
         chooseCurrent();
+    else if (key == Qt::Key_Down && event->modifiers() == Qt::NoModifier && !selectionModel()->hasSelection())
+        highlightRow();
     else if (key == Qt::Key_Escape)
         emit left();
     else if (key == Qt::Key_Up && row <= 0 && !(event->modifiers() & Qt::ShiftModifier))
@@ -261,11 +278,20 @@ void ResultTable::keyPressEvent(QKeyEvent *event)
 /// Qt would search a million rows for a typed letter.
 void ResultTable::keyboardSearch(const QString &) {}
 
+void ResultTable::mouseReleaseEvent(QMouseEvent *event)
+{
+    RowTable::mouseReleaseEvent(event);
+    if (event->button() == Qt::MiddleButton && indexAt(event->position().toPoint()).isValid())
+        chooseCurrent();
+}
+
 void ResultTable::contextMenuEvent(QContextMenuEvent *event)
 {
-    emit menuRequested(event->reason() == QContextMenuEvent::Keyboard
-                           ? viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft())
-                           : event->globalPos());
+    if (event->reason() != QContextMenuEvent::Keyboard)
+        return emit menuRequested(event->globalPos());
+    highlightRow();
+    scrollTo(currentIndex());
+    emit menuRequested(viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
 }
 
 } // namespace etcdscope

@@ -12,11 +12,10 @@
 
 namespace etcdscope {
 
-class ConditionSearch;
 class ShownRows;
 
-/// The table of the results of a condition. The current row, the selection and the top row stay with their
-/// keys while the rows change.
+/// The list of results, for plain text and for conditions. The current row, the selection and the top row
+/// stay with their keys while the rows change.
 class ResultTable final : public RowTable
 {
     Q_OBJECT
@@ -26,11 +25,13 @@ public:
     /// Of more selected rows only the ends are remembered, so no action can take them.
     static constexpr int maxSelected = 10'000;
 
-    /// Both are borrowed.
-    ResultTable(ResultModel &model, ConditionSearch &search, QWidget *parent);
+    /// `model` is borrowed. `indent` is the room before a key, in pixels.
+    ResultTable(ResultModel &model, int indent, QWidget *parent);
 
+    [[nodiscard]] ResultModel &results() const { return m_model; }
     [[nodiscard]] QByteArray currentKey() const; ///< empty on a head
-    [[nodiscard]] qint64 currentRevision() const;
+    /// The current key if it is selected, or else the first selected one. Empty if there is none.
+    [[nodiscard]] QByteArray highlightedKey() const;
     /// Whether the selection is more than the highlight that follows the current row. A single row counts if
     /// it is what is left after the user has taken the current row out.
     [[nodiscard]] bool hasDeliberateSelection() const;
@@ -39,8 +40,12 @@ public:
     /// In the order of their rows; no more than `limit`.
     [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
     /// Goes to the next or previous key, and from the last to the first. Among folded groups, to the next
-    /// head.
-    void step(bool forward);
+    /// head. Without a current row, it starts at the key `from`.
+    void step(bool forward, const QByteArray &from = {});
+    /// Selects the current or the first row, unless the user has selected one.
+    void highlightRow();
+    /// Paints the rows again, and reads the cells of those that have changed.
+    void refresh();
     /// Selects only the current key, and emits chosen().
     void chooseCurrent();
     void keyboardSearch(const QString &text) override;
@@ -48,6 +53,8 @@ public:
 signals:
     /// The current key or the selection has changed, or the rows have.
     void placeChanged();
+    /// The user has moved or selected. placeChanged() follows.
+    void moved();
     void chosen(const QByteArray &key);
     void left();   ///< Escape
     void leftUp(); ///< Up from the first row
@@ -58,6 +65,8 @@ protected:
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
     void keyPressEvent(QKeyEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     struct Place
@@ -69,6 +78,8 @@ private:
         std::vector<std::pair<ResultModel::Mark, ResultModel::Mark>> selected = {}; ///< first and last rows
     };
 
+    void arrangeColumns();
+    void reportMove();
     void rememberPlace();
     void restorePlace();
     [[nodiscard]] QItemSelection selectionAt(const Place &place) const;

@@ -57,7 +57,7 @@ void ConditionSearch::setTyped(const Query &query)
 {
     m_typed = query;
     if (query.kind() == Query::Kind::Empty && m_started.kind() != Query::Kind::Empty) {
-        m_layout = {};
+        m_layout = {.isNatural = true};
         m_hasChosenColumns = false;
         start();
     }

@@ -68,7 +68,7 @@ private:
     Query m_typed;
     Query m_started;
     FormatRules m_rules; // of m_started
-    QueryLayout m_layout;
+    QueryLayout m_layout{.isNatural = true};
     bool m_hasChosenColumns = false;
     bool m_hasUsualColumns = false;
 };

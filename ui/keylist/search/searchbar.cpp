@@ -5,9 +5,6 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/models/searchresults.h"
-#include "core/models/valuematches.h"
-#include "core/preferences/preferences.h"
-#include "core/profiles/pastedkey.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/searchnote.h"
 #include "ui/keylist/search/switchbutton.h"
@@ -15,7 +12,6 @@
 #include "ui/query/queryfield.h"
 #include "ui/text/format.h"
 #include "ui/text/query/searchtext.h"
-#include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
@@ -29,7 +25,6 @@
 #include <QToolTip>
 
 #include <utility>
-#include <vector>
 
 namespace etcdscope {
 
@@ -60,12 +55,11 @@ KeyPattern withDnsRecords(const KeyPattern &typed, KeySpace &keys)
 
 } // namespace
 
-SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
-                     Preferences &kept, QWidget *parent)
+SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &conditions, Preferences &kept,
+                     QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
-    , m_results(names)
-    , m_valueMatches(values)
+    , m_results(results)
     , m_conditions(conditions)
     , m_sample(new CatalogSample(keys, this))
     , m_note(new SearchNote(parent))
@@ -106,31 +100,14 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
         m_results.showLoaded();
         focusText();
     });
-    connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleValueSearch);
-    connect(m_note, &SearchNote::exactTextRequested, this, [this] {
-        QueryText exact = m_field->query().text();
-        exact.isLiteral = true;
-        setQuery(exact, false);
-        focusEnd();
-    });
-    const auto progressed = [this] {
+    connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleFullSearch);
+    connect(m_note, &SearchNote::exactTextRequested, this, &SearchBar::searchExactText);
+    connect(&results, &SearchResults::progressed, this, [this] {
         tryNextReading();
         updateScope();
         emit changed();
-    };
-    connect(&names, &SearchResults::progressed, this, progressed);
-    connect(&values.search(), &QuerySearch::progressed, this, progressed);
-    connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::startValueSearch);
-    connect(&m_keys.preferences(), &Preferences::changed, this,
-            [this, used = m_keys.preferences().rules()]() mutable {
-                const FormatRules &chosen = m_keys.preferences().rules();
-                const FormatRules former = std::exchange(used, chosen);
-                if (former.encryptionKeys() == chosen.encryptionKeys() &&
-                    former.secrets() == chosen.secrets())
-                    return;
-                m_valuePattern = {};
-                startValueSearch();
-            });
+    });
+    connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::searchAsText);
     connect(&conditions, &ConditionSearch::changed, this, [this] {
         updateCatalog();
         emit changed();
@@ -224,9 +201,18 @@ QString SearchBar::text() const
     return m_field->text();
 }
 
+Query SearchBar::exactQuery() const
+{
+    return reading() == SearchReading::Kind::Exact ? m_query : Query(m_reading.typed());
+}
+
 bool SearchBar::isChoosingReading() const
 {
-    return m_readings.size() > 1 && m_results.isSearching() && m_results.search().matches() == 0;
+    if (m_results.hasMatches())
+        return false;
+    if (m_results.isSearching())
+        return m_reading.isOpen() || reading() != SearchReading::Kind::Exact;
+    return isAddress() && m_reading.isOpen() && m_results.fullSearch().state() == QuerySearch::State::Reading;
 }
 
 bool SearchBar::isCondition() const
@@ -238,11 +224,19 @@ bool SearchBar::isCondition() const
 void SearchBar::setQuery(const QueryText &text, bool runs)
 {
     m_address.reset();
-    m_fixedText = text.pattern.text;
-    m_field->setQuery(text);
+    m_field->setQuery(m_reading.restore(text));
     startSearch();
     if (runs)
         m_conditions.run();
+}
+
+void SearchBar::searchExactText()
+{
+    QueryText exact = m_field->query().text();
+    exact.pattern.kind = KeyPattern::Kind::Substring;
+    exact.isLiteral = true;
+    setQuery(exact, false);
+    focusEnd();
 }
 
 void SearchBar::goTo(const QByteArray &name)
@@ -258,8 +252,8 @@ bool SearchBar::stopReading()
 {
     if (m_conditions.isCurrent() && m_conditions.search().state() == QuerySearch::State::Reading)
         m_conditions.stop();
-    else if (m_valueMatches.search().state() == QuerySearch::State::Reading)
-        toggleValueSearch();
+    else if (m_results.fullSearch().state() == QuerySearch::State::Reading)
+        toggleFullSearch();
     else
         return false;
     return true;
@@ -267,6 +261,8 @@ bool SearchBar::stopReading()
 
 void SearchBar::clear()
 {
+    if (isActive() && !isAddress())
+        m_lastText = m_field->text();
     m_address.reset();
     m_field->clear();
 }
@@ -277,6 +273,16 @@ void SearchBar::focusText()
         clear();
     m_field->setFocus(Qt::ShortcutFocusReason);
     m_field->selectAll();
+}
+
+bool SearchBar::focusLastText()
+{
+    focusText();
+    if (isActive() || m_lastText.isEmpty())
+        return false;
+    m_field->setText(m_lastText);
+    m_field->selectAll();
+    return true;
 }
 
 void SearchBar::focusEnd()
@@ -296,8 +302,8 @@ void SearchBar::focusAddress(const QByteArray &key)
 
 TypedKey SearchBar::typedKey() const
 {
-    if (reading() == SearchReading::Kind::Pasted && !m_pasted->bytes.isEmpty())
-        return readTypedKey(printable(m_pasted->bytes));
+    if (reading() == SearchReading::Kind::Pasted && !m_reading.pasted()->bytes.isEmpty())
+        return readTypedKey(printable(m_reading.pasted()->bytes));
     return readTypedKey(reading() == SearchReading::Kind::Trimmed ? m_query.text().pattern.text
                                                                   : m_field->text());
 }
@@ -309,7 +315,7 @@ void SearchBar::showProblem(const QString &problem)
 
 bool SearchBar::searchesValues() const
 {
-    return !m_valuePattern.text.isEmpty();
+    return m_results.searchesValues();
 }
 
 void SearchBar::searchValuesToo()
@@ -346,83 +352,47 @@ void SearchBar::startSearch()
     check(m_expression, text.pattern.kind == KeyPattern::Kind::RegularExpression);
     check(m_fuzzy, text.pattern.kind == KeyPattern::Kind::Fuzzy);
     check(m_values, text.inValues);
-    text.inValues = text.inValues && !m_address;
     if (!isActive())
         text.pattern.text.clear();
     if (m_field->text().isEmpty())
         m_sample->forget();
-    if (m_fixedText != m_field->text())
-        m_fixedText.reset();
-    if (std::exchange(m_typed, text) != text || m_fixedText) {
-        m_pasted = m_fixedText || text.pattern.kind != KeyPattern::Kind::Substring
-                       ? std::nullopt
-                       : readPastedKey(text.pattern.text);
-        const Query typed(text);
-        // "a or b" gets a link to the query that it probably means.
-        const bool isOnlyExact =
-            m_fixedText ||
-            (!m_pasted && (typed.kind() != Query::Kind::Plain || !typed.wordByWord().isEmpty()));
-        m_readings = isOnlyExact ? std::vector<SearchReading>{{.pattern = text.pattern}}
-                                 : readingsOf(text.pattern, m_pasted);
-        m_reading = 0;
-        m_hasMatched = false;
-    }
+    m_reading.setTyped(text);
     searchReading();
     tryNextReading(); // after a change of mode, the names may be searched already
 }
 
 void SearchBar::tryNextReading()
 {
-    if (m_hasMatched || m_reading + 1 == m_readings.size() || m_results.isSearching() ||
-        m_results.source() == SearchResults::Source::Server)
-        return;
-    const QuerySearch &values = m_valueMatches.search();
-    m_hasMatched = m_results.rowCount() > 0 || (searchesValues() && values.rowCount() > 0);
-    if (m_hasMatched || (searchesValues() && values.state() != QuerySearch::State::Complete))
-        return;
-    ++m_reading;
-    searchReading();
+    if (m_reading.advance(m_results))
+        searchReading();
 }
 
 void SearchBar::searchReading()
 {
-    QueryText text = m_typed;
-    text.pattern = m_readings[m_reading].pattern;
-    text.isLiteral |= m_reading > 0 || m_pasted;
-    text.inValues &= !m_pasted;
-    const bool isSamePattern =
-        text.pattern == m_query.text().pattern && text.isLiteral == m_query.text().isLiteral;
-    m_query = Query(text);
-    m_field->setReading(m_reading > 0 ? std::optional(m_query) : std::nullopt);
+    m_query = Query(m_reading.text());
+    m_field->setReading(reading() == SearchReading::Kind::Exact ? std::nullopt : std::optional(m_query));
     updateLook();
-    const KeyPattern names =
-        isCondition() && !m_query.couldBeText() ? KeyPattern() : withDnsRecords(text.pattern, m_keys);
-    if (std::exchange(m_namePattern, names) != names || !isSamePattern) {
-        const auto fault = m_results.setPattern(names);
-        m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
-                                     .arg(fault->detail, formatNumber(fault->position + 1))
-                               : QString());
-    }
     m_conditions.setTyped(isCondition() ? m_query : Query());
-    startValueSearch();
+    searchAsText();
     updateScope();
     emit changed();
 }
 
-/// What could be a condition is searched as text only until it is run as a condition.
-void SearchBar::startValueSearch()
+/// What could be a condition is searched in the values only until it is run as a condition.
+void SearchBar::searchAsText()
 {
-    QueryText wanted = m_query.text();
-    if (!wanted.inValues || (isCondition() && (!m_query.couldBeText() || m_conditions.isCurrent())))
-        wanted.pattern = {};
-    if (!KeyMatcher(wanted.pattern).fault() &&
-        std::exchange(m_valuePattern, wanted.pattern) != wanted.pattern)
-        m_valueMatches.start(wanted, m_keys.preferences().rules());
+    const QueryText text = isCondition() && !m_query.couldBeText() ? QueryText() : m_query.text();
+    const bool isRunAsCondition = isCondition() && m_conditions.isCurrent();
+    const auto fault = m_results.start(withDnsRecords(text.pattern, m_keys),
+                                       text.inValues && !isRunAsCondition ? text : QueryText());
+    m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
+                                 .arg(fault->detail, formatNumber(fault->position + 1))
+                           : QString());
 }
 
-void SearchBar::toggleValueSearch()
+void SearchBar::toggleFullSearch()
 {
-    QuerySearch &search = m_valueMatches.search();
+    QuerySearch &search = m_results.fullSearch();
     search.state() == QuerySearch::State::Stopped ? search.resume() : search.stop();
     updateScope();
     emit changed();
@@ -473,19 +443,12 @@ void SearchBar::updateScope()
     if (!isActive())
         return;
     const bool isServer = m_results.source() == SearchResults::Source::Server;
-    const QuerySearch &values = m_valueMatches.search();
-    QString text = scopeText(m_keys, m_results);
-    if (searchesValues())
-        text += QStringLiteral(" · ") + valuesText(m_keys, values);
-    if (searchesValues() && values.state() == QuerySearch::State::Complete && !values.isLive() &&
-        m_keys.store().features().changes)
-        text = tr("values as of %1, F5 reloads · %2")
-                   .arg(positionText(m_keys.store().features(), values.position().value), text);
-    const bool hasRows = m_results.rowCount() > 0 || values.rowCount() > 0;
-    if (const QString how = readingText(reading(), m_query.text().pattern); !how.isEmpty() && !isServer)
-        text = how + QStringLiteral(" · ") + text;
-    m_note->setScope(text);
-    m_note->setOffersExactText(m_reading > 0 && hasRows && !isServer);
+    const KeyPattern &pattern = m_query.text().pattern;
+    const bool isExact = reading() == SearchReading::Kind::Exact &&
+                         pattern.kind != KeyPattern::Kind::Wildcard &&
+                         pattern.kind != KeyPattern::Kind::Words;
+    m_note->setScope(scopeText(m_keys, m_results, reading(), pattern));
+    m_note->setOffersExactText(!isExact && m_results.rowCount() > 0 && !isServer);
     if (isServer)
         m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
     else if (canSearchServer())
@@ -495,11 +458,11 @@ void SearchBar::updateScope()
                           false);
     else
         m_note->setServer({}, {}, false);
-    const QuerySearch::State state = values.state();
+    const QuerySearch::State state = m_results.fullSearch().state();
+    const auto [done, all] = m_results.fullSearch().progress();
     if (state == QuerySearch::State::Reading || state == QuerySearch::State::Stopped)
-        m_note->setProgress(SearchNote::Progress{.done = values.tally().searched,
-                                                 .all = valuesToSearch(m_keys, values),
-                                                 .isStopped = state == QuerySearch::State::Stopped});
+        m_note->setProgress(SearchNote::Progress{
+            .done = done, .all = all, .isStopped = state == QuerySearch::State::Stopped});
     else
         m_note->setProgress(std::nullopt);
 }

@@ -3,12 +3,12 @@
 
 #include "core/keys/searchreading.h"
 #include "core/query/query.h"
+#include "ui/keylist/search/readingchooser.h"
 #include "ui/text/keytext.h"
 
 #include <QWidget>
 
 #include <optional>
-#include <vector>
 
 class QToolButton;
 
@@ -21,13 +21,9 @@ class Preferences;
 class QueryField;
 class SearchNote;
 class SearchResults;
-class ValueMatches;
 
 /// The one field for finding keys. The user types a part of a name or value to search for it, a condition, or
 /// a whole key to go there. In the field are the modes of the search.
-///
-/// Typed text is tried in each of its readings (see readingsOf()) until one has a match. That reading then
-/// stays until the text or a mode changes.
 class SearchBar final : public QWidget
 {
     Q_OBJECT
@@ -35,8 +31,8 @@ class SearchBar final : public QWidget
 
 public:
     /// All but the parent are borrowed. `kept` has the queries that the user keeps by name.
-    SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
-              Preferences &kept, QWidget *parent = nullptr);
+    SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &conditions, Preferences &kept,
+              QWidget *parent = nullptr);
 
     /// The line that says what was searched. It belongs below the field, but is no part of it.
     [[nodiscard]] SearchNote &note() const { return *m_note; }
@@ -49,9 +45,9 @@ public:
     /// The text as it is read. Empty unless isActive().
     [[nodiscard]] const Query &query() const { return m_query; }
     /// The same in its exact reading.
-    [[nodiscard]] Query exactQuery() const { return m_reading == 0 ? m_query : Query(m_typed); }
-    [[nodiscard]] SearchReading::Kind reading() const { return m_readings.at(m_reading).kind; }
-    /// Whether the names are still being searched to find out which reading has a match.
+    [[nodiscard]] Query exactQuery() const;
+    [[nodiscard]] SearchReading::Kind reading() const { return m_reading.kind(); }
+    /// Whether Enter has to wait until it is known which reading has a match.
     [[nodiscard]] bool isChoosingReading() const;
     /// Whether the text is read as a condition, also as one with a mistake.
     [[nodiscard]] bool isCondition() const;
@@ -65,6 +61,8 @@ public:
     void clear();
     /// Gives the focus to the field, for a search.
     void focusText();
+    /// The same, but an empty field gets the text that clear() has last removed. Returns whether it did.
+    bool focusLastText();
     /// The same, but what is typed next goes on with the text.
     void focusEnd();
     /// Gives the focus to the field with this key in it, selected, like the address in a browser. Nothing is
@@ -80,8 +78,8 @@ public:
     /// Whether the values are searched for the text too.
     [[nodiscard]] bool searchesValues() const;
     void searchValuesToo();
-    /// Stops the search in values, or continues it.
-    void toggleValueSearch();
+    /// Stops searching the values or sorting, or continues it.
+    void toggleFullSearch();
     /// Whether searchServer() would ask for something.
     [[nodiscard]] bool canSearchServer() const;
     void searchServer();
@@ -114,25 +112,19 @@ private:
     void searchReading();
     void tryNextReading();
     void updateCatalog();
-    void startValueSearch();
+    void searchAsText();
+    void searchExactText();
     void actOnServer();
     void dropAddress();
     void updateLook();
 
     KeySpace &m_keys;
     SearchResults &m_results;
-    ValueMatches &m_valueMatches;
     ConditionSearch &m_conditions;
     CatalogSample *m_sample;
     Query m_query;
-    QueryText m_typed;
-    std::vector<SearchReading> m_readings{SearchReading()}; // of m_typed
-    size_t m_reading = 0;
-    bool m_hasMatched = false;          // in this reading
-    std::optional<QString> m_fixedText; // it was given by setQuery()
-    std::optional<NamedKey> m_pasted;
-    KeyPattern m_namePattern;         // what the names are searched for
-    KeyPattern m_valuePattern;        // what the values are searched for
+    ReadingChooser m_reading;
+    QString m_lastText;
     std::optional<QString> m_address; // what focusAddress() put into the field
     SearchNote *m_note;
     QueryField *m_field;

@@ -44,11 +44,14 @@ SearchNote::SearchNote(QWidget *parent)
     parts().setContentsMargins(12, 0, 8, 1);
     parts().addWidget(m_fault, 1);
     parts().addWidget(m_scope, 1);
-    parts().addWidget(m_progress);
     for (QPushButton *button : {m_exact, m_stop, m_server, m_back}) {
         setButtonRole(*button, ButtonRole::Link);
         button->setAutoDefault(false);
         parts().addWidget(button);
+        if (button == m_exact) {
+            parts().addStretch();
+            parts().addWidget(m_progress);
+        }
     }
     connect(m_exact, &QPushButton::clicked, this, &SearchNote::exactTextRequested);
     connect(m_stop, &QPushButton::clicked, this, &SearchNote::valuesToggled);
@@ -65,6 +68,7 @@ void SearchNote::setScope(const QString &text)
     if (text != m_scope->text())
         announce(*m_scope, text);
     m_scope->setText(text);
+    m_scope->setMaximumWidth(m_scope->sizeHint().width() + 2); // so that Exact Text stands next to it
 }
 
 void SearchNote::setOffersExactText(bool isOffered)

@@ -4,7 +4,6 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/models/searchresults.h"
-#include "core/models/valuematches.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/query/rightstext.h"
@@ -29,13 +28,13 @@ QString shortenedSearch(const QString &text)
     return text.size() <= longest ? text : text.left(24) + QChar(u'…') + text.right(15);
 }
 
-QString matchesText(const KeySearch &search)
+QString matchesText(const KeySearch &search, bool listsAll)
 {
     const QString matches = formatNumber(search.matches());
     const QString searched = formatNumber(search.searched());
     if (search.isFirstPass())
         return SearchWords::tr("searching… %1 of %2 loaded keys so far").arg(matches, searched);
-    if (search.matches() <= KeySearch::mostHits) {
+    if (listsAll || search.matches() <= KeySearch::mostHits) {
         return search.matches() == 1 ? SearchWords::tr("1 of %1 loaded keys matches").arg(searched)
                                      : SearchWords::tr("%1 of %2 loaded keys match").arg(matches, searched);
     }
@@ -77,13 +76,37 @@ QString undecidedText(const KeySearch &search)
                : QString();
 }
 
-QString loadedText(KeySpace &keys, const KeySearch &search)
+/// A key that matches both ways counts as a name.
+QString namesAndValuesText(const SearchResults &results, bool hasWords)
 {
-    QStringList lines{matchesText(search)};
-    for (const QString &more : {undecidedText(search), partText(keys), limitText(keys)})
-        if (!more.isEmpty())
-            lines += more;
-    return lines.join(QStringLiteral(" · "));
+    const qint64 all = results.fullSearch().rowCount();
+    const qint64 names = std::min(results.search().matches(), all);
+    return (hasWords ? SearchWords::tr("%1 and %2 have all words", "2 names, 3 values")
+                     : SearchWords::tr("%1 and %2 match", "2 names, 3 values"))
+        .arg(SearchWords::tr("%Ln name(s)", nullptr, int(names)),
+             SearchWords::tr("%Ln value(s)", nullptr, int(all - names)));
+}
+
+QString fullSearchText(KeySpace &keys, const SearchResults &results)
+{
+    const QuerySearch &search = results.fullSearch();
+    const QString read = formatNumber(search.tally().searched);
+    const QString all = formatNumber(valuesToSearch(keys, search));
+    switch (search.state()) {
+    case QuerySearch::State::Idle:
+        break;
+    case QuerySearch::State::Reading:
+        return results.order() ? SearchWords::tr("sorting…")
+                               : SearchWords::tr("%1 of %2 values searched").arg(read, all);
+    case QuerySearch::State::Stopped:
+        if (search.error())
+            return errorSentence(*search.error());
+        return results.order() ? SearchWords::tr("sorting was stopped")
+                               : SearchWords::tr("stopped after %1 of %2 values").arg(read, all);
+    case QuerySearch::State::Complete:
+        return SearchWords::tr("%Ln result(s), loaded or not", nullptr, int(search.rowCount()));
+    }
+    return {};
 }
 
 QString serverText(const StoreFeatures &features, const PrefixSearch &server)
@@ -134,40 +157,39 @@ QString readingText(SearchReading::Kind reading, const KeyPattern &pattern)
                : QString();
 }
 
-QString scopeText(KeySpace &keys, const SearchResults &results)
+QString scopeText(KeySpace &keys, const SearchResults &results, SearchReading::Kind reading,
+                  const KeyPattern &pattern)
 {
-    return results.source() == SearchResults::Source::Server
-               ? serverText(keys.store().features(), results.server())
-               : loadedText(keys, results.search());
+    const QuerySearch &full = results.fullSearch();
+    const StoreFeatures features = keys.store().features();
+    const bool isComplete = full.state() == QuerySearch::State::Complete;
+    const bool hasWords = pattern.kind == KeyPattern::Kind::Words;
+    QStringList parts;
+    if (results.searchesValues() && isComplete && !full.isLive() && features.changes)
+        parts +=
+            SearchWords::tr("values as of %1, F5 reloads").arg(positionText(features, full.position().value));
+    if (results.source() == SearchResults::Source::Server) {
+        parts << serverText(features, results.server()) << fullSearchText(keys, results);
+    } else if (isComplete && !keys.feed().isComplete()) {
+        parts << readingText(reading, pattern) << fullSearchText(keys, results) << limitText(keys);
+    } else if (isComplete && results.searchesValues() && !results.isSearching()) {
+        parts << (hasWords ? QString() : readingText(reading, pattern))
+              << namesAndValuesText(results, hasWords);
+        if (results.rowCount() < full.rowCount())
+            parts += SearchWords::tr("%1 shown").arg(formatNumber(results.rowCount()));
+        parts << undecidedText(results.search()) << limitText(keys);
+    } else {
+        parts << readingText(reading, pattern) << matchesText(results.search(), results.listsAll())
+              << (isComplete ? QString() : fullSearchText(keys, results)) << undecidedText(results.search())
+              << partText(keys) << limitText(keys);
+    }
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
 }
 
 qint64 valuesToSearch(KeySpace &keys, const QuerySearch &search)
 {
     return std::max({keys.index().keyCount(), keys.feed().totalKeys(), search.tally().searched});
-}
-
-QString valuesText(KeySpace &keys, const QuerySearch &search)
-{
-    const QString read = formatNumber(search.tally().searched);
-    const QString all = formatNumber(valuesToSearch(keys, search));
-    const QString matches = formatNumber(search.rowCount());
-    switch (search.state()) {
-    case QuerySearch::State::Idle:
-        break;
-    case QuerySearch::State::Reading:
-        return SearchWords::tr("%1 of %2 values searched, %3 match so far").arg(read, all, matches);
-    case QuerySearch::State::Stopped:
-        return search.error()
-                   ? SearchWords::tr("%1 of %2 values searched, %3 match. %4")
-                         .arg(read, all, matches, errorSentence(*search.error()))
-                   : SearchWords::tr("stopped after %1 of %2 values, %3 match").arg(read, all, matches);
-    case QuerySearch::State::Complete:
-        if (search.rowCount() > ValueMatches::maxRows)
-            return SearchWords::tr("%1 of %2 values match, first %3 shown")
-                .arg(matches, read, formatNumber(ValueMatches::maxRows));
-        return SearchWords::tr("%1 of %2 values match").arg(matches, read);
-    }
-    return {};
 }
 
 QString hiddenKeysText()

@@ -13,11 +13,11 @@ class Query;
 class QuerySearch;
 class SearchResults;
 
-/// What was looked at and how much of it matches, as one line: never "none" of what was not looked at.
-[[nodiscard]] QString scopeText(KeySpace &keys, const SearchResults &results);
+/// How the text was read, what was searched and how much of it matches, as one line. It never says "none" of
+/// what was not searched. `pattern` is that of the reading.
+[[nodiscard]] QString scopeText(KeySpace &keys, const SearchResults &results, SearchReading::Kind reading,
+                                const KeyPattern &pattern);
 
-/// The same for the search in values: how many were read, and how many of them match.
-[[nodiscard]] QString valuesText(KeySpace &keys, const QuerySearch &search);
 /// How many values there are to search.
 [[nodiscard]] qint64 valuesToSearch(KeySpace &keys, const QuerySearch &search);
 

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keylist/search/readingchooser.h"
+
+#include "core/models/searchresults.h"
+#include "core/profiles/pastedkey.h"
+#include "core/query/query.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+QueryText ReadingChooser::Choice::text() const
+{
+    QueryText read = typed;
+    read.pattern = readings.at(index).pattern;
+    read.isLiteral |= index > 0 || pasted;
+    read.inValues &= !pasted;
+    return read;
+}
+
+void ReadingChooser::setTyped(const QueryText &typed)
+{
+    if (typed == m_choice.typed)
+        return;
+    m_isGiven = m_isGiven && typed.pattern.text == m_choice.typed.pattern.text;
+    m_isSettled = false;
+    m_choice = {.typed = typed, .readings = {{.pattern = typed.pattern}}};
+    if (m_isGiven || typed.pattern.kind != KeyPattern::Kind::Substring)
+        return;
+    m_choice.pasted = readPastedKey(typed.pattern.text);
+    const Query query(typed);
+    // "a or b" gets a link to the query that it probably means.
+    if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.wordByWord().isEmpty()))
+        m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
+}
+
+QueryText ReadingChooser::restore(const QueryText &reading)
+{
+    const auto former = std::ranges::find(m_history, reading, &Choice::text);
+    m_isGiven = former == m_history.end();
+    m_isSettled = true;
+    m_choice = m_isGiven ? Choice{.typed = reading, .readings = {{.pattern = reading.pattern}}} : *former;
+    return m_choice.typed;
+}
+
+bool ReadingChooser::advance(const SearchResults &results)
+{
+    constexpr size_t maxHistory = 500; // each keystroke adds up to three
+    if (!isOpen() || results.isSearching() || results.source() == SearchResults::Source::Server)
+        return false;
+    m_isSettled = results.hasMatches();
+    if (m_isSettled ||
+        (results.searchesValues() && results.fullSearch().state() != QuerySearch::State::Complete))
+        return false;
+    ++m_choice.index;
+    m_history.push_front(m_choice);
+    if (m_history.size() > maxHistory)
+        m_history.pop_back();
+    return true;
+}
+
+} // namespace etcdscope
