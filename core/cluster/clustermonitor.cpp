@@ -374,7 +374,7 @@ Call<void> ClusterMonitor::apply(const MemberChange &change)
                              refresh();
                              return result || !result.error().mayHaveHappened()
                                         ? answered<void>(result)
-                                        : settle(change, result.error(), 4);
+                                        : checkWhetherApplied(change, result.error(), 4);
                          });
 }
 
@@ -391,7 +391,7 @@ Call<void> ClusterMonitor::setAlarm(const Alarm &alarm, bool isRaised)
                          });
 }
 
-Call<void> ClusterMonitor::settle(const MemberChange &change, const Error &error, int attempts)
+Call<void> ClusterMonitor::checkWhetherApplied(const MemberChange &change, const Error &error, int attempts)
 {
     const Promise<bool> pause;
     QTimer::singleShot(pollTimes::tick, this, [pause] { pause.finish(true); });
@@ -403,7 +403,7 @@ Call<void> ClusterMonitor::settle(const MemberChange &change, const Error &error
             if (change.kind == MemberChange::Kind::MoveLeader ? m_state.leaderId == change.id
                                                               : members && hasHappened(change, *members))
                 return answered<void>({});
-            return attempts > 1 ? settle(change, error, attempts - 1) : answered<void>(error);
+            return attempts > 1 ? checkWhetherApplied(change, error, attempts - 1) : answered<void>(error);
         });
 }
 

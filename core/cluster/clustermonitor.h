@@ -106,7 +106,8 @@ private:
     void askAuthentication();
     void recordWhenAnswered(int waitsLeft);
     void record();
-    [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);
+    [[nodiscard]] Call<void> checkWhetherApplied(const MemberChange &change, const Error &error,
+                                                 int attempts);
 
     const ClusterSources m_sources;
     ClusterState m_state;

@@ -60,14 +60,14 @@ void StatusPoller::askAll(const std::function<bool(const QUrl &)> &isDue)
     for (const QUrl &address : std::as_const(addresses)) {
         if (m_isWatched || isNeeded(address)) {
             if (!isDue || isDue(address))
-                ask(address);
+                requestStatus(address);
         } else if (const auto probe = m_answers.probes.find(address); probe != m_answers.probes.end()) {
             probe->second.isIdle = true;
         }
     }
 }
 
-void StatusPoller::ask(const QUrl &address)
+void StatusPoller::requestStatus(const QUrl &address)
 {
     EndpointProbe &probe = m_answers.probes[address];
     if (std::exchange(probe.isAsking, true))
@@ -301,7 +301,7 @@ void StatusPoller::testExcuse(const QUrl &address, EndpointProbe &probe)
     reconnect(address, probe);
     probe.isRetried = true;
     probe.excusedSince = steadyNow();
-    ask(address);
+    requestStatus(address);
 }
 
 /// When several members fall silent together, this computer's connections are the likelier cause. So they
@@ -331,7 +331,7 @@ void StatusPoller::retrySilent()
             probe.error.reset();
             probe.isIdle = true;
         }
-        ask(address);
+        requestStatus(address);
     }
 }
 

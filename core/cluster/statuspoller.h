@@ -53,7 +53,7 @@ private:
     static constexpr int longestUnwatchedSilence = 3'000; // a slow line must not put a mark on the tab
 
     [[nodiscard]] bool isNeeded(const QUrl &address) const;
-    void ask(const QUrl &address);
+    void requestStatus(const QUrl &address);
     void storeStatus(const QUrl &address, Result<MemberStatus> status, double roundTrip);
     void checkReads(const QUrl &address, EndpointProbe &probe);
     void checkList(const QUrl &address, EndpointProbe &probe);

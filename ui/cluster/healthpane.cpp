@@ -181,7 +181,7 @@ const std::vector<FindingText> &HealthPane::problems() const
 
 void HealthPane::addNote(QWidget *note)
 {
-    m_column->insertWidget(m_column->count() - 1, note);
+    m_column->insertWidget(m_column->indexOf(m_checkSection), note); // the open checks can fill the pane
 }
 
 void HealthPane::showMap(ClusterMap map)
