@@ -2,8 +2,10 @@
 #include "core/apps/apptable.h"
 
 #include "core/apps/appvalues.h"
+#include "core/keys/textfilter.h"
 #include "core/query/querymatcher.h"
 #include "core/query/storedappproblems.h"
+#include "core/text/naturalorder.h"
 #include "core/validation/document.h"
 #include "core/values/notation.h"
 #include "core/values/secretrules.h"
@@ -42,6 +44,8 @@ public:
         , m_source(table.source)
         , m_filter(m_source.filter, rulesOfFilter(m_source.filter, *m_source.analysis), isCancelled)
         , m_searched(m_source.filter.text().pattern.text.trimmed())
+        , m_text(KeyPattern{m_searched, m_source.filter.text().pattern.kind,
+                            m_source.filter.text().pattern.matchCase})
     {
         for (const AppColumn &column : m_source.type->columns) {
             m_table.isNumeric.push_back(!m_table.isNumeric.empty());
@@ -80,16 +84,20 @@ public:
     /// Numbers come before texts, and empty cells last.
     void sort()
     {
-        using Key = std::tuple<bool, double, QString>;
+        using Key = std::pair<std::pair<bool, double>, QByteArray>;
         std::vector<std::pair<Key, AppRow>> keyed;
         for (AppRow &row : m_table.rows) {
             const AppCell &cell = row.cells[m_source.sortedColumn];
-            Key key{cell.text.isEmpty() != m_source.isDescending, numberOf(cell).value_or(HUGE_VAL),
-                    cell.shown.toCaseFolded()};
+            Key key{{cell.text.isEmpty() != m_source.isDescending, numberOf(cell).value_or(HUGE_VAL)},
+                    cell.shown.toCaseFolded().toUtf8()};
             keyed.emplace_back(std::move(key), std::move(row));
         }
-        std::ranges::stable_sort(keyed, [this](const auto &one, const auto &other) {
-            return m_source.isDescending ? other.first < one.first : one.first < other.first;
+        const auto isLess = [](const Key &one, const Key &other) {
+            return one.first != other.first ? one.first < other.first
+                                            : compareNaturally(one.second, other.second) < 0;
+        };
+        std::ranges::stable_sort(keyed, [&](const auto &one, const auto &other) {
+            return m_source.isDescending ? isLess(other.first, one.first) : isLess(one.first, other.first);
         });
         for (size_t i = 0; i < keyed.size(); ++i)
             m_table.rows[i] = std::move(keyed[i].second);
@@ -135,11 +143,14 @@ private:
             return true;
         if (filter.kind() == Query::Kind::Condition && !filter.couldBeText())
             return false;
+        QByteArrayList texts;
+        for (const AppCell &cell : row.cells)
+            texts += cell.text;
+        if (m_text.pattern().kind == KeyPattern::Kind::Wildcard) // it may come from a pasted link
+            texts += row.object->path;
         return (m_source.type->hasDnsNames &&
                 QByteArray(row.object->id + '/').startsWith(pathOfDnsName(m_searched.toUtf8()) + '/')) ||
-               std::ranges::any_of(row.cells, [this](const AppCell &cell) {
-                   return QString::fromUtf8(cell.text).contains(m_searched, Qt::CaseInsensitive);
-               });
+               m_text.matchesRow(texts);
     }
 
     [[nodiscard]] AppCell cellOf(const AppColumn &column, const AppAnalysis &analysis,
@@ -232,6 +243,7 @@ private:
     const AppTable::Source &m_source;
     QueryMatcher m_filter;
     const QString m_searched;
+    const TextFilter m_text;
     std::map<const Query *, QueryMatcher> m_cases;
 };
 

@@ -3,14 +3,15 @@
 
 #include "core/base/slicer.h"
 #include "core/keys/keyindex.h"
+#include "core/keys/textfilter.h"
 
-#include <QByteArrayView>
+#include <QByteArray>
 #include <QObject>
 #include <QSet>
 
 namespace etcdscope {
 
-/// Finds the leases that have a loaded key with some text in it. It goes through the index in slices.
+/// Finds the leases that have a loaded key which a filter matches. It goes through the index in slices.
 class LeaseSearch final : public QObject
 {
     Q_OBJECT
@@ -20,11 +21,10 @@ public:
     /// `index` is borrowed.
     explicit LeaseSearch(const KeyIndex &index);
 
-    /// Starts anew if `text` is another one. The case of ASCII letters does not matter. Empty = no search.
-    void setText(const QByteArray &text);
+    /// Starts anew if `filter` is another one. An empty one ends the search.
+    void setFilter(const TextFilter &filter);
     /// Searches for the same text again, because the index knows more leases now.
     void restart();
-    [[nodiscard]] bool matches(QByteArrayView key) const;
     [[nodiscard]] bool hasFound(qint64 lease) const { return m_found.contains(lease); }
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
 
@@ -33,7 +33,7 @@ signals:
 
 private:
     const KeyIndex &m_index;
-    QByteArray m_text;
+    TextFilter m_filter;
     QByteArray m_next; // the key at which the next slice begins
     QSet<qint64> m_found;
     Slicer m_slicer;

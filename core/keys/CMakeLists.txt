@@ -78,6 +78,8 @@ etcdscope_room(
   similarnames.cpp
   similarnames.h
   slab.h
+  textfilter.cpp
+  textfilter.h
   valuepreviews.cpp
   valuepreviews.h
   watchedchanges.h

@@ -25,6 +25,7 @@ etcdscope_room(
   tabletext.h
   USES
   base
+  text
   validation
   values
   preferences

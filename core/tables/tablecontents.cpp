@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/tables/tablecontents.h"
 
+#include "core/keys/wildcardpattern.h"
 #include "core/query/kubectlcolumns.h"
 #include "core/tables/subfolderrows.h"
 #include "core/tables/tablefilter.h"
+#include "core/text/naturalorder.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
@@ -33,13 +35,24 @@ bool isJudgedByName(const TableRow &row, const Query &query)
     return row.isFolder() && (row.subfolderKeys.empty() || std::ranges::any_of(query.subjects(), isFact));
 }
 
+/// Whether the filter is a pattern that includes the folder, as a pasted link does.
+bool namesWholeKeys(const KeyPattern &pattern, const QByteArray &prefix)
+{
+    if (pattern.kind != KeyPattern::Kind::Wildcard || prefix.isEmpty())
+        return false;
+    const QByteArray start = WildcardPattern::literalPrefix(pattern.text);
+    return start.startsWith(prefix) || (start.startsWith('/') && prefix.startsWith(start));
+}
+
 FilterVerdict verdictOfRow(const TableRow &row, const DecodedValue &value, const TableContents &table,
                            FilterMatcher &matcher)
 {
     QueriedKey key = row.isFolder() ? QueriedKey{.key = row.entry.key} : QueriedKey::of(row.entry);
-    key.shownName = table.layout.nameOf(row.entry.key);
-    if (key.shownName.isNull())
-        key.shownName = QLatin1String("");
+    if (!namesWholeKeys(table.outcome.query.text().pattern, table.layout.scope.prefix)) {
+        key.shownName = table.layout.nameOf(row.entry.key);
+        if (key.shownName.isNull())
+            key.shownName = QLatin1String("");
+    }
     if (isJudgedByName(row, table.outcome.query))
         return matcher.matchFolder(key);
     key.value = QByteArrayView(row.value());
@@ -232,38 +245,43 @@ struct SortKey
 {
     int group = 1;
     double number = 0;
-    QString text = {};
+    QByteArray text = {};
 };
 
-SortKey sortKey(const TableRow &row, TableColumn::Kind kind, qsizetype field, int index)
+/// Typed keys, such as numbers and times, are stored so that the order of their bytes is the right one.
+SortKey sortKey(const TableRow &row, TableColumn::Kind kind, qsizetype field, int index, bool hasTypedKeys)
 {
     using enum TableColumn::Kind;
-    if ((row.isFolder() && row.cells.empty()) || kind != Field)
-        return {!row.isFolder(), double(kind == Size       ? row.value().size()
-                                        : kind == Revision ? row.entry.modRevision
-                                                           : index)};
+    if (kind == Size || kind == Revision)
+        return {!row.isFolder(), double(kind == Size ? row.value().size() : row.entry.modRevision)};
+    if (kind != Field || (row.isFolder() && row.cells.empty()))
+        return hasTypedKeys ? SortKey{!row.isFolder(), double(index)}
+                            : SortKey{!row.isFolder(), 0, row.entry.key};
     if (size_t(field) >= row.cells.size() || !row.cells[field].kind)
         return {3};
     const QString text = cellMeaning(row.cells[field]);
     bool isNumber = false;
     const double number = text.toDouble(&isNumber);
-    return isNumber && !std::isnan(number) ? SortKey{1, number, text} : SortKey{2, 0, text.toCaseFolded()};
+    return isNumber && !std::isnan(number) ? SortKey{1, number, text.toUtf8()}
+                                           : SortKey{2, 0, text.toCaseFolded().toUtf8()};
 }
 
 void sortRows(TableContents &table)
 {
     const TableQuery &query = table.query;
     const qsizetype field = table.layout.fields.indexOf(query.sorted.path);
+    const bool hasTypedKeys = table.layout.keyType != KeyType();
     std::vector<SortKey> keys(table.rows.size());
     for (const int index : table.shown)
-        keys[index] = sortKey(*table.rows[index], query.sorted.kind, field, index);
+        keys[index] = sortKey(*table.rows[index], query.sorted.kind, field, index, hasTypedKeys);
     const auto isBefore = [&](int one, int other) {
         if (keys[one].group != keys[other].group)
             return keys[one].group < keys[other].group;
         if (query.isDescending)
             std::swap(one, other);
-        return keys[one].number != keys[other].number ? keys[one].number < keys[other].number
-                                                      : keys[one].text < keys[other].text;
+        return keys[one].number != keys[other].number
+                   ? keys[one].number < keys[other].number
+                   : compareNaturally(keys[one].text, keys[other].text) < 0;
     };
     if (!std::ranges::is_sorted(table.shown, isBefore))
         std::ranges::stable_sort(table.shown, isBefore);

@@ -2,7 +2,7 @@
 #include "ui/access/accessworkspace.h"
 
 #include "core/base/chained.h"
-#include "core/base/printable.h"
+#include "core/keys/textfilter.h"
 #include "core/session/session.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
@@ -188,8 +188,8 @@ void AccessWorkspace::updateRows()
         {.title = tr("Users")},
         {.title = tr("Roles"),
          .link = m_newRole->isEnabled() ? ActionRegistry::plainTextOf(m_newRole) : QString()}};
-    const auto add = [&, text = filterText()](const Account &account) {
-        if (printable(account.name).contains(text, Qt::CaseInsensitive))
+    const auto add = [&](const Account &account) {
+        if (filter().matches(account.name))
             groups[account.isRole].rows.push_back(rowOfAccount(account));
     };
     for (const auto &user : realm().accounts().users)
@@ -204,6 +204,11 @@ void AccessWorkspace::updateRows()
             list().select(first);
     });
     explainList();
+}
+
+bool AccessWorkspace::hasAllRows() const
+{
+    return realm().book.readAt() != 0;
 }
 
 void AccessWorkspace::explainList()

@@ -7,15 +7,16 @@
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/text/timetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>
@@ -62,6 +63,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     m_filter->setAccessibleName(tr("Find a key"));
     m_filter->setMaximumWidth(200);
     m_filter->showFindShortcut();
+    m_reading = ReadingLine::forPlainField(*m_filter, this);
     m_head->parts().setContentsMargins(12, 0, 8, 1);
     m_head->parts().addWidget(title, 1);
     m_head->parts().addWidget(m_filter, 2);
@@ -71,9 +73,10 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     m_list->setMinimumHeight(2 * listRowHeight(fontMetrics()));
     m_note->setContentsMargins(12, 6, 12, 6);
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    framePage(*this, {.header = m_head, .facts = m_note, .content = m_list});
+    framePage(*this,
+              {.header = m_head, .facts = stacked({m_note, m_reading}, nullptr, this), .content = m_list});
 
-    connect(m_filter, &QLineEdit::textChanged, this, &JournalPanel::refresh);
+    connect(m_reading, &ReadingLine::changed, this, &JournalPanel::refresh);
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(m_filter, signal, m_list, qOverload<>(&QWidget::setFocus));
     connect(m_list, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
@@ -96,7 +99,8 @@ quint64 JournalPanel::current() const
     return m_list->current().toULongLong();
 }
 
-JournalPanel::Matches JournalPanel::matches(const std::map<quint64, JournalRun> &runs, const QByteArray &text)
+JournalPanel::Matches JournalPanel::matches(const std::map<quint64, JournalRun> &runs,
+                                            const TextFilter &filter)
 {
     Matches found;
     for (const auto &[id, run] : runs) {
@@ -104,11 +108,10 @@ JournalPanel::Matches JournalPanel::matches(const std::map<quint64, JournalRun> 
         for (qsizetype i = 0; i < run.size(); ++i) {
             const JournalEntry &entry = run.at(i);
             if ((!entry.after || entry.partner.isEmpty()) &&
-                (text.isEmpty() || entry.key.toLower().contains(text) ||
-                 entry.partner.toLower().contains(text)))
+                (filter.matches(entry.key) || (!entry.partner.isEmpty() && filter.matches(entry.partner))))
                 entries += i;
         }
-        if (text.isEmpty() || !entries.isEmpty())
+        if (filter.isEmpty() || !entries.isEmpty())
             found.insert(id, {run, entries});
     }
     return found;
@@ -121,14 +124,16 @@ void JournalPanel::refresh()
         return;
     inBackground(
         this,
-        [runs = m_keys.journal().runs(), text = readTypedKey(m_filter->text()).bytes.toLower()] {
-            return matches(runs, text);
+        [runs = m_keys.journal().runs(), pattern = m_reading->filter().pattern()] {
+            return matches(runs, TextFilter(pattern));
         },
         [this](const Matches &found) {
             m_isSearching = false;
             showMatches(found);
             if (m_isOutdated)
                 refresh();
+            else
+                m_reading->reportMatches(!found.isEmpty());
         });
 }
 

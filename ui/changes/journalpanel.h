@@ -17,6 +17,8 @@ namespace etcdscope {
 class FilterField;
 class GroupedList;
 class KeySpace;
+class ReadingLine;
+class TextFilter;
 class Undoer;
 
 /// "What I changed": the runs of the journal by day, newest first. It also gives a ReviewPage the keys of the
@@ -50,7 +52,7 @@ private:
     };
     using Matches = QMap<quint64, Match>;
 
-    [[nodiscard]] static Matches matches(const std::map<quint64, JournalRun> &runs, const QByteArray &text);
+    [[nodiscard]] static Matches matches(const std::map<quint64, JournalRun> &runs, const TextFilter &filter);
     void showMatches(const Matches &matches);
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const;
 
@@ -58,6 +60,7 @@ private:
     Undoer &m_undoer;
     FrameRow *m_head;
     FilterField *m_filter;
+    ReadingLine *m_reading = nullptr;
     GroupedList *m_list;
     QLabel *m_note;
     Matches m_matches;

@@ -17,6 +17,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -96,8 +97,11 @@ void MemberPage::buildFilter(QAction *setMetricsUrls)
     m_metricsNote->setContentsMargins(16, 6, 12, 6);
     body().addWidget(row);
     body().addWidget(m_metricsNote);
+    m_reading = ReadingLine::forPlainField(*m_filter, this);
+    m_reading->setContentsMargins(16, 2, 12, 2);
+    body().addWidget(m_reading);
     const auto focusTable = [this] { m_table->setFocus(Qt::OtherFocusReason); };
-    connect(m_filter, &QLineEdit::textChanged, this, &MemberPage::showRows);
+    connect(m_reading, &ReadingLine::changed, this, &MemberPage::showRows);
     connect(m_filter, &QLineEdit::returnPressed, this, focusTable);
     connect(m_filter, &FilterField::listRequested, this, focusTable);
     connect(m_filter, &FilterField::left, this, focusTable);
@@ -199,23 +203,19 @@ void MemberPage::forgetSeries()
 /// The ID of a series is its name. That of any other row is '#' and its index.
 void MemberPage::showRows()
 {
-    const QStringList words = m_filter->text().split(u' ', Qt::SkipEmptyParts);
-    const auto matches = [&words](const auto &name) {
-        return std::ranges::all_of(words, [&name](const QString &word) {
-            return name.contains(QStringView(word), Qt::CaseInsensitive);
-        });
-    };
+    const TextFilter &filter = m_reading->filter();
     std::vector<ListGroup> groups{{}, {.title = tr("v2 API statistics")}, {.title = tr("All metrics")}};
     for (size_t row = 0; row < m_rows.size(); ++row) {
-        if (matches(m_rows[row].first))
+        if (filter.matches(m_rows[row].first.toUtf8()))
             groups[row < m_ownRowCount ? 0 : 1].rows.push_back('#' + QByteArray::number(row));
     }
     for (const MetricSeries &series : m_series.series()) {
-        if (matches(QLatin1String(series.name)))
+        if (filter.matches(series.name))
             groups.back().rows.push_back(series.name);
     }
     m_table->setGroups(std::move(groups));
     showMetricsNote(!m_table->isEmpty());
+    m_reading->reportMatches(!m_table->isEmpty());
 }
 
 void MemberPage::showMetricsNote(bool hasMatches)
@@ -231,7 +231,7 @@ void MemberPage::showMetricsNote(bool hasMatches)
     else if (member && member->isUnreachable())
         m_metricsNote->setText(tr("The metrics of this member are listed when it is reachable again."));
     else if (!hasMatches)
-        m_metricsNote->setText(tr("No metric matches. Change or clear the filter."));
+        m_metricsNote->setText(tr("No metric matches."));
     else if (m_series.isTruncated())
         m_metricsNote->setText(
             tr("Only the first %1 metrics are listed.").arg(formatNumber(MetricSeriesList::maxSeries)));
@@ -254,6 +254,8 @@ ListCell MemberPage::cell(const QByteArray &id, int column) const
         return {};
     const QString name = printable(series->name);
     ListCell cell{.toolTip = series->help.isEmpty() ? name : name + u'\n' + printable(series->help)};
+    if (column != Name)
+        cell.sortValue = column == Value ? series->value : series->rate;
     if (column == Name)
         cell.text = name;
     else if (column == Value)

@@ -15,6 +15,7 @@ class ClusterMonitor;
 class FilterField;
 class GroupedList;
 class NoteLine;
+class ReadingLine;
 
 /// All figures and metrics of one member. For a member that was never started, the command that starts it.
 /// The metrics are those that the monitor reads anyway. They are parsed and kept only while the page is
@@ -53,6 +54,7 @@ private:
     NoteLine *m_note;
     NoteLine *m_metricsNote;
     FilterField *m_filter;
+    ReadingLine *m_reading = nullptr;
     QPlainTextEdit *m_command;
     GroupedList *m_table;
     quint64 m_id = 0;

@@ -36,6 +36,7 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
     m_steps = new GroupedList({{tr("Step")}, {tr("State"), 26}}, GroupedList::Lines::One, cell, this);
     m_steps->setObjectName(QStringLiteral("replaceMemberSteps"));
     m_steps->setAccessibleName(tr("Steps"));
+    m_steps->setFixedOrder(tr("The steps are always in the order in which they run."));
     m_steps->setNumberedRows(size_t(Step::Verify) + 1);
     m_flags->setObjectName(QStringLiteral("replaceMemberFlags"));
     m_flags->setAccessibleName(tr("New member flags"));

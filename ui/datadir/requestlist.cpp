@@ -16,11 +16,14 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/headersort.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -89,6 +92,7 @@ void RequestList::buildLayout()
     m_field->setPlaceholderText(tr("Find a key or user"));
     m_field->setAccessibleName(m_field->placeholderText());
     m_field->showFindShortcut();
+    m_reading = m_field->makeReadingLine(this);
     m_group->setObjectName(QStringLiteral("requestGroup"));
     m_group->setAccessibleName(tr("Request type"));
     for (const RequestGroup group : {RequestGroup::All, RequestGroup::Deletes, RequestGroup::Writes,
@@ -118,13 +122,18 @@ void RequestList::buildLayout()
     lineRow->addWidget(m_bar);
     lineRow->addWidget(m_stop);
 
+    explainFixedOrder(*m_table->horizontalHeader(),
+                      tr("Requests are always in the order of the WAL. Use the filter to find some."));
     const bool isEmpty = m_files->log->size() == 0 && m_files->log->facts().faults.empty();
     m_nothing->setObjectName(QStringLiteral("requestsNothing"));
     m_nothing->setContent(tr("No requests"), tr("These files contain no WAL entries."));
     m_nothing->setVisible(isEmpty);
     m_table->setVisible(!isEmpty);
 
-    framePage(*this, {.header = head, .facts = line, .content = m_table, .empty = m_nothing});
+    framePage(*this, {.header = head,
+                      .facts = stacked({m_reading, line}, nullptr, this),
+                      .content = m_table,
+                      .empty = m_nothing});
     orderTabsByLayout(*this);
 }
 
@@ -142,6 +151,7 @@ void RequestList::connectFilter()
             searchNow();
     });
     connect(m_group, &QComboBox::currentIndexChanged, this, searchNow);
+    connect(m_reading, &ReadingLine::changed, this, searchNow, Qt::QueuedConnection);
     connect(m_stop, &QPushButton::clicked, this, &RequestList::stop);
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         m_field->setFocus(Qt::OtherFocusReason);
@@ -190,7 +200,7 @@ void RequestList::lookForUsers()
 
 RequestFilter RequestList::typedFilter() const
 {
-    return {.query = m_field->query(),
+    return {.query = m_field->reading(),
             .group = RequestGroup(m_group->currentData().toInt()),
             .rules = m_preferences.rules().withAppProblems({})};
 }
@@ -252,7 +262,7 @@ void RequestList::showProgress()
     m_bar->setValue(int(m_progress->rows));
     m_bar->show();
     m_stop->show();
-    m_line->setFacts({.query = m_field->query(),
+    m_line->setFacts({.query = m_field->reading(),
                       .isComplete = false,
                       .scope = tr("Searching: %1 found in %2 of %3 requests so far.")
                                    .arg(formatNumber(m_progress->matches), formatNumber(m_progress->rows),
@@ -266,7 +276,7 @@ void RequestList::stop()
     search({});
     m_isStopped = true;
     m_line->setFacts(
-        {.query = m_field->query(),
+        {.query = m_field->reading(),
          .isComplete = false,
          .warning = tr("The search was stopped, so the list shows all requests. Press Enter in the "
                        "field to search again.")});
@@ -292,6 +302,8 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
                       .meaning = requestQueryMeaning(query)});
     if (found.tally.seen.sampled() > 0)
         m_field->setCatalog(found.tally.seen);
+    if (query.text() == m_field->reading().text()) // else the user has typed on
+        m_reading->reportMatches(matches > 0);
 }
 
 void RequestList::showRows(const std::shared_ptr<const RequestRows> &rows)

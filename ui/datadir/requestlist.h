@@ -24,6 +24,7 @@ class EmptyView;
 class Preferences;
 class QueryField;
 class QueryLine;
+class ReadingLine;
 class RequestModel;
 class RequestOutcomes;
 class RequestRows;
@@ -79,6 +80,7 @@ private:
     CutLabel *m_remark;
     QueryField *m_field;
     QComboBox *m_group;
+    ReadingLine *m_reading = nullptr;
     QueryLine *m_line;
     QProgressBar *m_bar;
     QPushButton *m_stop;

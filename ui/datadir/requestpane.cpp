@@ -13,6 +13,7 @@
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
@@ -142,6 +143,7 @@ void RequestPane::buildLayout()
     m_table->setAccessibleName(tr("Affected keys"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setTextElideMode(Qt::ElideMiddle);
+    explainFixedOrder(*m_table->horizontalHeader(), tr("These keys are always in the order of the request."));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tools->parts().addLayout(newSegments(
         *m_side, {{tr("Written Value"), "requestWritten"}, {tr("Previous Value"), "requestFormer"}},

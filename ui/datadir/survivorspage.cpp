@@ -304,7 +304,7 @@ ListCell SurvivorsPage::survivorCell(const QByteArray &id, int column) const
     if (size_t(column) > figures.size())
         return SurvivorText::verdict(comparison(), *row);
     const qint64 figure = figures[size_t(column - 1)];
-    ListCell cell{.text = figure > 0 ? formatNumber(figure) : tr("unknown")};
+    ListCell cell{.text = figure > 0 ? formatNumber(figure) : tr("unknown"), .sortValue = figure};
     if (column == 2 && one.keptIndex < one.lastIndex)
         cell.second = tr("keeps %1").arg(formatNumber(one.keptIndex));
     return cell;

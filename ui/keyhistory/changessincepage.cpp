@@ -23,6 +23,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QCheckBox>
@@ -93,7 +94,9 @@ void ChangesSincePage::addControls()
     m_leased->setObjectName(QStringLiteral("sinceLeased"));
     m_panel->addFilter(m_filter);
     m_panel->addFilter(m_leased);
-    connect(m_filter, &QLineEdit::textChanged, this, &ChangesSincePage::filter);
+    m_reading = ReadingLine::forPlainField(*m_filter, this);
+    m_panel->addFilterLine(m_reading);
+    connect(m_reading, &ReadingLine::changed, this, &ChangesSincePage::filter);
     connect(m_filter, &FilterField::listRequested, m_panel, &RestorePanel::focusList);
     connect(m_filter, &FilterField::left, m_panel, &RestorePanel::focusList);
     connect(m_leased, &QCheckBox::toggled, this, &ChangesSincePage::filter);
@@ -238,6 +241,7 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
                          tr("Compare Again"), [this] { compare(); });
     m_result = *changes;
     m_panel->showChanges(changes);
+    reportMatches();
     m_unknown->setText(unknownText());
     noteLaterChanges();
     if (changes->keys.isEmpty()) {
@@ -285,10 +289,16 @@ QString ChangesSincePage::unknownText() const
 
 void ChangesSincePage::filter()
 {
-    m_panel->model().setFilter(m_filter->text(), m_leased->isChecked());
+    m_panel->model().setFilter(m_reading->filter(), m_leased->isChecked());
     m_panel->showKey(m_panel->key());
     if (m_result.now.isValid())
         m_unknown->setText(unknownText());
+    reportMatches();
+}
+
+void ChangesSincePage::reportMatches()
+{
+    m_reading->reportMatches(m_panel->model().rowCount() > 0);
 }
 
 void ChangesSincePage::noteLaterChanges()

@@ -23,6 +23,7 @@ class EmptyView;
 class FilterField;
 class MessageBar;
 class NoteLine;
+class ReadingLine;
 class RestorePanel;
 class RevisionComparison;
 
@@ -67,6 +68,7 @@ private:
                    std::function<void()> pressed = {});
     [[nodiscard]] QString unknownText() const;
     void filter();
+    void reportMatches();
     void noteLaterChanges();
     void copyDiff();
 
@@ -77,6 +79,7 @@ private:
     RestorePanel *m_panel;
     EmptyView *m_empty;
     FilterField *m_filter;
+    ReadingLine *m_reading = nullptr;
     QCheckBox *m_leased;
     NoteLine *m_unknown;
     NoteLine *m_outdated;

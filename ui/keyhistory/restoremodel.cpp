@@ -62,9 +62,9 @@ void RestoreModel::setChanges(const QList<PastChange> &changes)
     showRows();
 }
 
-void RestoreModel::setFilter(const QString &text, bool showsLeased)
+void RestoreModel::setFilter(const TextFilter &filter, bool showsLeased)
 {
-    m_filter = text;
+    m_filter = filter;
     m_showsLeased = showsLeased;
     showRows();
 }
@@ -75,8 +75,7 @@ void RestoreModel::showRows()
     m_changes = m_all;
     m_changes.removeIf([this](const PastChange &change) {
         return (m_wording == Wording::Restore && !change.rollback) || (change.isLeased && !m_showsLeased) ||
-               (!m_filter.isEmpty() &&
-                !QString::fromUtf8(change.key).contains(m_filter, Qt::CaseInsensitive));
+               !m_filter.matches(change.key);
     });
     endResetModel();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/history/pastchange.h"
+#include "core/keys/textfilter.h"
 #include "core/values/encoding.h"
 
 #include <QAbstractTableModel>
@@ -40,8 +41,8 @@ public:
     [[nodiscard]] Wording wording() const { return m_wording; }
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     void setChanges(const QList<PastChange> &changes);
-    /// Shows only the keys that contain `text`. Hidden rows are not staged.
-    void setFilter(const QString &text, bool showsLeased);
+    /// Shows only the keys that match. Hidden rows are not staged.
+    void setFilter(const TextFilter &filter, bool showsLeased);
     /// Whether the filter has a text.
     [[nodiscard]] bool isFiltered() const { return !m_filter.isEmpty(); }
     /// Those that have a row.
@@ -85,7 +86,7 @@ private:
     QList<PastChange> m_all;
     QList<PastChange> m_changes; // of m_all
     QSet<QByteArray> m_ticked;
-    QString m_filter;
+    TextFilter m_filter;
     bool m_showsLeased = true;
     std::function<bool(const Write &)> m_rule = [](const Write &) { return true; };
     QHash<QByteArray, bool> m_byHand; // by key

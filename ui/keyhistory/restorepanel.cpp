@@ -16,6 +16,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/pageframe.h"
@@ -68,6 +69,7 @@ RestorePanel::RestorePanel(KeySpace &present, RestoreModel::Wording wording, QWi
         columns.setRule(RestoreModel::WrittenColumn, {.min = 34, .priority = 0});
     }
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    explainFixedOrder(*m_table->horizontalHeader(), tr("These rows are always in the order of their keys."));
     m_stage->setObjectName(QStringLiteral("restoreStage"));
     makeBold(m_title);
     setButtonRole(*m_selected, ButtonRole::Link);
@@ -114,6 +116,11 @@ RestorePanel::RestorePanel(KeySpace &present, RestoreModel::Wording wording, QWi
 void RestorePanel::addFilter(QWidget *control)
 {
     m_head->parts().insertWidget(m_head->parts().indexOf(m_all), control);
+}
+
+void RestorePanel::addFilterLine(QWidget *line)
+{
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_head) + 1, line);
 }
 
 void RestorePanel::addButton(QWidget *button)

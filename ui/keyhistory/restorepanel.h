@@ -35,6 +35,8 @@ public:
 
     /// Adds a control that chooses rows, before "All".
     void addFilter(QWidget *control);
+    /// Adds a line below these controls.
+    void addFilterLine(QWidget *line);
     /// Adds a button before the one that stages.
     void addButton(QWidget *button);
     void focusList();

@@ -25,7 +25,9 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
         if (!entry)
             return {.text = column == 1 ? tr("not read") : QString(), .tone = Tone::Muted};
         if (column == 2)
-            return {.text = formatSize(entry->value.size()), .tone = Tone::Muted};
+            return {.text = formatSize(entry->value.size()),
+                    .tone = Tone::Muted,
+                    .sortValue = entry->value.size()};
         const ChangeLine line =
             m_lines->line({.id = key, .after = entry->value, .encoding = m_rules.ruleOf(key).encoding});
         return {.text = LineText::after(line), .tone = Tone::Muted};

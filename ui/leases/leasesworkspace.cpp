@@ -2,7 +2,7 @@
 #include "ui/leases/leasesworkspace.h"
 
 #include "core/base/chained.h"
-#include "core/base/printable.h"
+#include "core/keys/textfilter.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/store/lockrecipe.h"
@@ -133,10 +133,10 @@ ListCell LeasesWorkspace::cell(const QByteArray &id, int column) const
 
 void LeasesWorkspace::updateRows()
 {
-    const QByteArray text = fromPrintable(filterText());
-    m_search.setText(text);
-    const auto matches = [this](const QByteArray &key) { return m_search.matches(key); };
-    const qint64 typedId = readLease(filterText()).value_or(0);
+    const QString text = filter().pattern().text.trimmed();
+    m_search.setFilter(filter());
+    const auto matches = [this](const QByteArray &key) { return filter().matches(key); };
+    const qint64 typedId = readLease(text).value_or(0);
     const qint64 decimalId = text.toLongLong();
     std::vector<const KnownLease *> leases;
     for (const auto &[id, lease] : m_board.all()) {
@@ -164,6 +164,12 @@ void LeasesWorkspace::updateRows()
     list().setGroups(std::move(groups));
 }
 
+bool LeasesWorkspace::hasAllRows() const
+{
+    return (m_board.isListed() || m_board.listError()) && !m_search.isActive() &&
+           m_board.finder().state() != LeaseFinder::State::Finding;
+}
+
 void LeasesWorkspace::explainList()
 {
     const std::optional<Error> &error = m_board.listError();
@@ -183,7 +189,7 @@ void LeasesWorkspace::explainList()
     else
         showDoubt({});
 
-    if (!filterText().isEmpty())
+    if (!filter().isEmpty())
         nothing().setContent(m_search.isActive() || found == LeaseFinder::State::Finding
                                  ? tr("Searching…")
                                  : tr("No matching leases"),

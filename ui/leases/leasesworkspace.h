@@ -31,6 +31,7 @@ public:
 protected:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
     void updateRows() override;
+    [[nodiscard]] bool hasAllRows() const override;
     void updateCells() override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;

@@ -98,19 +98,20 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
     const LeaseClock &clock = lease.clock;
     const qint64 now = steadyNow();
     if (lease.hasEnded())
-        return {.text = left(lease, board)};
+        return {.text = left(lease, board), .sortValue = lease.endedAt - now};
     switch (clock.phase(now)) {
     case LeaseClock::Phase::Unknown:
         return {.text = left(lease, board), .tone = Tone::Muted};
     case LeaseClock::Phase::Extended:
         return {.text = tr("extended"), .second = tr("by a leader change")};
     case LeaseClock::Phase::Still:
-        return {.text = timeLeftText(clock.granted())};
+        return {.text = timeLeftText(clock.granted()), .sortValue = clock.granted()};
     case LeaseClock::Phase::Overdue:
         return {.text = tr("overdue"),
                 .second = tr("waiting for the leader"),
                 .tone = Tone::Warning,
-                .isBold = true};
+                .isBold = true,
+                .sortValue = 0};
     case LeaseClock::Phase::Counting:
         break;
     }
@@ -119,7 +120,8 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
                         : left(lease, board),
             .tone = clock.isRunningOut() ? std::optional(Tone::Warning) : std::nullopt,
             .isBold = clock.isRunningOut(),
-            .share = double(clock.left(now)) / double(clock.granted())};
+            .share = double(clock.left(now)) / double(clock.granted()),
+            .sortValue = clock.left(now)};
 }
 
 ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)

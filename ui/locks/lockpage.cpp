@@ -44,6 +44,7 @@ LockPage::LockPage(std::function<const ObservedLock *()> lock, const LeaseBoard 
     heading().setAccessibleName(tr("Name"));
     m_queue->setObjectName(QStringLiteral("lockQueue"));
     m_queue->setAccessibleName(tr("Queue"));
+    m_queue->setFixedOrder(tr("The queue is always in the order in which its entries get their turn."));
     m_queue->setMenuActions(actions.all());
     setFirstFocus(*this, m_queue);
     auto *const notes = new QVBoxLayout;

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/commands/shellcommand.h"
 #include "core/coordination/lockobserver.h"
+#include "core/keys/textfilter.h"
 #include "core/session/session.h"
 #include "ui/leases/revokesheet.h"
 #include "ui/locks/acquiresheet.h"
@@ -185,12 +186,21 @@ ListCell LocksWorkspace::cell(const QByteArray &id, int column) const
     return lock ? std::invoke(columns[size_t(column)], LockText(*lock, m_leases)) : ListCell();
 }
 
-bool LocksWorkspace::matches(const ObservedLock &lock, const QString &text) const
+bool LocksWorkspace::matches(const ObservedLock &lock) const
 {
-    return text.isEmpty() || shortName(lock.place()).contains(text, Qt::CaseInsensitive) ||
-           std::ranges::any_of(lock.queue, [&](const LockTurn &turn) {
-               return LockText(lock, m_leases).who(turn.contender).text.contains(text, Qt::CaseInsensitive);
-           });
+    if (filter().isEmpty())
+        return true;
+    QByteArrayList texts{lock.place()};
+    for (const LockTurn &turn : lock.queue)
+        texts += LockText(lock, m_leases).who(turn.contender).text.toUtf8();
+    return filter().matchesRow(texts);
+}
+
+bool LocksWorkspace::hasAllRows() const
+{
+    return std::ranges::all_of(m_links, [](const Link *link) {
+        return link->lockObserver()->isRead() || link->lockObserver()->error().has_value();
+    });
 }
 
 QByteArrayList LocksWorkspace::expiredLocks() const
@@ -213,11 +223,10 @@ void LocksWorkspace::updateRows()
     ListGroup held{.title = tr("Held")};
     ListGroup expired{.title = tr("Expired")};
     ListGroup letGo{.title = tr("Recently released"), .link = tr("Clear")};
-    const QString text = filterText();
     for (const Link *link : m_links) {
         link->lockObserver()->start();
         for (const auto &[id, lock] : link->lockObserver()->locks()) {
-            if (matches(lock, text))
+            if (matches(lock))
                 (lock.queue.empty() && !lock.claim()         ? letGo
                  : lock.queue.size() > 1 && !lock.isElection ? contended
                  : std::ranges::binary_search(m_expired, id) ? expired
@@ -272,7 +281,7 @@ void LocksWorkspace::explainList()
     }
     doubts.removeAll(QString());
     showDoubt(doubts.join(u'\n'));
-    if (!filterText().isEmpty())
+    if (!filter().isEmpty())
         nothing().setContent(tr("No matching locks"), {});
     else if (!isRead && doubts.isEmpty())
         nothing().setContent(tr("Loading…"), {});

@@ -37,6 +37,7 @@ public:
 protected:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
     void updateRows() override;
+    [[nodiscard]] bool hasAllRows() const override;
     void updateCells() override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
@@ -47,7 +48,7 @@ private:
     void updateActions();
     void explainList();
     [[nodiscard]] QString doubtAbout(Link &link) const;
-    [[nodiscard]] bool matches(const ObservedLock &lock, const QString &text) const;
+    [[nodiscard]] bool matches(const ObservedLock &lock) const;
 
     [[nodiscard]] QByteArrayList expiredLocks() const;
 

@@ -122,10 +122,11 @@ ListCell LockText::heldFor() const
     if (m_lock.queue.empty() || hasExpired())
         return {};
     const LockTurn &turn = m_lock.queue.front();
-    if (turn.contender.acquireTime != 0)
-        return {.text = LeaseText::roughly(ageOf(turn.contender.acquireTime))};
-    const QString time = LeaseText::roughly(steadyNow() - turn.heldSince);
-    return {.text = turn.wasThereBefore && turn.heldSince == turn.joinedAt ? tr("over %1").arg(time) : time};
+    const bool isDated = turn.contender.acquireTime != 0;
+    const qint64 age = isDated ? ageOf(turn.contender.acquireTime) : steadyNow() - turn.heldSince;
+    const bool mayBeOlder = !isDated && turn.wasThereBefore && turn.heldSince == turn.joinedAt;
+    const QString time = LeaseText::roughly(age);
+    return {.text = mayBeOlder ? tr("over %1").arg(time) : time, .sortValue = age};
 }
 
 ListCell LockText::waiting() const
@@ -136,10 +137,13 @@ ListCell LockText::waiting() const
                 .toolTip = tr("Waiting clients create no key, so they cannot be listed."),
                 .tone = Tone::Muted};
     if (count <= 0)
-        return {.text = tr("nobody"), .tone = Tone::Muted};
+        return {.text = tr("nobody"), .tone = Tone::Muted, .sortValue = 0};
     if (m_lock.isElection)
-        return {.text = tr("%Ln candidate(s)", nullptr, count)};
-    return {.text = tr("%1 waiting").arg(formatNumber(count)), .tone = Tone::Warning, .isBold = true};
+        return {.text = tr("%Ln candidate(s)", nullptr, count), .sortValue = count};
+    return {.text = tr("%1 waiting").arg(formatNumber(count)),
+            .tone = Tone::Warning,
+            .isBold = true,
+            .sortValue = count};
 }
 
 QString LockText::standing(const LockTurn &turn) const

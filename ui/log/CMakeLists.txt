@@ -12,7 +12,9 @@ etcdscope_room(
   USES
   base
   net
+  text
   store
+  keys
   edit
   session
   models

@@ -3,14 +3,18 @@
 
 #include "core/base/printable.h"
 #include "core/models/operationlogmodel.h"
+#include "core/text/naturalorder.h"
 #include "ui/log/operationtext.h"
 #include "ui/text/format.h"
 #include "ui/text/timetext.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QGuiApplication>
+
+#include <tuple>
 
 namespace etcdscope {
 
@@ -37,12 +41,44 @@ void LogFilterModel::setWritesOnly(bool only)
     invalidateFilter();
 }
 
-void LogFilterModel::setText(const QString &text)
+void LogFilterModel::setFilter(const TextFilter &filter)
 {
-    if (m_text == text)
-        return;
-    m_text = text;
+    m_filter = filter;
     invalidateFilter();
+}
+
+void LogFilterModel::sort(int column, Qt::SortOrder order)
+{
+    QSortFilterProxyModel::sort(column, order);
+    emit headerDataChanged(Qt::Horizontal, 0, Column::ColumnCount - 1);
+}
+
+/// Compares the operations and not their texts, which would take too long to make for a full log.
+bool LogFilterModel::lessThan(const QModelIndex &left, const QModelIndex &right) const
+{
+    const Operation &one = m_log.operation(left.row());
+    const Operation &other = m_log.operation(right.row());
+    const auto call = [](const Operation &of) {
+        return std::tuple(QByteArrayView(of.method), of.txn && of.mutates ? int(of.txn->kind) : -1);
+    };
+    const auto result = [](const Operation &of) {
+        return std::tuple(of.error && !of.cancelled ? int(of.error->kind) : -1, of.cancelled, of.running,
+                          of.txn && of.txn->compareFailed);
+    };
+    switch (Column(left.column())) {
+    case Column::Call:
+        return call(one) < call(other);
+    case Column::Key:
+        return compareNaturally(one.key, other.key) < 0;
+    case Column::Revision:
+        return one.revision < other.revision;
+    case Column::Duration:
+        return one.duration < other.duration;
+    case Column::Result:
+        return result(one) < result(other);
+    default:
+        return one.id < other.id;
+    }
 }
 
 QVariant LogFilterModel::data(const QModelIndex &index, int role) const
@@ -77,25 +113,15 @@ QVariant LogFilterModel::headerData(int section, Qt::Orientation orientation, in
         const bool number = section == Column::Revision || section == Column::Duration;
         return number ? numberAlignment : int(Qt::AlignLeft) | int(Qt::AlignVCenter);
     }
+    if (role == Qt::InitialSortOrderRole) // the newest, the slowest and the failed ones come first
+        return int(section == Column::Call || section == Column::Key ? Qt::AscendingOrder
+                                                                     : Qt::DescendingOrder);
     if (role != Qt::DisplayRole)
         return {};
-    switch (Column(section)) {
-    case Column::Time:
-        return tr("Time");
-    case Column::Call:
-        return tr("Request");
-    case Column::Key:
-        return tr("Key");
-    case Column::Revision:
-        return tr("Revision");
-    case Column::Duration:
-        return tr("Duration");
-    case Column::Result:
-        return tr("Result");
-    case Column::ColumnCount:
-        break;
-    }
-    return {};
+    const QString title =
+        QStringList{tr("Time"), tr("Request"), tr("Key"), tr("Revision"), tr("Duration"), tr("Result")}.value(
+            section);
+    return section == sortColumn() ? QString(title + sortArrow(sortOrder())) : title;
 }
 
 bool LogFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex &) const
@@ -105,15 +131,15 @@ bool LogFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex &) const
         return false;
     if (m_writesOnly && (!operation.mutates || operation.isAutomatic))
         return false;
-    if (m_text.isEmpty())
+    if (m_filter.isEmpty())
         return true;
-    const auto has = [this](const QString &text) { return text.contains(m_text, Qt::CaseInsensitive); };
-    return has(shortCall(operation)) || has(QString::fromLatin1(operation.method)) ||
-           has(printable(operation.key)) || has(QString::fromUtf8(operation.endpoint)) ||
-           has(resultText(operation)) ||
-           (operation.revision > 0 &&
-            (has(QString::number(operation.revision)) || has(formatNumber(operation.revision)))) ||
-           (operation.error && has(operation.error->toString()));
+    QByteArrayList texts{shortCall(operation).toUtf8(), operation.method, operation.key, operation.endpoint,
+                         resultText(operation).toUtf8()};
+    if (operation.revision > 0)
+        texts << QByteArray::number(operation.revision) << formatNumber(operation.revision).toUtf8();
+    if (operation.error)
+        texts << operation.error->toString().toUtf8();
+    return m_filter.matchesRow(texts);
 }
 
 QVariant LogFilterModel::display(const QModelIndex &index) const

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/textfilter.h"
+
 #include <QSortFilterProxyModel>
 
 namespace etcdscope {
 
 class OperationLogModel;
 
-/// Filters a log, and adds words and colours for the view. The order stays chronological.
+/// Filters a log, and adds words and colours for the view. Its default order is chronological.
 class LogFilterModel final : public QSortFilterProxyModel
 {
     Q_OBJECT
@@ -22,22 +24,23 @@ public:
 
     /// Shows only requests that may change the cluster.
     void setWritesOnly(bool only);
-    /// Shows only rows with this text in call, key, endpoint or result. Ignores case. An empty text shows all
-    /// rows.
-    void setText(const QString &text);
+    /// Shows only rows whose call, key, endpoint, revision or result matches.
+    void setFilter(const TextFilter &filter);
+    void sort(int column, Qt::SortOrder order) override;
 
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 protected:
     [[nodiscard]] bool filterAcceptsRow(int sourceRow, const QModelIndex &sourceParent) const override;
+    [[nodiscard]] bool lessThan(const QModelIndex &left, const QModelIndex &right) const override;
 
 private:
     [[nodiscard]] QVariant display(const QModelIndex &index) const;
     [[nodiscard]] QVariant toolTip(const QModelIndex &index) const;
 
     OperationLogModel &m_log;
-    QString m_text;
+    TextFilter m_filter;
     bool m_writesOnly = false;
     bool m_showBackground = false;
 };

@@ -6,11 +6,13 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>
@@ -19,9 +21,11 @@
 #include <QLocale>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QTableView>
+#include <QTimer>
 #include <QToolButton>
 
 #include <algorithm>
@@ -102,9 +106,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     m_filter->setPlaceholderText(tr("Filter requests"));
     m_filter->setMaximumWidth(320);
     m_filter->showFindShortcut();
-    connect(m_filter, &QLineEdit::textChanged, m_filtered, &LogFilterModel::setText);
-    connect(m_filter, &FilterField::listRequested, this, &LogPanel::focusFirst);
-    connect(m_filter, &FilterField::left, this, &LogPanel::focusFirst);
+    connectFilter();
 
     m_heartbeats->setObjectName(QStringLiteral("log.heartbeats"));
     m_heartbeats->setAccessibleName(tr("Show heartbeats"));
@@ -140,15 +142,33 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     bar.addStretch();
     for (QAction *action : {m_copy, m_copyCommand, m_clear})
         bar.addWidget(buttonFor(action, this));
-    framePage(*this, {.header = head, .content = m_splitter});
+    framePage(*this, {.header = head, .facts = m_reading, .content = m_splitter});
     setTabOrder(m_filter, writes);
     setTabOrder(writes, m_heartbeats);
-    setTabOrder(m_heartbeats, m_table);
+    setTabOrder(m_heartbeats, &m_reading->link());
+    setTabOrder(&m_reading->link(), m_table);
     setTabOrder(m_table, m_details);
 
     followNewRows();
     updateDetails();
     updateActions();
+}
+
+void LogPanel::connectFilter()
+{
+    m_reading = ReadingLine::forPlainField(*m_filter, this);
+    // Each reading gets its own turn of the event loop, because a full log takes a while to filter.
+    auto *const report = new QTimer(this);
+    report->setSingleShot(true);
+    connect(report, &QTimer::timeout, this, [this] { m_reading->reportMatches(m_filtered->rowCount() > 0); });
+    connect(m_reading, &ReadingLine::changed, this, [this, report] {
+        m_filtered->setFilter(m_reading->filter());
+        report->start();
+    });
+    for (const auto signal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
+        connect(m_filtered, signal, report, [report] { report->start(); });
+    connect(m_filter, &FilterField::listRequested, this, &LogPanel::focusFirst);
+    connect(m_filter, &FilterField::left, this, &LogPanel::focusFirst);
 }
 
 void LogPanel::focusFirst()
@@ -202,6 +222,7 @@ void LogPanel::buildTable()
 
     QHeaderView *columns = m_table->horizontalHeader();
     columns->setHighlightSections(false);
+    m_table->addAction((new HeaderSort(*m_table, *columns))->menuAction());
     new ColumnPolicy(*m_table, *columns,
                      {{.min = 14},
                       {.min = 20},
@@ -240,7 +261,8 @@ void LogPanel::followNewRows()
             [this, bar](int value) { m_atEnd = value == bar->maximum(); });
     // A new row makes the range longer; who looked at the end goes on looking at the end.
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int maximum) {
-        if (m_atEnd)
+        if (m_atEnd && m_filtered->sortColumn() <= OperationLogModel::Time &&
+            m_filtered->sortOrder() == Qt::AscendingOrder)
             bar->setValue(maximum);
     });
 }
@@ -286,7 +308,9 @@ void LogPanel::copyRows()
 void LogPanel::copyCommand()
 {
     QModelIndexList rows = m_table->selectionModel()->selectedRows();
-    std::ranges::sort(rows, {}, &QModelIndex::row);
+    // Commands have to run in the order in which they were sent, however the list is sorted.
+    std::ranges::sort(rows, {},
+                      [this](const QModelIndex &row) { return m_filtered->mapToSource(row).row(); });
     QStringList lines;
     for (const QModelIndex &row : rows) {
         if (const auto command = commandOf(row))

@@ -21,6 +21,7 @@ class ActionRegistry;
 class FilterField;
 class LogFilterModel;
 class OperationLogModel;
+class ReadingLine;
 
 /// The log of a session: a list with a filter, and the details of the selected operation. Several panels may
 /// share a model.
@@ -41,6 +42,7 @@ public:
 private:
     void buildActions(ActionRegistry &actions);
     void buildTable();
+    void connectFilter();
     void followNewRows();
     void updateDetails();
     void updateActions();
@@ -53,6 +55,7 @@ private:
     const CommandSource m_commands;
     LogFilterModel *m_filtered;
     FilterField *m_filter;
+    ReadingLine *m_reading = nullptr;
     QCheckBox *m_heartbeats;
     QTableView *m_table;
     QPlainTextEdit *m_details;

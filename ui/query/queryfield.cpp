@@ -91,13 +91,16 @@ void QueryField::setQuery(const QueryText &text)
 {
     m_isTyping = false;
     stopCompleting();
+    m_isGiven = true;
+    const QueryText oldReading = reading().text();
     const Query old = std::exchange(m_query, Query(Query(text).inLanguage(QLocale())));
+    restartReading();
     const QString shown = m_query.text().pattern.text;
     setMaxLength(std::max(maxLength(), int(shown.size())));
     if (shown != this->text())
         setText(shown);
     recolour();
-    if (m_query.text() != old.text())
+    if (m_query.text() != old.text() || (m_readingLine && reading().text() != oldReading))
         emit queryChanged();
 }
 
@@ -117,6 +120,7 @@ void QueryField::readText()
     QueryText typed = m_query.text();
     if (typed.pattern.text == text())
         return;
+    m_isGiven = false;
     typed.pattern.text = text();
     typed.isLiteral = false;
     if (typed.pattern.kind == KeyPattern::Kind::Wildcard || typed.pattern.kind == KeyPattern::Kind::Words)
@@ -129,8 +133,28 @@ void QueryField::readText()
 void QueryField::take(const QueryText &text)
 {
     m_query = Query(text);
+    restartReading();
     recolour();
     emit queryChanged();
+}
+
+ReadingLine *QueryField::makeReadingLine(QWidget *parent, ReadingLine::Choice choice)
+{
+    m_choice = choice;
+    m_readingLine = new ReadingLine(*this, parent);
+    connect(m_readingLine, &ReadingLine::changed, this, [this] {
+        m_reading = m_readingLine->query();
+        emit queryChanged();
+    });
+    return m_readingLine;
+}
+
+void QueryField::restartReading()
+{
+    if (!m_readingLine)
+        return;
+    m_readingLine->setTyped(m_query, m_isGiven ? ReadingLine::Choice::Exact : m_choice);
+    m_reading = m_readingLine->query();
 }
 
 QWidget *QueryField::makeStar(Preferences &preferences, QWidget *parent)

@@ -4,6 +4,7 @@
 #include "core/query/fieldcatalog.h"
 #include "core/query/query.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/workspace/readingline.h"
 
 #include <QFont>
 #include <QInputMethodEvent>
@@ -33,8 +34,13 @@ public:
     ~QueryField() override;
 
     [[nodiscard]] const Query &query() const { return m_query; }
-    /// The query that is saved: query(), unless the owner of the field has read the text in another way.
+    /// The query that is saved: query(), unless the text was read in another way.
     [[nodiscard]] const Query &reading() const { return m_reading ? *m_reading : m_query; }
+    /// Returns the line that chooses reading() from now on, and says which it is. queryChanged() also tells
+    /// of another reading. A query from setQuery() is read exactly. The caller gives the line a place.
+    [[nodiscard]] ReadingLine *makeReadingLine(QWidget *parent,
+                                               ReadingLine::Choice choice = ReadingLine::Choice::FirstMatch);
+    /// For an owner that chooses the reading without a ReadingLine.
     void setReading(const std::optional<Query> &reading) { m_reading = reading; }
     /// The place of the mistake. None while the user is only typing on at the end.
     [[nodiscard]] std::optional<QuerySpan> underlined() const;
@@ -64,6 +70,7 @@ private:
 
     void readText();
     void take(const QueryText &text);
+    void restartReading();
     void endTyping();
     [[nodiscard]] QFont conditionFont() const;
     [[nodiscard]] QList<QInputMethodEvent::Attribute> formats(qsizetype composed) const;
@@ -74,6 +81,9 @@ private:
 
     Query m_query;
     std::optional<Query> m_reading;
+    QPointer<ReadingLine> m_readingLine;
+    ReadingLine::Choice m_choice = ReadingLine::Choice::FirstMatch;
+    bool m_isGiven = false; // the text is from setQuery()
     FieldCatalog m_catalog;
     QPointer<CompletionPopup> m_popup; // a child of the window, made when it is first needed
     QPointer<QueryStar> m_star;

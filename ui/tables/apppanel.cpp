@@ -25,6 +25,7 @@
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/workspace.h"
 
@@ -67,7 +68,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     addCommands();
     connect(&Apps::of(keys), &Apps::changed, this, &AppPanel::chooseTable);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
-        m_source.filter = m_filter->query();
+        m_source.filter = m_filter->reading();
         cancelBuild();
         rebuild();
     });
@@ -122,6 +123,7 @@ void AppPanel::buildLayout()
     m_view->setAccessibleDescription(
         tr("Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell."));
     m_filter->setObjectName(QStringLiteral("appFilter"));
+    m_reading = m_filter->makeReadingLine(this);
     m_filter->setAccessibleName(tr("Search rows"));
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_problems->setContentsMargins(16, 4, 12, 4);
@@ -139,6 +141,7 @@ void AppPanel::buildLayout()
     m_problemsHead = head;
     QWidget *const problems = newPane({.facts = head, .content = m_problems}, this);
     framePage(*this, {.header = m_header,
+                      .facts = m_reading,
                       .content = m_view,
                       .notes = {m_message, m_note, problems, m_staged, m_stagedProblems}});
 }
@@ -289,6 +292,7 @@ void AppPanel::rebuild()
                 m_view->setCurrentIndex(m_model->index(row, 0));
             if (m_isStale)
                 QMetaObject::invokeMethod(this, &AppPanel::rebuild, Qt::QueuedConnection);
+            m_reading->reportMatches(!table->rows.empty(), !isLoading);
         });
 }
 

@@ -19,6 +19,7 @@ class MessageBar;
 class NoteLine;
 class ProblemList;
 class QueryField;
+class ReadingLine;
 class StagedProblems;
 class TableView;
 
@@ -81,6 +82,7 @@ private:
     FrameRow *m_header;
     FactsLabel *m_facts;
     QueryField *m_filter;
+    ReadingLine *m_reading = nullptr;
     MenuButton *m_tables;
     MessageBar *m_message;
     AppTableModel *m_model;

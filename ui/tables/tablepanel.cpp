@@ -57,6 +57,21 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// A table compares a pattern with the names in its folder, while other pages compare it with whole keys.
+QueryText queryForOtherPages(const Query &query)
+{
+    QueryText text = query.text();
+    QString &pattern = text.pattern.text;
+    if (text.pattern.kind == KeyPattern::Kind::Wildcard && !pattern.startsWith(u'*') &&
+        !pattern.startsWith(u'/'))
+        pattern.prepend(u'*');
+    return text;
+}
+
+} // namespace
+
 TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
@@ -151,7 +166,7 @@ void TablePanel::connectParts()
     });
     connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
     connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
-        const QueryText query = m_table.contents()->outcome.shownQuery().text();
+        const QueryText query = queryForOtherPages(m_table.contents()->outcome.shownQuery());
         Workspace::lead(this, ToResults{query, m_keys.store().api()});
     });
     connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
@@ -239,7 +254,7 @@ bool TablePanel::exportMatches()
         }
         request->selection = KeyRanges(std::move(ranges));
     } else {
-        request->query = query.text();
+        request->query = queryForOtherPages(query);
     }
     if (request->selection.isEmpty() && request->query.isEmpty())
         return refuse(tr("No matching rows."));

@@ -16,6 +16,7 @@
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/layouts.h"
+#include "ui/workspace/readingline.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -51,6 +52,8 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     }
     links->addStretch(1);
     QVBoxLayout *const column = newColumn(this);
+    ReadingLine *const reading = field.makeReadingLine(this);
+    column->addWidget(reading);
     column->addLayout(lineRow);
     column->addLayout(links);
 
@@ -69,6 +72,13 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     });
     connect(m_allKeys, &QPushButton::clicked, this, &TableQueryLine::allKeysRequested);
     connect(&table, &FolderTable::changed, this, &TableQueryLine::refresh);
+    connect(&table, &FolderTable::changed, reading, [&table, reading] {
+        const TableContents &contents = *table.contents();
+        // The name of a column can make a condition of what the field takes for text.
+        if (table.filtering() == FolderTable::Filtering::Done &&
+            contents.outcome.query.kind() == Query::Kind::Plain)
+            reading->reportMatches(!contents.shown.empty(), !table.isReading());
+    });
     refresh();
 }
 

@@ -37,6 +37,13 @@ namespace etcdscope {
 namespace {
 
 constexpr int cellPadding = 8;
+constexpr int maxNameLength = 80; // in characters; a longer name is cut
+
+/// With the room for an icon, and without the padding.
+int widthOfName(const QString &name)
+{
+    return QFontMetrics(monospaceFont()).horizontalAdvance(name.left(maxNameLength)) + 20;
+}
 
 class ColumnHead final : public QHeaderView
 {
@@ -227,6 +234,9 @@ TableView::TableView(RowModel &model, QWidget *parent)
             count > 2'000 || (int(count) == m_model.rowCount() && count * m_model.columnCount() > 1'000))
             clearSelection();
     });
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TableView::widenForNames);
+    connect(&model, &RowModel::rowsInserted, this, &TableView::widenForNames, Qt::QueuedConnection);
+    connect(&model, &RowModel::layoutChanged, this, &TableView::widenForNames, Qt::QueuedConnection);
     auto *const clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &TableView::tick);
     clock->start(1'000);
@@ -273,14 +283,14 @@ void TableView::measureColumns()
     for (int column = 0; column < m_model.columnCount(); ++column) {
         QString longest;
         for (int row = 0; row < std::min(m_model.rowCount(), 30); ++row) {
-            if (const QString text = m_model.index(row, column).data().toString().left(column == 0 ? 40 : 26);
+            if (const QString text =
+                    m_model.index(row, column).data().toString().left(column == 0 ? maxNameLength : 26);
                 text.size() > longest.size())
                 longest = text;
         }
         const bool hasTimes = m_model.headerData(column, Qt::Horizontal, RowModel::countdownRole).toBool() &&
                               !longest.isEmpty();
-        const int content = column == 0 ? QFontMetrics(monospaceFont()).horizontalAdvance(longest) + 20
-                                        : values.horizontalAdvance(longest) + digit;
+        const int content = column == 0 ? widthOfName(longest) : values.horizontalAdvance(longest) + digit;
         const int head = fontMetrics().horizontalAdvance(
             m_model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().right(20) +
             QStringLiteral(" ↑"));
@@ -290,6 +300,22 @@ void TableView::measureColumns()
     }
     policy.forgetWidths();
     policy.setRules(rules);
+    m_nameRule = rules.value(0);
+}
+
+/// Names are the last thing to be cut, so their column grows when a longer one comes into sight.
+void TableView::widenForNames()
+{
+    ColumnPolicy &policy = *ColumnPolicy::of(*this);
+    int digits = 0;
+    for (int row = std::max(rowAt(0), 0);
+         row < m_model.rowCount() && rowViewportPosition(row) < viewport()->height(); ++row)
+        digits = std::max(
+            digits, policy.digitsIn(widthOfName(m_model.index(row, 0).data().toString()) + 2 * cellPadding));
+    if (digits > m_nameRule.min) {
+        m_nameRule.min = digits;
+        policy.setRule(0, m_nameRule);
+    }
 }
 
 QByteArray TableView::linkAt(const QPoint &place) const
@@ -323,6 +349,7 @@ bool TableView::viewportEvent(QEvent *event)
 void TableView::resizeEvent(QResizeEvent *event)
 {
     RowTable::resizeEvent(event);
+    widenForNames();
     viewport()->update();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/rowtable.h"
 
 #include <QItemSelection>
@@ -54,11 +55,13 @@ protected:
 
 private:
     void measureColumns();
+    void widenForNames();
     void tick();
     [[nodiscard]] QByteArray linkAt(const QPoint &place) const;
 
     RowModel &m_model;
     QMap<QKeySequence, QAction *> m_bound;
+    ColumnRule m_nameRule;
     QByteArray m_current; // the key, during a reset
     QByteArray m_pressed; // the target of the link under the mouse button
 };

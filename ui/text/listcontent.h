@@ -38,9 +38,10 @@ struct ListCell
     bool isBold = false;
     bool isFixed = false; ///< in monospace, and cut in the middle
     bool isStruck = false;
-    std::optional<double> share = {}; ///< a bar in place of the second line, filled from 0 to 1
-    double paleShare = 0;             ///< up to where that bar goes on in a paler colour
-    std::optional<Span> span = {};    ///< in place of both lines, which then are for screen readers
+    std::optional<double> share = {};     ///< a bar in place of the second line, filled from 0 to 1
+    double paleShare = 0;                 ///< up to where that bar goes on in a paler colour
+    std::optional<Span> span = {};        ///< in place of both lines, which then are for screen readers
+    std::optional<double> sortValue = {}; ///< empty or NaN = the cell is sorted by `text`
 };
 
 } // namespace etcdscope

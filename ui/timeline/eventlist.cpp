@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/timeline/eventlist.h"
 
-#include "core/base/printable.h"
+#include "core/keys/wildcardpattern.h"
 #include "ui/text/format.h"
 #include "ui/timeline/eventlook.h"
 #include "ui/timeline/pastkeys.h"
@@ -11,17 +11,20 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlistmodel.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 
 #include <QAction>
 #include <QElapsedTimer>
 #include <QHeaderView>
 #include <QLabel>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QStyle>
@@ -75,7 +78,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
                      QWidget *parent)
     : QWidget(parent)
     , m_past(past)
-    , m_model(new GroupedListModel({tr("Time ↓"), tr("Event"), tr("Revision"), tr("Source")},
+    , m_model(new GroupedListModel({tr("Time"), tr("Event"), tr("Revision"), tr("Source")},
                                    std::bind_front(&EventList::cellOf, this), this))
     , m_count(new CutLabel(this))
     , m_field(new FilterField(this))
@@ -92,6 +95,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     m_field->setAccessibleName(tr("Filter by key or member"));
     m_field->setPlaceholderText(m_field->accessibleName());
     m_field->showFindShortcut();
+    m_reading = ReadingLine::forPlainField(*m_field, this);
     m_field->setMaximumWidth(34 * fontMetrics().horizontalAdvance(u'0'));
     QToolButton *const slow = newHeadButton(slowRequests, head);
     slow->hide();
@@ -108,9 +112,12 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
                           tr("Events list folders and members, rarely single keys."));
     buildTable(menu);
 
-    framePage(*this, {.header = head, .content = stacked({m_table, m_empty, m_noMatch}, nullptr, this)});
+    framePage(*this, {.header = head,
+                      .facts = m_reading,
+                      .content = stacked({m_table, m_empty, m_noMatch}, nullptr, this)});
     setTabOrder(slow, m_field);
-    setTabOrder(m_field, m_table);
+    setTabOrder(m_field, &m_reading->link());
+    setTabOrder(&m_reading->link(), m_table);
 
     connect(m_empty, &EmptyView::activated, this, &EventList::emptyButtonClicked);
     const auto search = [this] {
@@ -119,7 +126,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     };
     m_search.setSingleShot(true);
     connect(&m_search, &QTimer::timeout, this, search);
-    connect(m_field, &QLineEdit::textChanged, this, search);
+    connect(m_reading, &ReadingLine::changed, this, search);
     connect(m_field, &FilterField::listRequested, this, &EventList::focusRows);
     connect(m_field, &FilterField::left, this, &EventList::focusRows);
     connect(&past, &PastKeys::changed, m_table->viewport(), qOverload<>(&QWidget::update));
@@ -129,6 +136,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
 void EventList::buildTable(const QList<QAction *> &menu)
 {
     m_model->alignRight(Revision);
+    m_model->setDefaultColumn(Time);
     m_table->setObjectName(QStringLiteral("timelineEvents"));
     m_table->setAccessibleName(tr("Events"));
     m_table->setItemDelegate(new EventCellDelegate(*m_model));
@@ -136,6 +144,7 @@ void EventList::buildTable(const QList<QAction *> &menu)
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addActions(menu);
+    m_table->addAction((new HeaderSort(*m_table, *m_table->horizontalHeader()))->menuAction());
     m_table->setMouseTracking(true);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         if (!m_isUpdating)
@@ -192,7 +201,7 @@ bool EventList::makeSomeWords()
             qHashMulti(0, int(event.kind), int(event.source), event.latest, event.end, event.isOngoing,
                        event.count, event.member, event.key, event.words, event.file);
         Words &words = m_words[event.id];
-        if (!words.text.isEmpty() && words.hash == hash)
+        if (!words.texts.isEmpty() && words.hash == hash)
             continue;
         if (!clock.isValid())
             clock.start();
@@ -200,31 +209,40 @@ bool EventList::makeSomeWords()
             return false;
         const EventText text = EventText::of(event);
         words = {hash,
-                 QStringList{text.title, text.detail, text.source, event.member, printable(event.key)}.join(
-                     u'\n')};
+                 {text.title.toUtf8(), text.detail.toUtf8(), text.source.toUtf8(), event.member.toUtf8(),
+                  event.key}};
     }
     return true;
 }
 
 /// A key also finds what happened to a folder above it.
-bool EventList::matches(const TimelineEvent &event, const QString &wanted) const
+bool EventList::matches(const TimelineEvent &event) const
 {
-    return m_words.value(event.id).text.contains(wanted, Qt::CaseInsensitive) ||
-           (event.isFolder && !event.key.isEmpty() && wanted.startsWith(printable(event.key)));
+    const TextFilter &filter = m_reading->filter();
+    if (filter.matchesRow(m_words.value(event.id).texts))
+        return true;
+    const KeyPattern &pattern = filter.pattern();
+    // Otherwise the folder would make the exact reading of "/app/*" win over the pattern.
+    const bool namesKey =
+        pattern.kind == KeyPattern::Kind::Wildcard || !WildcardPattern::hasWildcards(pattern.text);
+    return namesKey && event.isFolder && !event.key.isEmpty() &&
+           WildcardPattern::literalPrefix(pattern.text).startsWith(event.key);
 }
 
 void EventList::showRows()
 {
     const QScopedValueRollback updating(m_isUpdating, true);
-    const QString wanted = m_field->text().trimmed();
-    if (!wanted.isEmpty() && !makeSomeWords())
+    const bool isFiltered = !m_reading->filter().isEmpty();
+    if (isFiltered && !makeSomeWords())
         return m_search.start();
     std::vector<QByteArray> ids;
     for (auto event = m_excerpt->events.rbegin(); event != m_excerpt->events.rend(); ++event) {
-        if (wanted.isEmpty() || matches(*event, wanted))
+        if (!isFiltered || matches(*event))
             ids.push_back(QByteArray::number(event->id));
     }
     const bool hasRows = !ids.empty();
+    if (m_reading->reportMatches(hasRows))
+        return;
     const int top = m_table->verticalScrollBar()->value();
     const QByteArray first = top > 0 ? m_model->idAt(top) : QByteArray();
     m_model->setGroups({{.rows = std::move(ids)}});
@@ -287,7 +305,10 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
     if (column == Time) {
         const bool isSpan = event->earliest != 0 && event->latest - event->earliest > exactEventSpan;
         const QString whole = eventBeginText(*event);
-        return {.text = shortEventBeginText(*event), .second = isSpan ? whole : QString(), .toolTip = whole};
+        return {.text = shortEventBeginText(*event),
+                .second = isSpan ? whole : QString(),
+                .toolTip = whole,
+                .sortValue = m_places.value(event->id)};
     }
     if (column == Revision) {
         if (event->firstRevision == 0)
@@ -295,7 +316,8 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
         const QString whyNot = m_past.whyNot(event->firstRevision, event->latest);
         return {.text = formatNumber(event->firstRevision),
                 .toolTip = whyNot.isEmpty() ? tr("Shows the keys at this revision") : whyNot,
-                .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted};
+                .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted,
+                .sortValue = event->firstRevision};
     }
     const EventText text = EventText::of(*event);
     if (column == Source)

@@ -4,6 +4,7 @@
 #include "core/timeline/timelineexcerpt.h"
 #include "ui/widgets/listcell.h"
 
+#include <QByteArrayList>
 #include <QHash>
 #include <QTimer>
 #include <QWidget>
@@ -20,6 +21,7 @@ class EmptyView;
 class FilterField;
 class GroupedListModel;
 class PastKeys;
+class ReadingLine;
 class RowTable;
 
 /// "What happened": the events of an excerpt, newest first, with a field to find some. Selection and scroll
@@ -64,7 +66,7 @@ private:
     void showCount();
     void fitTimeColumn();
     [[nodiscard]] bool makeSomeWords();
-    [[nodiscard]] bool matches(const TimelineEvent &event, const QString &wanted) const;
+    [[nodiscard]] bool matches(const TimelineEvent &event) const;
     [[nodiscard]] const TimelineEvent *eventOf(const QByteArray &id) const;
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
     [[nodiscard]] qint64 linkAt(const QModelIndex &index) const;
@@ -73,7 +75,7 @@ private:
     struct Words
     {
         size_t hash = 0;
-        QString text = {};
+        QByteArrayList texts = {};
     };
 
     const PastKeys &m_past;
@@ -84,6 +86,7 @@ private:
     GroupedListModel *m_model;
     QLabel *m_count;
     FilterField *m_field;
+    ReadingLine *m_reading = nullptr;
     RowTable *m_table;
     EmptyView *m_empty;
     EmptyView *m_noMatch;

@@ -216,7 +216,12 @@ void SlowRequestView::present(SlowRequestRanking ranking)
         m_count += group.count;
         m_seconds += group.seconds;
     }
-    m_list->setNumberedRows(m_ranking.groups.size() + (m_ranking.others.count > 0 ? 1 : 0));
+    std::vector<ListGroup> parts(2); // "All others" stays last in any order
+    for (size_t row = 0; row < m_ranking.groups.size(); ++row)
+        parts.front().rows.push_back(QByteArray::number(row));
+    if (m_ranking.others.count > 0)
+        parts.back().rows.push_back(QByteArray::number(m_ranking.groups.size()));
+    m_list->setGroups(std::move(parts));
     m_summary->setText(summary());
     if (m_ranking.cutoffSeconds)
         m_incomplete->setText(
@@ -248,11 +253,13 @@ ListCell SlowRequestView::cellOf(const QByteArray &id, int column) const
     const SlowRequestGroup &group = isRest ? m_ranking.others : m_ranking.groups[row];
     if (column == 2)
         return {.text = requestTimeText(group.seconds),
-                .share = m_seconds > 0 ? group.seconds / m_seconds : 0};
+                .share = m_seconds > 0 ? group.seconds / m_seconds : 0,
+                .sortValue = group.seconds};
     // A blank second line keeps these level with the figure above the bar.
     if (column > 0)
         return {.text = column == 1 ? formatNumber(group.count) : requestTimeText(group.slowestSeconds),
-                .second = u" "_s};
+                .second = u" "_s,
+                .sortValue = column == 1 ? double(group.count) : group.slowestSeconds};
     const QString size = group.bytes > 0 ? formatSize(group.bytes) : QString();
     if (isRest)
         return {.text = tr("All others"), .second = size, .tone = Tone::Muted};

@@ -9,6 +9,7 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
@@ -231,6 +232,7 @@ PairList::PairList(const QString &name, QWidget *parent)
     m_table->setObjectName(name + QLatin1String("Rows"));
     m_table->setAccessibleName(tr("Differing keys"));
     m_table->setTextElideMode(Qt::ElideMiddle);
+    explainFixedOrder(*m_table->horizontalHeader(), tr("These rows are always in the order of their keys."));
     auto *const values = new ValueCellDelegate(m_table);
     m_table->setItemDelegateForColumn(PairModel::SourceColumn, values);
     m_table->setItemDelegateForColumn(PairModel::DestinationColumn, values);

@@ -10,7 +10,9 @@
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
+#include "ui/workspace/readingline.h"
 
+#include <QApplication>
 #include <QEvent>
 #include <QKeyEvent>
 #include <QStringList>
@@ -41,11 +43,15 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
     m_field->installEventFilter(this);
     m_line->setObjectName(name + QLatin1String("QueryLine"));
     form.addRow(tr("Only keys that &match"), m_field);
+    m_reading = m_field->makeReadingLine(parent);
+    m_reading->setContentsMargins({});
+    form.addRow(QString(), m_reading);
     form.addRow(QString(), m_options);
     form.addRow(QString(), m_line);
     connect(m_field, &QueryField::queryChanged, this, &QueryRows::takeQuery);
     connect(m_field, &QueryField::returnPressed, this, &QueryRows::entered);
     connect(m_field, &QueryField::keptChosen, this, &QueryRows::entered);
+    connect(m_reading, &ReadingLine::changed, this, &QueryRows::entered);
     connect(m_field, &QueryField::catalogWanted, this, [this] {
         if (!m_hasSample)
             emit sampleWanted();
@@ -66,7 +72,7 @@ void QueryRows::keepQueriesIn(Preferences &preferences)
 
 const Query &QueryRows::query() const
 {
-    return m_field->query();
+    return m_field->reading();
 }
 
 void QueryRows::setQuery(const QueryText &text)
@@ -103,8 +109,8 @@ void QueryRows::takeQuery()
 
 void QueryRows::showOptions()
 {
-    const QueryText &text = query().text();
-    const bool isPlain = query().kind() == Query::Kind::Plain;
+    const QueryText &text = m_field->query().text();
+    const bool isPlain = m_field->query().kind() == Query::Kind::Plain;
     QStringList sentences;
     if (isPlain)
         sentences += text.inValues ? tr("Names and values are searched.") : tr("Only names are searched.");
@@ -112,10 +118,6 @@ void QueryRows::showOptions()
         sentences += tr("The text is a regular expression.");
     if (text.pattern.kind == KeyPattern::Kind::Fuzzy)
         sentences += tr("The text is a fuzzy pattern.");
-    if (text.pattern.kind == KeyPattern::Kind::Wildcard)
-        sentences += tr("The text is a pattern with * and ?.");
-    if (text.pattern.kind == KeyPattern::Kind::Words)
-        sentences += tr("The words may come in any order.");
     if (text.pattern.matchCase)
         sentences += tr("The search is case-sensitive.");
     m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Names Only")
@@ -125,8 +127,8 @@ void QueryRows::showOptions()
 
 void QueryRows::changeOptions()
 {
-    QueryText text = query().text();
-    const bool searchesValues = text.inValues && query().kind() == Query::Kind::Plain;
+    QueryText text = m_field->query().text();
+    const bool searchesValues = text.inValues && m_field->query().kind() == Query::Kind::Plain;
     if (searchesValues || !hasPatternOptions(text))
         text.inValues = !searchesValues;
     else
@@ -146,6 +148,22 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
                       .asText = findsNothing && query().couldBeText() ? tr("Search as text") : QString()});
     if (tally && tally->seen.sampled() > 0)
         m_field->setCatalog(tally->seen);
+    if (tally) { // later, because the page is in the middle of showing this result
+        QMetaObject::invokeMethod(
+            this,
+            [this, text = query().text(), hasMatches = tally->matches > 0] {
+                reportMatches(text, hasMatches);
+            },
+            Qt::QueuedConnection);
+    }
+}
+
+/// A reading stays once the user has acted on it: while the form is locked, or a file is being chosen.
+void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
+{
+    const bool isInUse = !m_field->isEnabled() || QApplication::activeModalWidget() != nullptr;
+    if (searched == query().text())
+        m_reading->reportMatches(hasMatches, m_field->isVisible() && !isInUse);
 }
 
 void QueryRows::sample(SourceChoice choice, KeySpace *keys)

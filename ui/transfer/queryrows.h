@@ -23,6 +23,7 @@ class Preferences;
 class Query;
 class QueryField;
 class QueryLine;
+class ReadingLine;
 
 /// The rows of a form that narrow a source by a query: the field, how plain text is searched, and what was
 /// searched and skipped.
@@ -45,7 +46,8 @@ public:
     void setQuery(const QueryText &text);
     /// Why no action can take the query, as a sentence; empty when it can.
     [[nodiscard]] QString problem() const;
-    /// Says what a whole reading has searched and skipped; std::nullopt = there is none.
+    /// Says what a whole reading has searched and skipped; std::nullopt = there is none. If nothing has
+    /// matched, the text may be read in another way afterwards: changed() and entered() follow.
     void showTally(const std::optional<QueryTally> &tally);
 
     /// Completes with the fields of the first values of this source. `keys` is as for KeySource::open().
@@ -55,7 +57,7 @@ public:
 
 signals:
     void changed();
-    /// Enter in the field, or a kept query was chosen.
+    /// Enter in the field, a saved query was chosen, or the text is read in another way.
     void entered();
     /// Answer with sample().
     void sampleWanted();
@@ -68,9 +70,11 @@ private:
     void takeQuery();
     void showOptions();
     void changeOptions();
+    void reportMatches(const QueryText &searched, bool hasMatches);
     void readSample();
 
     QueryField *m_field;
+    ReadingLine *m_reading = nullptr;
     NoteLine *m_options;
     QueryLine *m_line;
     QString m_remark;

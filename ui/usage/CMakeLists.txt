@@ -35,6 +35,7 @@ etcdscope_room(
   USES
   base
   net
+  text
   values
   preferences
   store

@@ -24,11 +24,13 @@
 #include "ui/usage/usagetreemap.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -98,6 +100,7 @@ private:
     UsageRowActions *m_actions;
     CatalogSample *m_sample;
     UsageTreemap *m_map = nullptr;
+    ReadingLine *m_reading = nullptr;
     QueryLine *m_line = nullptr;
     MessageBar *m_note = nullptr;
     QAction *m_find = nullptr;
@@ -167,13 +170,18 @@ QWidget *UsageBreakdown::Private::makeTablePane()
     m_tableHead->parts().addWidget(field, 2);
     m_tableHead->parts().addWidget(groups, 3);
     m_tableHead->hide();
+    m_reading = field->makeReadingLine(&q);
     m_line = new QueryLine(&q);
     m_line->setObjectName(QStringLiteral("usageFilterLine"));
     m_line->setContentsMargins(16, 4, 12, 4);
     m_note = new MessageBar(&q);
     m_note->setObjectName(QStringLiteral("usageRowsNote"));
     m_note->setClosable(false);
-    return newPane({.header = m_tableHead, .facts = m_line, .notices = {m_note}, .content = table}, &q);
+    return newPane({.header = m_tableHead,
+                    .facts = stacked({m_reading, m_line}, nullptr, &q),
+                    .notices = {m_note},
+                    .content = table},
+                   &q);
 }
 
 QWidget *UsageBreakdown::Private::makeMapPane()
@@ -277,6 +285,7 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     connect(field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
     connect(m_sample, &CatalogSample::changed, this, [this] { field->setCatalog(m_sample->catalog()); });
     connect(field, &QueryField::returnPressed, this, &Private::startFilter);
+    connect(m_reading, &ReadingLine::changed, this, &Private::startFilter, Qt::QueuedConnection);
     connect(field, &QueryField::queryChanged, this, [this] {
         m_isFiltering = field->hasFocus();
         showHeader();
@@ -300,7 +309,7 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
 
 void UsageBreakdown::Private::startFilter()
 {
-    const Query &query = field->query();
+    const Query query = field->reading();
     if (!query.mistake())
         filter = query.kind() == Query::Kind::Empty ? QueryText() : query.text();
     showHeader();
@@ -320,13 +329,17 @@ void UsageBreakdown::Private::explain()
 {
     if (!q.isVisible())
         return;
-    const Query &query = field->query();
+    const Query query = field->reading();
     const bool isAnswered = m_shown && m_shown->request == usage.request();
     QueryLine::Facts facts{.query = query};
     if (query.kind() != Query::Kind::Empty && !query.mistake()) {
         if (query.text() != filter) {
             facts.scope = UsageBreakdown::tr("Press Enter to filter.");
         } else if (isAnswered) {
+            const auto &figures = m_shown->root.figures;
+            if (m_shown->request.filter == filter &&
+                m_reading->reportMatches(figures.keys + figures.deletedKeys > 0))
+                return;
             facts.tally = m_shown->tally;
             facts.count = keysText(m_shown->root.figures.keys);
         }

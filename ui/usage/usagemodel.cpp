@@ -2,10 +2,12 @@
 #include "ui/usage/usagemodel.h"
 
 #include "core/base/steadytime.h"
+#include "core/text/naturalorder.h"
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagenode.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 
@@ -280,8 +282,9 @@ bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
     }
     const bool ascends = m_sortOrder == Qt::AscendingOrder;
     const auto column = UsageColumn(std::max(m_sortColumn, 0));
+    const auto compareNames = [&] { return compareNaturally(one.row->name, other.row->name); };
     if (m_sortColumn == int(UsageColumn::Name))
-        return ascends ? one.row->name < other.row->name : other.row->name < one.row->name;
+        return ascends ? compareNames() < 0 : compareNames() > 0;
     const auto number = [&](UsageNode &node) {
         return UsageCells::number(node.row->figures, column >= UsageColumn::Writes ? rateOf(node) : node.rate,
                                   column);
@@ -290,7 +293,7 @@ bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
         return ascends == (first < second);
     const qint64 size = one.row->figures.storedBytes();
     const qint64 otherSize = other.row->figures.storedBytes();
-    return size != otherSize ? size > otherSize : one.row->name < other.row->name;
+    return size != otherSize ? size > otherSize : compareNames() < 0;
 }
 
 void UsageModel::order(UsageNode &parent) const
@@ -387,11 +390,10 @@ QVariant UsageModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     const auto column = UsageColumn(section);
     const bool isNumber = column != UsageColumn::Name && column != UsageColumn::Trend;
-    const QString arrow = m_sortOrder == Qt::AscendingOrder ? QStringLiteral(" ↑") : QStringLiteral(" ↓");
     switch (role) {
     case Qt::DisplayRole:
         return QString(UsageCells::title(column, m_report->request.grouping) +
-                       (section == m_sortColumn ? arrow : QString()) +
+                       (section == m_sortColumn ? sortArrow(m_sortOrder) : QString()) +
                        (column == UsageColumn::Name ? QStringLiteral(" ▾") : QString()));
     case Qt::ToolTipRole:
         return plainToolTip(UsageCells::explanation(column));

@@ -17,8 +17,11 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
+#include "ui/widgets/headersort.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemModel>
@@ -61,6 +64,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_filter->setObjectName(QStringLiteral("eventFilter"));
     m_filter->setPlaceholderText(tr("Search keys and values"));
     m_filter->showFindShortcut();
+    m_reading = m_filter->makeReadingLine(this);
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_line->setObjectName(QStringLiteral("eventQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
@@ -77,6 +81,9 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_follow->setChecked(true);
     m_table->setObjectName(QStringLiteral("eventTable"));
     m_table->setAccessibleName(tr("Events"));
+    explainFixedOrder(
+        *m_table->horizontalHeader(),
+        tr("Events are always in the order in which they arrived. Use the filter to find some."));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_nothing->setObjectName(QStringLiteral("eventsNothing"));
     m_head->parts().setContentsMargins(8, 0, 8, 1);
@@ -90,7 +97,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     parts->addWidget(m_view);
     parts->setSizes({3'000, 2'000});
     framePage(*this, {.header = m_head,
-                      .facts = facts,
+                      .facts = stacked({m_reading, facts}, nullptr, this),
                       .notices = notices,
                       .content = parts,
                       .empty = m_nothing,
@@ -109,7 +116,7 @@ void EventPanel::connectFilter()
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         const bool isEmpty = m_filter->text().isEmpty();
         m_model->setFilter(
-            {m_model->filter().source, isEmpty ? QueryText() : m_filter->query().text(), firstShown()});
+            {m_model->filter().source, isEmpty ? QueryText() : m_filter->reading().text(), firstShown()});
         if (isEmpty)
             m_filter->setCatalog({}); // the next query gets the fields of newer events
     });
@@ -200,6 +207,8 @@ void EventPanel::connectTable()
             m_table->doItemsLayout();
             m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
         }
+        m_reading->reportMatches(m_model->outcome().byQuery.matches > 0,
+                                 !m_model->isSearching() && !m_model->isStopped());
     });
 }
 

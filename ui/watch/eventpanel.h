@@ -22,6 +22,7 @@ class MessageBar;
 class Preferences;
 class QueryField;
 class QueryLine;
+class ReadingLine;
 class RowTable;
 class ValueChangeView;
 
@@ -76,6 +77,7 @@ private:
     QWidget *m_star = nullptr;
     CutLabel *m_count;
     QCheckBox *m_follow;
+    ReadingLine *m_reading = nullptr;
     QueryLine *m_line;
     QPushButton *m_stop;
     QTimer m_quick; // runs while a new search may still end before the user notices it

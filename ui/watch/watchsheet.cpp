@@ -12,6 +12,7 @@
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/typedtext.h"
 
 #include <QCheckBox>
@@ -62,6 +63,9 @@ QueryField *WatchSheet::addQuery()
     field->setAccessibleName(tr("Query"));
     field->setPlaceholderText(tr("none, or e.g. status = down"));
     addRow(tr("&Query"), "watchQuery", field);
+    ReadingLine *const reading = field->makeReadingLine(this, ReadingLine::Choice::Widest);
+    reading->setContentsMargins({});
+    addField({}, reading);
     connect(field, &QueryField::queryChanged, this, &WatchSheet::follow);
     connect(field, &QueryField::catalogWanted, this, &WatchSheet::sampleFields);
     for (QLineEdit *const line : {m_key, m_end}) {
@@ -130,7 +134,7 @@ Watcher::Options WatchSheet::options() const
         key.prepend('/');
     const QByteArray end = readTypedKey(m_end->text()).bytes;
     const qint64 from = firstRevision();
-    QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->query().text();
+    QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->reading().text();
     query.inValues = true;
     return {.range = std::array{KeyRange::prefix(key), KeyRange::single(key),
                                 end.isEmpty() ? KeyRange::from(key)

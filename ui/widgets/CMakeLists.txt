@@ -63,8 +63,12 @@ etcdscope_room(
   groupedlist.h
   groupedlistmodel.cpp
   groupedlistmodel.h
+  groupsorter.cpp
+  groupsorter.h
   gutter.cpp
   gutter.h
+  headersort.cpp
+  headersort.h
   hexaccessible.cpp
   hexaccessible.h
   hexedits.cpp

@@ -260,8 +260,11 @@ QByteArray ColumnPolicy::saveState()
 void ColumnPolicy::restoreState(const QByteArray &state)
 {
     const QScopedValueRollback arranging(m_isArranging, true);
+    // A state may be from a release in which the list could not be sorted.
+    const bool isClickable = m_head.sectionsClickable();
     if (!m_head.restoreState(state))
         return;
+    m_head.setSectionsClickable(isClickable);
     m_head.setStretchLastSection(false);
     for (int i = 0; i < count(); ++i) {
         if (m_rules.value(i).isOptional)

@@ -3,6 +3,7 @@
 
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QAction>
@@ -23,6 +24,8 @@
 #include <QStringList>
 #include <QStyle>
 #include <QStyledItemDelegate>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -91,6 +94,13 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
             m_model->alignRight(i);
     }
     new ColumnPolicy(*this, *header(), rules);
+    m_sort = new HeaderSort(*this, *header());
+}
+
+void GroupedList::setFixedOrder(const QString &reason)
+{
+    delete std::exchange(m_sort, nullptr);
+    explainFixedOrder(*header(), reason);
 }
 
 ListCell GroupedList::cellOf(const QByteArray &id, int column) const
@@ -231,11 +241,18 @@ void GroupedList::mousePressEvent(QMouseEvent *event)
 
 void GroupedList::contextMenuEvent(QContextMenuEvent *event)
 {
-    if (m_menuActions.isEmpty() || current().isEmpty())
+    const bool hasRowActions = !m_menuActions.isEmpty() && !current().isEmpty();
+    const bool canSort = m_sort && !isHeaderHidden();
+    if (!hasRowActions && !canSort)
         return;
     auto *const menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addActions(m_menuActions);
+    if (hasRowActions)
+        menu->addActions(m_menuActions);
+    if (canSort) {
+        menu->addSeparator();
+        menu->addAction(m_sort->menuAction());
+    }
     menu->popup(event->globalPos());
 }
 

@@ -18,8 +18,11 @@ class QPainter;
 
 namespace etcdscope {
 
+class HeaderSort;
+
 /// A table for things that come and go by themselves, such as leases. The owner says which rows there are, by
-/// ids, and is asked for the cells on screen. Selection and scroll position stay with their rows.
+/// ids, and is asked for the cells on screen. Selection and scroll position stay with their rows. A click
+/// on a header sorts the rows within their groups.
 class GroupedList final : public QTreeView
 {
     Q_OBJECT
@@ -37,6 +40,8 @@ public:
     void setNumberedRows(size_t count);
     /// Changes the note of one of the groups that were given last.
     void setNote(size_t group, const QString &note);
+    /// Turns sorting off, for rows whose order has a meaning. A click on a header shows `reason`.
+    void setFixedOrder(const QString &reason);
     /// Shows the cells anew.
     void refresh();
 
@@ -71,6 +76,7 @@ private:
     const Lines m_lines;
     const GroupedListModel::Cells m_cells;
     GroupedListModel *m_model;
+    HeaderSort *m_sort = nullptr; // null if the order is fixed
     QList<QAction *> m_menuActions;
 };
 

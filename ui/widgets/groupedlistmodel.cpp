@@ -2,6 +2,8 @@
 #include "ui/widgets/groupedlistmodel.h"
 
 #include "ui/text/format.h"
+#include "ui/widgets/groupsorter.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 
@@ -18,9 +20,47 @@ GroupedListModel::GroupedListModel(QStringList titles, Cells cells, QObject *par
 {
 }
 
+GroupedListModel::~GroupedListModel() = default;
+
+void GroupedListModel::setGroups(std::vector<ListGroup> groups)
+{
+    if (!m_sorter)
+        return showGroups(std::move(groups));
+    if (m_ids.empty()) // the owner must not take a list that is being sorted for an empty one
+        showGroups(groups);
+    m_sorter->sort(std::move(groups));
+}
+
+void GroupedListModel::sort(int column, Qt::SortOrder order)
+{
+    std::vector<ListGroup> groups = m_sorter ? m_sorter->given() : shownGroups();
+    m_sortColumn = column;
+    m_sortOrder = order;
+    m_sorter.reset();
+    if (column >= 0)
+        m_sorter = std::make_unique<GroupSorter>(
+            [this, column](const QByteArray &id) { return m_cells(id, column); }, order,
+            std::bind_front(&GroupedListModel::showGroups, this));
+    setGroups(std::move(groups));
+    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+}
+
+std::vector<ListGroup> GroupedListModel::shownGroups() const
+{
+    std::vector<ListGroup> groups = m_groups;
+    auto next = m_ids.begin();
+    for (ListGroup &group : groups) {
+        if (!group.rows.empty() && !group.title.isEmpty())
+            ++next;
+        for (QByteArray &id : group.rows)
+            id = *next++;
+    }
+    return groups;
+}
+
 /// Thousands of rows may come, go and move at once. So the table only grows or shrinks at its end, and one
 /// change of layout does the rest.
-void GroupedListModel::setGroups(std::vector<ListGroup> groups)
+void GroupedListModel::showGroups(std::vector<ListGroup> groups)
 {
     std::vector<QByteArray> ids;
     for (ListGroup &group : groups) { // only the number of its rows is needed later
@@ -121,7 +161,14 @@ QVariant GroupedListModel::headerData(int section, Qt::Orientation orientation, 
 {
     if (role == Qt::TextAlignmentRole && m_numbers.contains(section))
         return numberAlignment;
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_titles.value(section) : QVariant();
+    if (role == Qt::InitialSortOrderRole && m_numbers.contains(section))
+        return int(Qt::DescendingOrder);
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    const QString title = m_titles.value(section);
+    if (m_sorter)
+        return section == m_sortColumn ? QString(title + sortArrow(m_sortOrder)) : title;
+    return section == m_defaultColumn ? QString(title + sortArrow(Qt::DescendingOrder)) : title;
 }
 
 } // namespace etcdscope

@@ -10,9 +10,12 @@
 #include <QVariant>
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 namespace etcdscope {
+
+class GroupSorter;
 
 /// Rows with a common head, such as "Running out 2".
 struct ListGroup
@@ -35,9 +38,15 @@ public:
     using Cells = std::function<ListCell(const QByteArray &id, int column)>;
 
     GroupedListModel(QStringList titles, Cells cells, QObject *parent);
+    ~GroupedListModel() override;
 
-    /// Replaces all rows. Persistent indexes follow their ids. Empty groups are left out.
+    /// Replaces all rows. Persistent indexes follow their ids. Empty groups are left out. While
+    /// a long list is sorted by a column, the new rows come a moment later.
     void setGroups(std::vector<ListGroup> groups);
+    /// Sorts within each group, also after later changes. Column -1 = the order of setGroups().
+    void sort(int column, Qt::SortOrder order) override;
+    /// Tells the header that setGroups() gets its rows in the descending order of this column.
+    void setDefaultColumn(int column) { m_defaultColumn = column; }
     void alignRight(int column) { m_numbers += column; }
     void setNote(size_t group, const QString &note) { m_groups[group].note = note; }
 
@@ -59,11 +68,18 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    void showGroups(std::vector<ListGroup> groups);
+    [[nodiscard]] std::vector<ListGroup> shownGroups() const;
+
     const QStringList m_titles;
     const Cells m_cells;
     QList<int> m_numbers; // columns
     std::vector<ListGroup> m_groups;
-    std::vector<QByteArray> m_ids; // by row
+    std::vector<QByteArray> m_ids;         // by row
+    std::unique_ptr<GroupSorter> m_sorter; // null in the default order
+    int m_sortColumn = -1;
+    Qt::SortOrder m_sortOrder = Qt::AscendingOrder;
+    int m_defaultColumn = -1;
 };
 
 } // namespace etcdscope

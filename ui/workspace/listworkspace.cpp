@@ -4,10 +4,12 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/readingline.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/writetarget.h"
 
@@ -44,6 +46,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     m_filter->setPlaceholderText(m_look.filter);
     m_filter->setAccessibleName(m_look.filter);
     m_filter->showFindShortcut();
+    m_reading = ReadingLine::forPlainField(*m_filter, this);
     m_list->setObjectName(m_name + QLatin1String("List"));
     m_list->setAccessibleName(m_look.title);
     m_nothing->setObjectName(m_name + QLatin1String("Nothing"));
@@ -60,7 +63,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
                {QKeySequence::Find});
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(m_target, &WriteTarget::changed, this, &ListWorkspace::rowsChanged);
-    connect(m_filter, &QLineEdit::textChanged, this, &ListWorkspace::rowsChanged);
+    connect(m_reading, &ReadingLine::changed, this, &ListWorkspace::rowsChanged);
     connect(m_filter, &QLineEdit::returnPressed, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);
@@ -126,7 +129,7 @@ void ListWorkspace::frameList(QWidget *api, QWidget *facts, QWidget *footer)
     if (api)
         m_head->parts().insertWidget(0, api);
     framePage(*m_left, {.header = m_head,
-                        .facts = facts,
+                        .facts = facts ? stacked({m_reading, facts}, nullptr, this) : m_reading,
                         .notices = {m_doubt},
                         .content = m_list,
                         .empty = m_nothing,
@@ -149,9 +152,9 @@ void ListWorkspace::setPage(QWidget *page)
     m_sheets->setPage(m_page);
 }
 
-QString ListWorkspace::filterText() const
+const TextFilter &ListWorkspace::filter() const
 {
-    return m_filter->text().trimmed();
+    return m_reading->filter();
 }
 
 void ListWorkspace::selectSoon(const QByteArray &id)
@@ -178,6 +181,8 @@ void ListWorkspace::rowsChanged()
         return;
     updateRows();
     const bool isEmpty = m_list->isEmpty();
+    if (m_reading->reportMatches(!isEmpty, hasAllRows()))
+        return;
     const bool losesFocus = isEmpty
                                 ? m_list->hasFocus()
                                 : m_nothing->isVisible() && m_nothing->isAncestorOf(window()->focusWidget());

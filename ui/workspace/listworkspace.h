@@ -27,7 +27,9 @@ class FilterField;
 class FrameRow;
 class ListAndPage;
 class MessageBar;
+class ReadingLine;
 class Session;
+class TextFilter;
 class WriteTarget;
 
 /// The frame of a workspace with a live list on the left, and the selected thing on the right. It
@@ -64,6 +66,8 @@ protected:
     [[nodiscard]] virtual ListCell cell(const QByteArray &id, int column) const = 0;
     /// Gives the list its groups, and says what an empty list means.
     virtual void updateRows() = 0;
+    /// False while rows are still being loaded or searched.
+    [[nodiscard]] virtual bool hasAllRows() const = 0;
     /// Updates the page and the actions. Called after updateRows(), after a choice, and twice a second: one
     /// clock for all rows. Also called once when the workspace is hidden.
     virtual void updateCells() = 0;
@@ -87,7 +91,7 @@ protected:
     /// Says above the list why it may be incomplete; empty = nothing. Returns the button if it is new.
     QPushButton *showDoubt(const QString &text, const QString &button = {});
     [[nodiscard]] SheetStack &sheets() const { return *m_sheets; }
-    [[nodiscard]] QString filterText() const;
+    [[nodiscard]] const TextFilter &filter() const;
 
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
@@ -102,6 +106,7 @@ private:
     WriteTarget *m_target;
     FrameRow *m_head;
     FilterField *m_filter;
+    ReadingLine *m_reading = nullptr;
     MessageBar *m_doubt;
     GroupedList *m_list;
     EmptyView *m_nothing;

@@ -15,6 +15,7 @@ etcdscope_test_classes(
   messagebar
   palette
   smallwidgets
+  sortedlists
   spacedtextedit
   tabcapture
   LABELS

@@ -8,6 +8,7 @@
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
+#include "ui/leases/leasesworkspace.h"
 #include "ui/query/queryline.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/transfer/transferworkspace.h"
@@ -20,6 +21,7 @@
 #include <QClipboard>
 #include <QFile>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QIODevice>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -29,8 +31,10 @@
 #include <QObject>
 #include <QScopeGuard>
 #include <QString>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeView>
 
 #include <memory>
 #include <utility>
@@ -98,6 +102,111 @@ private slots:
         QVERIFY(edit("/f/b", R"({"status":"up"})") && w->trigger("keys.stage"));
         ETCDSCOPE_SOON(keys().stage().find("/f/b"));
         QVERIFY(goTo("/f/") && finds("status = up", "a b"));
+    }
+
+    void aTableReadsPatternsWordsAndCommands()
+    {
+        for (const char *words :
+             {"put /f/web-10.yaml 1", "put /f/web-2.yaml 1", "put /f/a*b 1", "put /f/aXb 1"})
+            ctl(words);
+        open();
+        QVERIFY(goTo("/f/") && finds("", "a*b aXb web-2.yaml web-10.yaml"));
+        QVERIFY(finds("a*b", "a*b") && !w->part("tableFilterReading"));
+        QVERIFY(finds("yaml web-1", "web-10.yaml") && w->says("tableFilterReading", "All words"));
+        QVERIFY(finds("'aXb'", "aXb") && w->says("tableFilterReading", "Read as"));
+        QVERIFY(finds("etcdctl get /f/web --prefix", "web-2.yaml web-10.yaml"));
+        QVERIFY(finds("web-?.yaml", "web-2.yaml") && w->says("tableFilterReading", "Pattern"));
+
+        ctl("put /f/web-?.yaml 1"); // the exact text would match now
+        ETCDSCOPE_SOON(column("tableRows", 0) == "web-2.yaml web-?.yaml");
+        QVERIFY(w->click("tableFilterReadingLink"));
+        ETCDSCOPE_SOON(column("tableRows", 0) == "web-?.yaml" && !w->part("tableFilterReading"));
+
+        QVERIFY(finds("nothing", "") && w->says("tableFilterReading", "shorter text"));
+        QVERIFY(w->click("tableFilterReadingLink"));
+        ETCDSCOPE_SOON(column("tableRows", 0).startsWith("a*b aXb"));
+    }
+
+    void aLongerNameWidensItsColumn()
+    {
+        ctl(R"(put /f/a {"address":"10.4.1.11:8080","service":"checkout","version":"2024.2.7"})");
+        open();
+        QVERIFY(goTo("/f/") && finds("", "a"));
+        w->part("folderPage")->setFixedWidth(400);
+        const auto *const table = w->part<QTableView>("tableRows");
+        const QByteArray name = "checkout-canary-in-the-north-1";
+        ctl("put /f/" + name + R"( {"address":"10.4.1.12:8080","service":"checkout","version":"2024.2.7"})");
+        const QFontMetrics font(table->model()->index(0, 0).data(Qt::FontRole).value<QFont>());
+        ETCDSCOPE_SOON(table->columnWidth(0) >= font.horizontalAdvance(QString::fromLatin1(name)) + 16);
+    }
+
+    void eventsKeepTheirReading()
+    {
+        ctl("put /a.yaml 1");
+        ctl("put /b.json 1");
+        showWatch().watch(link(), {.since = {1}});
+        QVERIFY(lists("", "2 3") && lists("*.yaml", "2") && w->says("eventFilterReading", "Pattern"));
+        ctl("put /*.yaml 1");
+        ETCDSCOPE_SOON(column("eventTable", 1) == "2 4");
+        QVERIFY(w->click("eventFilterReadingLink"));
+        ETCDSCOPE_SOON(column("eventTable", 1) == "4");
+    }
+
+    void aWatchKeepsTheReadingThatItsFormShowed()
+    {
+        showWatch();
+        QVERIFY(w->trigger("watch.new") && w->type("watchQuery", "*.yaml"));
+        QVERIFY(w->says("watchQueryReading", "Pattern") && w->confirm("newWatch"));
+        ETCDSCOPE_SOON(w->row("watchList", "*.yaml").contains("watching"));
+        ctl("put /b.json 1");
+        ctl("put /a.yaml 1");
+        ETCDSCOPE_SOON(column("eventTable", 1) == "3");
+    }
+
+    void anExportShowsItsReadingWithThePreview()
+    {
+        for (const char *words : {"put /a.yaml 1", "put /b.yaml 1", "put /c.json 1"})
+            ctl(words);
+        open({transferWorkspace()});
+        QVERIFY(w->trigger("view.transfer") && w->type("exportQuery", "*.yaml"));
+        ETCDSCOPE_SOON(w->says("exportCount", "2 key") && w->says("exportQueryReading", "Pattern"));
+        QVERIFY(w->click("exportQueryReadingLink"));
+        ETCDSCOPE_SOON(w->says("exportQueryReading", "shorter text") && !w->says("exportCount", "2 key"));
+    }
+
+    void leasesAreFilteredAndSorted()
+    {
+        leaseWithKeys(*server, 7'200, {"/s/web-2"});
+        leaseWithKeys(*server, 900, {"/s/web-10"});
+        leaseWithKeys(*server, 3'000, {"/s/api"});
+        open({leasesWorkspace()});
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/s/api"));
+        ETCDSCOPE_SOON(column("leasesList", 1).count(" of ") == 3);
+        const auto *const list = w->part<QTreeView>("leasesList");
+        emit list->header()->sectionClicked(1);
+        QCOMPARE(column("leasesList", 0), "Alive /s/web-10 /s/api /s/web-2");
+        emit list->header()->sectionClicked(0);
+        QCOMPARE(column("leasesList", 0), "Alive /s/api /s/web-2 /s/web-10");
+        QCOMPARE(list->currentIndex().data().toString(), u"/s/api"_s);
+
+        QVERIFY(w->type("leasesFilter", "web-?"));
+        ETCDSCOPE_SOON(column("leasesList", 0) == "Alive /s/web-2" &&
+                       w->says("leasesFilterReading", "Pattern"));
+        QVERIFY(w->type("leasesFilter", "10 web"));
+        ETCDSCOPE_SOON(column("leasesList", 0) == "Alive /s/web-10");
+    }
+
+    void theLogIsFilteredAndSorted()
+    {
+        open();
+        for (const char *key : {"/k-10", "/k-2"})
+            QVERIFY(entry(key).key.isEmpty());
+        QVERIFY(w->trigger("view.log"));
+        QVERIFY(w->type("log.filterField", "/k- range"));
+        ETCDSCOPE_SOON(column("log.table", 2) == "/k-10 /k-2" &&
+                       w->says("log.filterFieldReading", "All words"));
+        emit w->part<QTableView>("log.table")->horizontalHeader()->sectionClicked(2);
+        QCOMPARE(column("log.table", 2), "/k-2 /k-10");
     }
 
     void aTableNamesKeysFoldersAndMistakes()

@@ -29,6 +29,7 @@ GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &
     auto *const list = new GroupedList(columns, GroupedList::Lines::One, cell, parent);
     list->setObjectName(QStringLiteral("maintenanceSteps"));
     list->setAccessibleName(tr("Steps"));
+    list->setFixedOrder(tr("The steps are always in the order in which they run."));
     return list;
 }
 

@@ -308,6 +308,7 @@ ListCell MemberText::cell(const ClusterState &state, const ClusterGraph &graph, 
         return ifItStops(state, graph, one);
     case Revision:
         cell.text = one.status ? formatNumber(one.status->position.value) : QString();
+        cell.sortValue = one.status ? std::optional<double>(one.status->position.value) : std::nullopt;
         cell.tone = toneOf(Health::Kind::Revisions) ? Tone::Error : toneOf(Health::Kind::Replication);
         if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
             cell.second = tr("%1 % replicated").arg(int(*progress * 100));
@@ -316,9 +317,11 @@ ListCell MemberText::cell(const ClusterState &state, const ClusterGraph &graph, 
         break;
     case Database:
         cell = database(state, one);
+        cell.sortValue = one.now[Figure::DatabaseSize];
         break;
     case LogSync:
-        cell.text = figure(Figure::LogSync, one.disk.isConfirmed() ? one.disk.p99 : one.now[Figure::LogSync]);
+        cell.sortValue = one.disk.isConfirmed() ? one.disk.p99 : one.now[Figure::LogSync];
+        cell.text = figure(Figure::LogSync, *cell.sortValue);
         cell.tone = toneOf(Health::Kind::Disk);
     }
     if (!one.answers())

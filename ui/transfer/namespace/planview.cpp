@@ -6,6 +6,7 @@
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/listcell.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
@@ -86,6 +87,7 @@ PlanView::PlanView(PlanModel &model, QWidget *parent)
     setAllColumnsShowFocus(true);
     setTextElideMode(Qt::ElideMiddle);
     header()->setSectionsMovable(false);
+    explainFixedOrder(*header(), tr("The objects are always grouped as the plan has them."));
     new ColumnPolicy(*this, *header(),
                      {{.min = 24, .max = 50}, {.min = 14}, {.min = 34, .max = ColumnRule::unlimited}});
     connect(&model, &QAbstractItemModel::modelReset, this, &PlanView::takePlan);

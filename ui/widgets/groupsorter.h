@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/base/slicer.h"
+#include "ui/widgets/groupedlistmodel.h"
+
+#include <QObject>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+/// Sorts the rows within each group of a list by one column. Cells with a ListCell::sortValue come first,
+/// then texts in their natural order, and last empty cells. Equal rows keep the order in which they were
+/// given.
+///
+/// A short list is sorted at once. Of a long one, the cells are read in slices and sorted on a worker.
+class GroupSorter final : public QObject
+{
+    Q_DISABLE_COPY_MOVE(GroupSorter)
+
+public:
+    using Cells = std::function<ListCell(const QByteArray &id)>;
+    using Receiver = std::function<void(std::vector<ListGroup>)>;
+
+    GroupSorter(Cells cells, Qt::SortOrder order, Receiver receiver);
+
+    /// The receiver gets the sorted groups. While a long list is being sorted, only the newest groups wait.
+    void sort(std::vector<ListGroup> groups);
+    /// The last groups, in their own order.
+    [[nodiscard]] const std::vector<ListGroup> &given() const { return m_given; }
+
+private:
+    struct Rows;
+
+    void startSlices();
+    void startWorker();
+
+    const Cells m_cells;
+    const Qt::SortOrder m_order;
+    const Receiver m_receiver;
+    std::vector<ListGroup> m_given;
+    std::shared_ptr<Rows> m_rows; // of the long list that is being sorted
+    bool m_isOutdated = false;    // m_rows are not those of m_given
+    Slicer m_slicer;
+    Call<void> m_sorting;
+};
+
+} // namespace etcdscope
