@@ -323,8 +323,6 @@ void KeyNavigator::onRowChanged(const KeyTarget &row)
     const bool isResult = m_browser.search().isActive();
     if (isResult && row.kind == KeyTarget::Kind::None) // the open key stays beside results that lack it
         return announceCurrent();
-    if (isResult) // a key that the user has left must not end the search when it is loaded
-        m_browser.stopAwaiting();
     const bool isStep =
         isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
     const bool isShown = location().isRow(row); // a row that loads late must not close a form
