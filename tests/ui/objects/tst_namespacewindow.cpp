@@ -186,7 +186,10 @@ private slots:
             QTRY_COMPARE(view.currentTarget().bytes, key);
             emit view.browser().menuRequested({});
             auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-            QCOMPARE(menu->actions().last() == action, isOffered);
+            const auto hasAction = [action](const QMenu *submenu) {
+                return submenu->actions().contains(action);
+            };
+            QCOMPARE(std::ranges::any_of(menu->findChildren<QMenu *>(), hasAction), isOffered);
             menu->close();
         }
     }
