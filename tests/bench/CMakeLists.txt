@@ -11,7 +11,7 @@ function(etcdscope_bench name)
   add_dependencies(benches ${name})
 endfunction()
 
-foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_search bench_values bench_bulk
+foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_values bench_bulk
               bench_save bench_beside bench_floor)
   etcdscope_bench(
     ${bench}
@@ -101,6 +101,9 @@ etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdsco
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keyhistory etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_datadir)
+etcdscope_bench(bench_search Qt6::Network Qt6::Widgets etcdscope_ui_keylist etcdscope_v3)
+target_sources(bench_search PRIVATE "${CMAKE_SOURCE_DIR}/tests/ui/keys/memorykeystore.cpp"
+                                    "${CMAKE_SOURCE_DIR}/tests/ui/keys/memorykeystore.h")
 etcdscope_bench(bench_replace Qt6::Network Qt6::Widgets etcdscope_ui_keys)
 etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_timeline)
 etcdscope_bench(bench_wal Qt6::Network Qt6::Widgets etcdscope_app etcdscope_datadir etcdscope_snapshot etcdscope_ui_window)

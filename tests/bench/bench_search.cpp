@@ -1,18 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a search over a million loaded keys costs: when the first hits are there, when all are, and how long
-// the event loop was away, at rest and while 2,000 changes a second come in. One JSON object a line.
+// the event loop was away, at rest and while 2,000 changes a second come in. Then the same keys in a
+// KeyBrowser: keystrokes until their results are painted, and sorting. One JSON object a line.
 #include "core/base/heartbeat.h"
+#include "core/edit/keyspace.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/keysearch.h"
+#include "core/keys/similarnames.h"
 #include "core/keys/wordsearch.h"
+#include "core/models/searchresults.h"
+#include "core/profiles/environment.h"
 #include "tests/bench/benchsupport.h"
+#include "tests/ui/keys/memorykeystore.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resulttable.h"
 
+#include <QApplication>
 #include <QElapsedTimer>
 #include <QEventLoop>
+#include <QLineEdit>
 #include <QRandomGenerator>
 #include <QTimer>
 
+#include <algorithm>
 #include <cstdio>
+#include <functional>
+#include <memory>
 
 using namespace etcdscope;
 
@@ -137,15 +150,115 @@ void measureAll(KeyIndex &index, bool isLive)
     run("catastrophic expression", "^/(([a-z0-9]+)/?)+[+!]$", Kind::RegularExpression, false);
 }
 
+void measureSimilarNames(KeyIndex &index, const char *typed)
+{
+    SimilarNames similar(index);
+    QEventLoop loop;
+    QElapsedTimer clock;
+    QObject::connect(&similar, &SimilarNames::finished, &loop, &QEventLoop::quit);
+    clock.start();
+    similar.start(typed);
+    loop.exec();
+    report({{QStringLiteral("bench"), QStringLiteral("similar_names")},
+            {QStringLiteral("typed"), QLatin1String(typed)},
+            {QStringLiteral("names"), similar.names().size()},
+            {QStringLiteral("ms"), double(clock.nsecsElapsed()) / 1e6}});
+}
+
+void runUntil(const std::function<bool()> &isDone)
+{
+    QTimer wake;
+    wake.start(1);
+    while (!isDone())
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+}
+
+void runFor(int milliseconds)
+{
+    QEventLoop loop;
+    QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
+    loop.exec();
+}
+
+/// Each keystroke goes through the readings until one has a match, or none is left.
+void measureTyping(KeyBrowser &browser, const char *name, const QString &text)
+{
+    constexpr int betweenKeystrokes = 150;
+    QLineEdit &field = *browser.findChild<QLineEdit *>(QStringLiteral("keyFilter"));
+    const SearchResults &results = *browser.findChild<SearchResults *>();
+    field.clear();
+    double slowest = 0;
+    QString slowestText;
+    for (const QChar character : text) {
+        runFor(betweenKeystrokes);
+        QElapsedTimer clock;
+        clock.start();
+        field.insert(character);
+        runUntil([&results] { return results.hasMatches() || !results.isSearching(); });
+        browser.lists()->repaint();
+        if (const double time = double(clock.nsecsElapsed()) / 1e6; time > slowest) {
+            slowest = time;
+            slowestText = field.text();
+        }
+    }
+    report({{QStringLiteral("bench"), QStringLiteral("typing")},
+            {QStringLiteral("name"), QLatin1String(name)},
+            {QStringLiteral("slowest_text"), slowestText},
+            {QStringLiteral("rows"), results.rowCount()},
+            {QStringLiteral("slowest_ms"), slowest}});
+}
+
+void measureSorting(KeyBrowser &browser)
+{
+    const SearchResults &results = *browser.findChild<SearchResults *>();
+    ResultModel &model = browser.findChild<ResultTable *>(QStringLiteral("searchResults"))->results();
+    browser.findChild<QLineEdit *>(QStringLiteral("keyFilter"))->setText(QStringLiteral("svc04"));
+    runUntil([&results] { return !results.isSearching(); });
+    for (const int first : {400'000, 499'999}) {
+        runFor(300);
+        Heartbeat heartbeat;
+        QElapsedTimer clock;
+        heartbeat.start();
+        clock.start();
+        model.sortBy(0);
+        runUntil([&] { return results.listsAll() && model.keyAt(0) == keyOf(first); });
+        const double time = double(clock.nsecsElapsed()) / 1e6;
+        runFor(300); // the new rows are painted
+        report({{QStringLiteral("bench"), QStringLiteral("sorting")},
+                {QStringLiteral("descending"), model.order().isDescending},
+                {QStringLiteral("rows"), model.rowCount()},
+                {QStringLiteral("ms"), time},
+                {QStringLiteral("longest_gap_us"), heartbeat.longestGap()}});
+    }
+}
+
+/// The keys are only in the index, because searching and sorting names reads nothing else.
+void measureBrowser()
+{
+    KeySpace keys(std::make_unique<MemoryKeyStore>(), '/');
+    keys.feed().start(KeyRange::all());
+    runUntil([&keys] { return keys.feed().state() == LiveFeed::State::Live; });
+    load(keys.index());
+    KeyBrowser browser(keys, Environment());
+    browser.resize(640, 800);
+    browser.show();
+    // The matches are among the last keys, so every reading goes through nearly all of them.
+    measureTyping(browser, "pattern", QStringLiteral("svc099/*t09?/*42"));
+    measureTyping(browser, "three words", QStringLiteral("inst09 key000042 svc099"));
+    measureSorting(browser);
+}
+
 } // namespace
 
 int main(int argc, char **argv)
 {
-    QCoreApplication application(argc, argv);
+    const QApplication application(argc, argv);
+    measureBrowser();
     KeyIndex index;
     load(index);
     for (const char *text : {"svc099 key000042", "app key"})
         measurePalette(index, QLatin1String(text));
+    measureSimilarNames(index, "/app/svc012/inst034/kye000042");
     measureAll(index, false);
     const Traffic traffic(index);
     measureAll(index, true);
