@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/seeds.h"
-#include "tests/ui/walk/walkselection.h"
+#include "tests/ui/walk/walklocations.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
@@ -13,11 +14,11 @@ using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
 /// Random steps through the real window, where the editing features meet. After each step the server has
-/// exactly what the last review showed, no pending work or lease has gone unasked, and no secret has come
-/// out. A failure prints the shortest sequence that still fails.
+/// exactly what the last review showed, no pending work or lease has gone unasked, no secret has come
+/// out, and commands act on the key that is shown. A failure prints the shortest sequence that still fails.
 ///
 /// ETCDSCOPE_WALK="first seed,steps" runs a longer or another walk.
-class TestRandomWalk : public QObject, walk::WalkSelection
+class TestRandomWalk : public QObject, walk::WalkLocations
 {
     Q_OBJECT
 
@@ -50,6 +51,10 @@ class TestRandomWalk : public QObject, walk::WalkSelection
             {"export and import the folder", 2, &TestRandomWalk::transferFolder},
             {"promote with ignore rules", 2, &TestRandomWalk::promote},
             {"select rows", 7, &TestRandomWalk::selectRows},
+            {"search", 5, &TestRandomWalk::search},
+            {"go back, forward and up", 4, &TestRandomWalk::goBackAndForth},
+            {"sort the folder", 2, &TestRandomWalk::sortFolder},
+            {"resize the window", 2, &TestRandomWalk::resizeWindow},
             {"apply", 7, &TestRandomWalk::applyStage},
             {"unstage", 3, &TestRandomWalk::unstage},
             {"settle a staged conflict", 3, &TestRandomWalk::settleConflict},
@@ -66,8 +71,6 @@ class TestRandomWalk : public QObject, walk::WalkSelection
         for (const Act &act : acts())
             drawn += QByteArrayList(act.weight * 3, act.name);
         for (const KeyCommand &command : KeyCommands::all({})) {
-            if (command.section == MenuSection::Locations)
-                continue;
             const bool isCommon = command.id == "keys.save" || command.id == "keys.stage";
             const bool edits =
                 command.effect == ActionRegistry::Effect::Writes || command.id == "keys.history";
@@ -115,6 +118,8 @@ class TestRandomWalk : public QObject, walk::WalkSelection
         settings.environment.kind =
             seed % 4 == 3 ? Environment::Kind::Production : Environment::Kind::Unspecified;
         openWindow();
+        if (seed % 3 == 1)
+            resizeWindow({});
         failure.clear();
         trace.clear();
         stored.clear();
@@ -140,6 +145,7 @@ class TestRandomWalk : public QObject, walk::WalkSelection
         act != acts().end() ? (this->*act->run)(step.key) : runCommand(step.act, step.key);
         answerAll();
         judge(step.act.startsWith("keys.close"));
+        checkTarget();
     }
 
     /// Leaves out runs of steps for as long as the same rule is broken.
@@ -408,7 +414,7 @@ class TestRandomWalk : public QObject, walk::WalkSelection
         }
         noteForeignChange(Author::Other);
         goToKey(key, false);
-        KeyTreeView &tree = view().tree();
+        KeyTreeView &tree = view().navigator().turnToList().tree();
         if (!tree.isVisible())
             return;
         tree.setFocus();
@@ -558,8 +564,10 @@ private slots:
         printf("%s\n", report.constData());
         if (runSeed() != 0) // another sample may miss a rare step by chance
             return;
-        for (const char *const what : {"type", "cell", "external save", "save", "apply", "rename", "resolve",
-                                       "restore", "undo", "import", "promote", "delete a selection"})
+        for (const char *const what :
+             {"type", "cell", "external save", "save", "apply", "rename", "resolve", "restore", "undo",
+              "import", "promote", "delete a selection", "open a result", "select results", "go back", "sort",
+              "click in half a screen"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_ba), what);
     }
 };

@@ -312,7 +312,7 @@ private:
     void judgeSecrets()
     {
         const QByteArray key = view().current().key();
-        const bool isOpened = key != view().panel().tabBar().previewKey() || key == searchedKey;
+        const bool isOpened = !view().panel().tabBar().isOnlyPreviewed(key) || key == searchedKey;
         for (const QWidget *const part : visibleParts(&w->window)) {
             const QString name = part->objectName();
             if (name == u"newKeyValueText" ||
