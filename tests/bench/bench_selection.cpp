@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Ctrl+A in the Keys workspace, a Ctrl+click that takes one row out, and Delete until its sheet has counted
-// the keys. Takes the endpoint of a cluster whose keys are all directly in /flat/. Deletes nothing.
+// the keys. Then Back to a search, a key and the folder, each until it is painted. Takes the endpoint of a
+// cluster whose keys are all directly in /flat/. Deletes nothing.
 #include "core/models/keytreemodel.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/text/format.h"
 
@@ -85,6 +87,32 @@ int main(int argc, char *argv[])
              .contains(formatNumber(keys - 1)))
         qFatal("Delete has not counted all keys but one");
     figures.insert(QStringLiteral("longest_gap_ms"), longestGap);
+
+    const auto keyOnLine = [&tree](int line) { return tree.targetAt(tree.indexOnLine(line)).bytes; };
+    const QByteArray first = keyOnLine(1);
+    const QByteArray last = keyOnLine(tree.lineCount() - 1);
+    view.navigator().goToFolder("/flat/");
+    bench.live(500);
+    view.goToKey(first);
+    view.showQuery({.pattern = {QStringLiteral("77")}});
+    bench.live(500);
+    view.goToKey(last);
+    bench.live(500);
+    double slowestBack = 0;
+    for (const char *const place : {"search", "key", "folder"}) {
+        bench.begin();
+        const double processorTime = processorMilliseconds();
+        view.findChild<QAction *>(QStringLiteral("keys.back"))->trigger();
+        const double time = bench.waitFor([] { return true; });
+        slowestBack = std::max(slowestBack, time);
+        figures.insert(QStringLiteral("back_to_%1_ms").arg(QLatin1String(place)), time);
+        figures.insert(QStringLiteral("back_to_%1_cpu_ms").arg(QLatin1String(place)),
+                       processorMilliseconds() - processorTime);
+        bench.live(500);
+    }
+    if (view.currentTarget().bytes != "/flat/")
+        qFatal("Back has not led to the folder");
+    figures.insert(QStringLiteral("slowest_back_ms"), slowestBack);
     WorkspaceBench::report(figures);
     return 0;
 }
