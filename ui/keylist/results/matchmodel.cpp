@@ -78,10 +78,12 @@ void MatchModel::sortBy(int column)
 void MatchModel::arrangeColumns(ColumnPolicy &columns, int width) const
 {
     constexpr int minValueWidth = 12;
+    constexpr int roomyWidth = 60; // from here on, one long name must not leave only a stub of each value
     constexpr int namePadding = 5; // for the indent and the dot of an unsaved edit
     if (!m_results.hasMatches() && rowCount() > 0)
         return; // the rows of the previous search keep their columns
-    const int nameWidth = std::max(width / 2, std::min(m_longestName + namePadding, width - minValueWidth));
+    const int maxNameWidth = width < roomyWidth ? width - minValueWidth : width * 2 / 3;
+    const int nameWidth = std::max(width / 2, std::min(m_longestName + namePadding, maxNameWidth));
     const bool hasValues = m_results.showsValues();
     columns.setRules({{.min = nameWidth, .max = hasValues ? 0 : ColumnRule::unlimited},
                       {.min = minValueWidth - 2, .max = ColumnRule::unlimited, .isWanted = hasValues}});
