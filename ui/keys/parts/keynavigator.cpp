@@ -112,6 +112,7 @@ void KeyNavigator::connectTabs()
     connect(&m_tabs, &KeyTabs::openKeyRenamed, this, [this](const QByteArray &key) {
         m_history.visit({.kind = Location::Kind::Key, .name = key, .query = listedQuery()},
                         Arrival::Redirect);
+        showInList();
     });
     connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
         m_isMovingList = true; // a list without a current row goes to its first when it gets the focus
