@@ -162,7 +162,9 @@ private slots:
             if (!table || !table->isEnabled() || driven.part("queryStop"))
                 return QByteArrayList();
             table->selectAll();
-            return table->selectedKeys(ResultTable::maxSelected);
+            QByteArrayList listed = table->selectedKeys(ResultTable::maxSelected);
+            std::sort(listed.begin(), listed.end()); // the window lists web-2 before web-10
+            return listed;
         };
         int compared = 0;
         for (const auto &item : cases) {
