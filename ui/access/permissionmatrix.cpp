@@ -5,6 +5,7 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
@@ -296,6 +297,8 @@ QTableView *newMatrixView(PermissionMatrix &matrix, QWidget *parent)
         header->setSectionsClickable(false);
         header->setTextElideMode(Qt::ElideMiddle);
     }
+    explainFixedOrder(*view->horizontalHeader(),
+                      PermissionMatrix::tr("These rows are always in the order of their keys."));
     return view;
 }
 

@@ -5,6 +5,7 @@
 #include "ui/connections/profiletree.h"
 #include "ui/connections/profiletreemodel.h"
 #include "ui/connections/rowstatus.h"
+#include "ui/widgets/headersort.h"
 
 #include <QFontMetrics>
 #include <QHeaderView>
@@ -73,6 +74,7 @@ void ProfileTree::buildHeader()
 {
     setHeader(new IndentedHeader(this));
     header()->setSectionResizeMode(QHeaderView::Fixed);
+    explainFixedOrder(*header(), tr("Connections stay in your own order. Drag one to move it."));
 }
 
 void ProfileTree::setRowButtons(QWidget *buttons)

@@ -8,6 +8,7 @@
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
 #include "ui/text/errortext.h"
+#include "ui/widgets/headersort.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -61,6 +62,7 @@ TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QW
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->header()->setStretchLastSection(true);
+    explainFixedOrder(*m_tree->header(), tr("The steps are always in the order in which they run."));
     m_explanation->setObjectName(QStringLiteral("test.explanation"));
     m_explanation->setAccessibleName(tr("Explanation"));
     m_explanation->setTextFormat(Qt::PlainText);

@@ -49,6 +49,8 @@ ShortcutDialog::ShortcutDialog(const QList<QAction *> &actions, QWidget *parent)
                              QKeySequence::listToString(action->shortcuts(), QKeySequence::NativeText)});
     }
     tree->expandAll();
+    tree->header()->setSortIndicator(-1, Qt::AscendingOrder);
+    tree->setSortingEnabled(true);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     buttons->setObjectName(QStringLiteral("shortcuts.buttons"));

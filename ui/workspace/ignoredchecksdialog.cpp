@@ -8,6 +8,7 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDialogButtonBox>
+#include <QHeaderView>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -35,6 +36,8 @@ IgnoredChecksDialog::IgnoredChecksDialog(Preferences &preferences, QWidget *pare
     m_list->setAccessibleName(windowTitle());
     m_list->setHeaderLabels({tr("Key pattern"), tr("Check")});
     m_list->setRootIsDecorated(false);
+    m_list->header()->setSortIndicator(-1, Qt::AscendingOrder);
+    m_list->setSortingEnabled(true);
     new ColumnPolicy(*m_list, *m_list->header(), {{.min = 40}, {.max = ColumnRule::unlimited}});
     m_pattern->setObjectName(QStringLiteral("ignoredPattern"));
     m_pattern->setAccessibleName(tr("Key pattern"));
