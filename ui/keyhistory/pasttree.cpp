@@ -56,6 +56,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     values->setCheckable(true);
     values->setChecked(true);
     new KeyColumns(tree, m_keys.store().features(), *values);
+    connect(values, &QAction::toggled, m_browser, &KeyBrowser::setShowsValues);
     m_browser->setWritable(false);
     m_browser->setLimitedByRights(m_place.isLimitedByRights);
     framePage(*this, {.content = m_browser, .empty = m_nothing});

@@ -253,7 +253,8 @@ void KeyBrowser::applied()
     if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling() ||
         m_keys.feed().isFromCache())
         m_tree->setJoinsDirectories(true);
-    if (!m_awaited.isEmpty() && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
+    const bool isWaiting = !m_awaited.isEmpty() && !m_search->isActive(); // reveal() would end the search
+    if (isWaiting && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
         reveal(QByteArray(m_awaited));
     if (m_keys.feed().mode() == LoadMode::OnDemand) {
         m_opener->readWanted();

@@ -60,6 +60,7 @@ void KeyBrowser::connectMatches()
         if (key.isEmpty() || key == m_highlighted || m_stack->currentIndex() != ResultsPage)
             return;
         m_chosen.clear();
+        m_awaited.clear();
         emit targetChanged(currentTarget());
         if (hasSelectedResults()) // the page of that key must not stand for several
             QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);

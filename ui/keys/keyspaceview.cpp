@@ -92,7 +92,6 @@ KeySpaceView::~KeySpaceView()
 {
     m_panel->flush();
     m_commands->unbind();
-    qApp->disconnect(m_navigator);
     m_browser->disconnect(m_navigator);
     m_browser->disconnect(this);
     m_external->close();
@@ -240,8 +239,11 @@ void KeySpaceView::showDetails()
     });
     // What could not be read while the connection was lost.
     connect(&m_keys.feed(), &LiveFeed::stateChanged, model.details(), &RowDetails::look);
-    new KeyColumns(tree(), m_keys.store().features(), *m_commands->actionAt(CommandPlace::ShowValues),
+    QAction &showValues = *m_commands->actionAt(CommandPlace::ShowValues);
+    new KeyColumns(tree(), m_keys.store().features(), showValues,
                    m_commands->actionAt(CommandPlace::FitNames));
+    connect(&showValues, &QAction::toggled, m_browser, &KeyBrowser::setShowsValues);
+    m_browser->setShowsValues(showValues.isChecked());
 }
 
 void KeySpaceView::rightsChanged()

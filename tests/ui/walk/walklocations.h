@@ -151,7 +151,7 @@ private:
         QByteArrayList rows;
         for (const QModelIndex &row : list.selectionModel()->selectedRows())
             rows += row.data(KeyTreeModel::KeyBytesRole).toByteArray();
-        if (rows.isEmpty() || !run("keys.copyKey"))
+        if (rows.isEmpty() || !run("keys.copyKeyAs"))
             return;
         const QByteArrayList copied = QGuiApplication::clipboard()->text().toUtf8().split('\n');
         QGuiApplication::clipboard()->clear(); // a later step would paste these keys

@@ -11,7 +11,7 @@ namespace etcdscope {
 BackToResults::BackToResults(QWidget *parent)
     : FrameRow(Kind::Second, parent)
 {
-    QToolButton *const back = newBackButton("resultBack", tr("Back to Results"), this);
+    QToolButton *const back = newBackButton("resultBack", tr("Back to List"), this);
     parts().setContentsMargins(8, 0, 8, 1);
     parts().addWidget(back);
     parts().addStretch(1);

@@ -10,6 +10,7 @@
 #include "ui/keys/clipboard/keypaste.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keynavigator.h"
 
 #include <QByteArrayList>
 #include <QClipboard>
@@ -26,7 +27,7 @@ namespace {
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
     const bool isInTable = !context.tableRows.isEmpty();
-    if (!isInTable && (context.browser.isElsewhere() || context.browser.selectedRows(2).size() <= 1)) {
+    if (!isInTable && (context.navigator.isOffList() || context.browser.selectedRows(2).size() <= 1)) {
         const SelectedKeys selected = context.selection();
         return {selected.isOne() ? selected.only.bytes : context.target.bytes};
     }

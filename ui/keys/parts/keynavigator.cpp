@@ -196,7 +196,7 @@ bool KeyNavigator::meansResults(ResultAction action) const
     if (!m_browser.search().isActive() || m_parts.coversList())
         return false;
     return (action != ResultAction::Watch && action != ResultAction::Delete) || m_browser.isWide() ||
-           currentTarget().kind == KeyTarget::Kind::None;
+           m_hasSeveral || currentTarget().kind == KeyTarget::Kind::None;
 }
 
 void KeyNavigator::actOnResults(ResultAction action)
