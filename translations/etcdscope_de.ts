@@ -1017,6 +1017,30 @@
         <source>interrupted; verifying writes</source>
         <translation>unterbrochen; wird geprüft</translation>
     </message>
+    <message>
+        <source>Transaction</source>
+        <translation>Transaktion</translation>
+    </message>
+    <message>
+        <source>Last Change</source>
+        <translation>Letzte Änderung</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Anlegen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
 </context>
 <context>
     <name>Check</name>
@@ -8379,20 +8403,28 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Bei &amp;Inaktivität nur lesen</translation>
     </message>
     <message>
-        <source>E&amp;ditor</source>
-        <translation>Edi&amp;tor</translation>
+        <source>&amp;Lines</source>
+        <translation>&amp;Zeilen</translation>
     </message>
     <message>
-        <source>&amp;Inspect</source>
-        <translation>&amp;Untersuchen</translation>
+        <source>&amp;Columns</source>
+        <translation>&amp;Spalten</translation>
     </message>
     <message>
-        <source>Import and E&amp;xport</source>
-        <translation>Import und E&amp;xport</translation>
+        <source>&amp;Folding</source>
+        <translation>Ein- und Aus&amp;klappen</translation>
     </message>
     <message>
-        <source>Fo&amp;lders</source>
-        <translation>&amp;Ordner</translation>
+        <source>&amp;Zoom</source>
+        <translation>Z&amp;oom</translation>
+    </message>
+    <message>
+        <source>&amp;More</source>
+        <translation>Meh&amp;r</translation>
+    </message>
+    <message>
+        <source>&amp;Kubernetes</source>
+        <translation>Kub&amp;ernetes</translation>
     </message>
 </context>
 <context>
@@ -9151,6 +9183,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>DB size %1, in use %2</source>
         <translation>DB-Größe %1, genutzt %2</translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
     </message>
 </context>
 <context>
@@ -12505,26 +12541,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>erste %1 von %2 Schlüsseln auf dem Server mit Präfix „%3“, bei %4</translation>
     </message>
     <message>
-        <source>%1 of %2 values searched, %3 match so far</source>
-        <translation>%1 von %2 Werten durchsucht, bisher %3 Treffer</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values searched, %3 match. %4</source>
-        <translation>%1 von %2 Werten durchsucht, %3 Treffer. %4</translation>
-    </message>
-    <message>
-        <source>stopped after %1 of %2 values, %3 match</source>
-        <translation>nach %1 von %2 Werten gestoppt, %3 Treffer</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values match, first %3 shown</source>
-        <translation>%1 von %2 Werten passen, erste %3 gezeigt</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values match</source>
-        <translation>%1 Treffer in %2 Werten</translation>
-    </message>
-    <message>
         <source>No matching keys</source>
         <translation>Keine passenden Schlüssel</translation>
     </message>
@@ -12587,6 +12603,61 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Read as “%1”</source>
         <translation>Gelesen als „%1“</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have all words</source>
+        <comment>2 names, 3 values</comment>
+        <translation>%1 und %2 enthalten alle Wörter</translation>
+    </message>
+    <message>
+        <source>%1 and %2 match</source>
+        <comment>2 names, 3 values</comment>
+        <translation>%1 und %2 passen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln name(s)</source>
+        <translation>
+            <numerusform>%Ln Name</numerusform>
+            <numerusform>%Ln Namen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln Wert</numerusform>
+            <numerusform>%Ln Werte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>sorting…</source>
+        <translation>wird sortiert…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 values searched</source>
+        <translation>%1 von %2 Werten durchsucht</translation>
+    </message>
+    <message>
+        <source>sorting was stopped</source>
+        <translation>Sortieren wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>stopped after %1 of %2 values</source>
+        <translation>nach %1 von %2 Werten gestoppt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln result(s), loaded or not</source>
+        <translation>
+            <numerusform>%Ln Treffer, auch ungeladene</numerusform>
+            <numerusform>%Ln Treffer, auch ungeladene</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>values as of %1, F5 reloads</source>
+        <translation>Werte mit Stand %1, F5 lädt neu</translation>
+    </message>
+    <message>
+        <source>%1 shown</source>
+        <translation>%1 angezeigt</translation>
     </message>
 </context>
 <context>
@@ -16994,8 +17065,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::BackToResults</name>
     <message>
-        <source>Back to Results</source>
-        <translation>Zurück zu den Treffern</translation>
+        <source>Back to List</source>
+        <translation>Zurück zur Liste</translation>
     </message>
 </context>
 <context>
@@ -17681,6 +17752,10 @@ Nicht verfügbar: %2</translation>
         <source>To undo an earlier write, use Change History.</source>
         <translation>Frühere Schreibvorgänge machen Sie im Änderungsverlauf rückgängig.</translation>
     </message>
+    <message>
+        <source>Staging</source>
+        <translation>Vormerken</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CharsetBox</name>
@@ -17779,12 +17854,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ClosedTabs</name>
     <message>
-        <source>Reopen C&amp;losed</source>
-        <translation>&amp;Geschlossenes wieder öffnen</translation>
-    </message>
-    <message>
         <source>There is nothing to reopen.</source>
         <translation>Es gibt nichts wieder zu öffnen.</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed</source>
+        <translation>&amp;Geschlossenes wieder öffnen</translation>
     </message>
 </context>
 <context>
@@ -17969,10 +18044,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Members</source>
         <translation>Member</translation>
-    </message>
-    <message>
-        <source>&amp;Add Member…</source>
-        <translation>Member &amp;hinzufügen…</translation>
     </message>
     <message>
         <source>Move &amp;Leader…</source>
@@ -18177,6 +18248,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A member has no client URL until it has started.</source>
         <translation>Ein Member hat erst nach seinem Start eine Client-URL.</translation>
+    </message>
+    <message>
+        <source>Add Mem&amp;ber…</source>
+        <translation>Member &amp;hinzufügen…</translation>
     </message>
 </context>
 <context>
@@ -18524,6 +18599,22 @@ Nicht verfügbar: %2</translation>
         <source>patch, unified diff</source>
         <translation>Patch, Unified Diff, copy diff</translation>
     </message>
+    <message>
+        <source>Copy As: Value</source>
+        <translation>Kopieren als: Wert</translation>
+    </message>
+    <message>
+        <source>Cut Key</source>
+        <translation>Schlüssel ausschneiden</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>Schlüssel einfügen</translation>
+    </message>
+    <message>
+        <source>Update Endpoints from Member List</source>
+        <translation>Endpunkte aus Member-Liste aktualisieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -18761,6 +18852,41 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Kubernetes namespace</source>
         <translation>Kubernetes-Namespace</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConditionModel</name>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>Nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Other values</source>
+        <translation>Andere Werte</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>Ohne %1</translation>
+    </message>
+    <message>
+        <source>Empty string</source>
+        <translation>Leerer String</translation>
+    </message>
+    <message>
+        <source>Collapsed group</source>
+        <translation>Zugeklappte Gruppe</translation>
+    </message>
+    <message>
+        <source>Expanded group</source>
+        <translation>Aufgeklappte Gruppe</translation>
     </message>
 </context>
 <context>
@@ -19280,10 +19406,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ungespeichertes &amp;verwerfen…</translation>
     </message>
     <message>
-        <source>&amp;Remove from List</source>
-        <translation>Aus der &amp;Liste entfernen</translation>
-    </message>
-    <message>
         <source>&amp;New Connection…</source>
         <translation>&amp;Neue Verbindung…</translation>
     </message>
@@ -19328,10 +19450,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindung suchen</translation>
     </message>
     <message>
-        <source>Dupli&amp;cate</source>
-        <translation>Dupli&amp;zieren</translation>
-    </message>
-    <message>
         <source>There is no unsaved work.</source>
         <translation>Es gibt nichts Ungespeichertes.</translation>
     </message>
@@ -19346,6 +19464,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No matching connections</source>
         <translation>Keine passenden Verbindungen</translation>
+    </message>
+    <message>
+        <source>Remove from &amp;List</source>
+        <translation>Aus der Li&amp;ste entfernen</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate</source>
+        <translation>&amp;Duplizieren</translation>
     </message>
 </context>
 <context>
@@ -19678,10 +19804,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::DecryptionAction</name>
     <message>
-        <source>Decrypt &amp;Kubernetes Objects…</source>
-        <translation>&amp;Kubernetes-Objekte entschlüsseln…</translation>
-    </message>
-    <message>
         <source>The cluster is not open yet.</source>
         <translation>Der Cluster ist noch nicht geöffnet.</translation>
     </message>
@@ -19699,6 +19821,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Entschlüsselt mit %Ln Schlüssel aus %1. Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</numerusform>
             <numerusform>Entschlüsselt mit %Ln Schlüsseln aus %1. Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>&amp;Decrypt Kubernetes Objects…</source>
+        <translation>&amp;Kubernetes-Objekte entschlüsseln…</translation>
     </message>
 </context>
 <context>
@@ -20385,10 +20511,6 @@ Nicht verfügbar: %2</translation>
         <translation>Editor</translation>
     </message>
     <message>
-        <source>Go to &amp;Line…</source>
-        <translation>Gehe zu &amp;Zeile…</translation>
-    </message>
-    <message>
         <source>&amp;Fold</source>
         <translation>Ei&amp;nklappen</translation>
     </message>
@@ -20429,14 +20551,6 @@ Nicht verfügbar: %2</translation>
         <translation>JSON &amp;minimieren</translation>
     </message>
     <message>
-        <source>&amp;Word Wrap</source>
-        <translation>&amp;Zeilenumbruch</translation>
-    </message>
-    <message>
-        <source>&amp;Show Whitespace</source>
-        <translation>&amp;Leerraum anzeigen</translation>
-    </message>
-    <message>
         <source>Zoom &amp;In</source>
         <translation>Ver&amp;größern</translation>
     </message>
@@ -20459,6 +20573,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Go to B&amp;racket</source>
         <translation>Gehe zu K&amp;lammer</translation>
+    </message>
+    <message>
+        <source>Go to L&amp;ine…</source>
+        <translation>Gehe zu Z&amp;eile…</translation>
+    </message>
+    <message>
+        <source>Word Wra&amp;p</source>
+        <translation>Zeilenu&amp;mbruch</translation>
+    </message>
+    <message>
+        <source>Show &amp;Whitespace</source>
+        <translation>Leer&amp;raum anzeigen</translation>
     </message>
 </context>
 <context>
@@ -20537,10 +20663,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::EndpointLearning</name>
     <message>
-        <source>&amp;Update Endpoints from Member List</source>
-        <translation>Endp&amp;unkte aus Member-Liste aktualisieren</translation>
-    </message>
-    <message>
         <source>Session</source>
         <translation>Sitzung</translation>
     </message>
@@ -20566,6 +20688,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This session is not connected.</source>
         <translation>Diese Sitzung ist nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>&amp;Update Endpoints</source>
+        <translation>Endp&amp;unkte aktualisieren</translation>
     </message>
 </context>
 <context>
@@ -20728,10 +20854,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::EventList</name>
     <message>
-        <source>Time ↓</source>
-        <translation>Zeit ↓</translation>
-    </message>
-    <message>
         <source>Event</source>
         <translation>Ereignis</translation>
     </message>
@@ -20782,6 +20904,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Shows the keys at this revision</source>
         <translation>Zeigt die Schlüssel bei dieser Revision</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
     </message>
 </context>
 <context>
@@ -20971,6 +21097,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Scrolls to new events</source>
         <translation>Scrollt zu neuen Ereignissen</translation>
+    </message>
+    <message>
+        <source>Events are always in the order in which they arrived. Use the filter to find some.</source>
+        <translation>Ereignisse stehen immer in der Reihenfolge ihres Eintreffens. Nutzen Sie zum Suchen den Filter.</translation>
     </message>
 </context>
 <context>
@@ -21881,6 +22011,37 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::FolderSorter</name>
+    <message>
+        <source>Sort Folder by “%1”</source>
+        <translation>Ordner sortieren nach „%1“</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>The tree is always in byte order. Select a folder to sort its keys.</source>
+        <translation>Der Baum ist immer nach Bytes geordnet. Wählen Sie einen Ordner, um seine Schlüssel zu sortieren.</translation>
+    </message>
+    <message>
+        <source>A folder cannot be sorted by “%1”. Choose another column.</source>
+        <translation>Ein Ordner lässt sich nicht nach „%1“ sortieren. Wählen Sie eine andere Spalte.</translation>
+    </message>
+    <message>
+        <source>Sorted by “%1”, descending</source>
+        <translation>Nach „%1“ sortiert, absteigend</translation>
+    </message>
+    <message>
+        <source>Sorted by “%1”, ascending</source>
+        <translation>Nach „%1“ sortiert, aufsteigend</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FormKeys</name>
     <message>
         <source>Discard what you typed?</source>
@@ -21956,29 +22117,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading schema…</source>
         <translation>Schema wird geladen…</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FoundKeys</name>
-    <message>
-        <source>Enter: open · ↑ ↓: select · Esc: back to the tree</source>
-        <translation>Enter: öffnen · ↑ ↓: wählen · Esc: zurück zum Baum</translation>
-    </message>
-    <message>
-        <source>Names</source>
-        <translation>Namen</translation>
-    </message>
-    <message>
-        <source>Matching keys</source>
-        <translation>Passende Schlüssel</translation>
-    </message>
-    <message>
-        <source>Values</source>
-        <translation>Werte</translation>
-    </message>
-    <message>
-        <source>Keys with matching values</source>
-        <translation>Schlüssel mit passenden Werten</translation>
     </message>
 </context>
 <context>
@@ -22197,6 +22335,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HeaderSort</name>
+    <message>
+        <source>Sort By</source>
+        <translation>Sortieren nach</translation>
+    </message>
+    <message>
+        <source>Default Order</source>
+        <translation>Standardreihenfolge</translation>
     </message>
 </context>
 <context>
@@ -23049,6 +23198,10 @@ Nicht verfügbar: %2</translation>
         <source>Only groups are selected. Expand them and select their keys.</source>
         <translation>Nur Gruppen sind ausgewählt. Klappen Sie sie auf und wählen Sie ihre Schlüssel.</translation>
     </message>
+    <message>
+        <source>Matching keys</source>
+        <translation>Passende Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -23126,18 +23279,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Copy Key</source>
         <translation>Schlüssel &amp;kopieren</translation>
-    </message>
-    <message>
-        <source>Cut Key</source>
-        <translation>Schlüssel ausschneiden</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>Schlüssel einfügen</translation>
-    </message>
-    <message>
-        <source>&amp;Value</source>
-        <translation>&amp;Wert</translation>
     </message>
     <message>
         <source>&amp;Key</source>
@@ -23300,10 +23441,6 @@ Nicht verfügbar: %2</translation>
         <translation>Favoriten und letzte Schlüssel</translation>
     </message>
     <message>
-        <source>Fav&amp;orite</source>
-        <translation>Fav&amp;orit</translation>
-    </message>
-    <message>
         <source>Favourite</source>
         <translation>Favorit</translation>
     </message>
@@ -23448,10 +23585,6 @@ Nicht verfügbar: %2</translation>
         <translation>E&amp;xportieren…</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
-    </message>
-    <message>
         <source>Copy To…</source>
         <translation>Kopieren nach…</translation>
     </message>
@@ -23474,10 +23607,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No keys are loading.</source>
         <translation>Es werden keine Schlüssel geladen.</translation>
-    </message>
-    <message>
-        <source>T&amp;yped Tables</source>
-        <translation>T&amp;ypisierte Tabellen</translation>
     </message>
     <message>
         <source>slots, txaioetcd</source>
@@ -23536,16 +23665,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ordner beim Öffnen laden</translation>
     </message>
     <message>
-        <source>Show Hidden &amp;Keys</source>
-        <translation>Versteckte Schlüssel zei&amp;gen</translation>
-    </message>
-    <message>
         <source>The v3 API has no hidden keys.</source>
         <translation>Die v3-API hat keine versteckten Schlüssel.</translation>
-    </message>
-    <message>
-        <source>&amp;Expand All Below</source>
-        <translation>Alles darunter au&amp;fklappen</translation>
     </message>
     <message>
         <source>C&amp;ollapse All Below</source>
@@ -23634,6 +23755,66 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This is the top level.</source>
         <translation>Dies ist die oberste Ebene.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Value</source>
+        <translation>&amp;Wert kopieren</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Ausschneiden</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Einfügen</translation>
+    </message>
+    <message>
+        <source>Select one row.</source>
+        <translation>Wählen Sie eine einzelne Zeile.</translation>
+    </message>
+    <message>
+        <source>Open in Ta&amp;b</source>
+        <translation>In T&amp;ab öffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Favorite</source>
+        <translation>Favor&amp;it</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>I&amp;mportieren…</translation>
+    </message>
+    <message>
+        <source>These keys have no such column.</source>
+        <translation>Diese Schlüssel haben keine solche Spalte.</translation>
+    </message>
+    <message>
+        <source>&amp;Typed Tables</source>
+        <translation>&amp;Typisierte Tabellen</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>Lease</translation>
+    </message>
+    <message>
+        <source>Expand &amp;All Below</source>
+        <translation>Alles darunter &amp;aufklappen</translation>
+    </message>
+    <message>
+        <source>Show &amp;Hidden Keys</source>
+        <translation>Versteckte Schlüssel zei&amp;gen</translation>
     </message>
 </context>
 <context>
@@ -23746,6 +23927,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was copied: the limit is %1 rows</source>
         <translation>Nichts kopiert: Das Limit liegt bei %1 Zeilen</translation>
+    </message>
+    <message>
+        <source>with your unsaved changes</source>
+        <translation>mit Ihren ungespeicherten Änderungen</translation>
     </message>
 </context>
 <context>
@@ -24399,6 +24584,10 @@ Nicht verfügbar: %2</translation>
         <source>Created at %1: %2</source>
         <translation>Angelegt bei %1: %2</translation>
     </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTabBar</name>
@@ -24647,14 +24836,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No Groups</source>
         <translation>Keine Gruppen</translation>
-    </message>
-    <message>
-        <source>Sort by</source>
-        <translation>Sortieren nach</translation>
-    </message>
-    <message>
-        <source>Descending</source>
-        <translation>Absteigend</translation>
     </message>
     <message>
         <source>Enter a path such as metadata.name.</source>
@@ -25552,6 +25733,10 @@ Nicht verfügbar: %2</translation>
         <source>Locks are advisory: any client can still write the protected keys.</source>
         <translation>Sperren werden nicht erzwungen: Jeder Client kann die geschützten Schlüssel schreiben.</translation>
     </message>
+    <message>
+        <source>The queue is always in the order in which its entries get their turn.</source>
+        <translation>Die Warteschlange steht immer in der Reihenfolge, in der die Einträge an die Reihe kommen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LocksWorkspace</name>
@@ -26446,6 +26631,22 @@ Nicht verfügbar: %2</translation>
         <source>Close Tab</source>
         <translation>Tab schließen</translation>
     </message>
+    <message>
+        <source>&amp;Undo %1</source>
+        <translation>%1 &amp;rückgängig machen</translation>
+    </message>
+    <message>
+        <source>&amp;Redo %1</source>
+        <translation>%1 wieder&amp;holen</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Schließen</translation>
+    </message>
+    <message>
+        <source>Typing</source>
+        <translation>Eingabe</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MaintenanceTools</name>
@@ -27042,10 +27243,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Metriken dieses Members erscheinen, sobald er wieder erreichbar ist.</translation>
     </message>
     <message>
-        <source>No metric matches. Change or clear the filter.</source>
-        <translation>Keine Metrik passt. Ändern oder leeren Sie den Filter.</translation>
-    </message>
-    <message>
         <source>Only the first %1 metrics are listed.</source>
         <translation>Nur die ersten %1 Metriken werden angezeigt.</translation>
     </message>
@@ -27064,6 +27261,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Copy &amp;Name</source>
         <translation>&amp;Namen kopieren</translation>
+    </message>
+    <message>
+        <source>No metric matches.</source>
+        <translation>Keine Metrik passt.</translation>
     </message>
 </context>
 <context>
@@ -28357,6 +28558,10 @@ Nicht verfügbar: %2</translation>
         <source>Differing keys</source>
         <translation>Abweichende Schlüssel</translation>
     </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastKeys</name>
@@ -28448,6 +28653,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>has the role %1</source>
         <translation>hat die Rolle %1</translation>
+    </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -28899,6 +29108,10 @@ Nicht verfügbar: %2</translation>
         <source>Namespace objects</source>
         <translation>Namespace-Objekte</translation>
     </message>
+    <message>
+        <source>The objects are always grouped as the plan has them.</source>
+        <translation>Die Objekte sind immer so gruppiert wie im Plan.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlaygroundLauncher</name>
@@ -29093,6 +29306,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connections</source>
         <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Connections stay in your own order. Drag one to move it.</source>
+        <translation>Verbindungen bleiben in Ihrer eigenen Reihenfolge. Ziehen Sie eine, um sie zu verschieben.</translation>
     </message>
 </context>
 <context>
@@ -29293,14 +29510,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Search as text</source>
         <translation>Als Text suchen</translation>
-    </message>
-    <message>
-        <source>The text is a pattern with * and ?.</source>
-        <translation>Der Text ist ein Muster mit * und ?.</translation>
-    </message>
-    <message>
-        <source>The words may come in any order.</source>
-        <translation>Die Reihenfolge der Wörter ist beliebig.</translation>
     </message>
 </context>
 <context>
@@ -29641,6 +29850,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep Writable</source>
         <translation>Schreibbar lassen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReadingLine</name>
+    <message>
+        <source>Try a shorter text, or * for any characters.</source>
+        <translation>Versuchen Sie einen kürzeren Text oder * für beliebige Zeichen.</translation>
+    </message>
+    <message>
+        <source>Clear Filter</source>
+        <translation>Filter leeren</translation>
+    </message>
+    <message>
+        <source>Exact Text</source>
+        <translation>Genauer Text</translation>
     </message>
 </context>
 <context>
@@ -30182,6 +30406,10 @@ Nicht verfügbar: %2</translation>
         <source>Without %1, too few voting members are up and connected to keep the quorum.</source>
         <translation>Ohne %1 sind zu wenige Voter aktiv und verbunden, um das Quorum zu halten.</translation>
     </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplaceModel</name>
@@ -30559,6 +30787,10 @@ Nicht verfügbar: %2</translation>
         <source>Damaged or missing entries were not searched.</source>
         <translation>Beschädigte oder fehlende Einträge wurden nicht durchsucht.</translation>
     </message>
+    <message>
+        <source>Requests are always in the order of the WAL. Use the filter to find some.</source>
+        <translation>Anfragen stehen immer in der Reihenfolge des WAL. Nutzen Sie zum Suchen den Filter.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestModel</name>
@@ -30715,6 +30947,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reading WAL and database…</source>
         <translation>WAL und Datenbank werden gelesen…</translation>
+    </message>
+    <message>
+        <source>These keys are always in the order of the request.</source>
+        <translation>Diese Schlüssel stehen immer in der Reihenfolge der Anfrage.</translation>
     </message>
 </context>
 <context>
@@ -31096,6 +31332,10 @@ Nicht verfügbar: %2</translation>
         <source>The first is selected.</source>
         <translation>Der erste ist ausgewählt.</translation>
     </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -31160,26 +31400,6 @@ Nicht verfügbar: %2</translation>
         <translation>Namen kopieren</translation>
     </message>
     <message>
-        <source>%1 selected:</source>
-        <translation>%1 ausgewählt:</translation>
-    </message>
-    <message>
-        <source>All results, loaded or not:</source>
-        <translation>Alle Treffer, auch ungeladene:</translation>
-    </message>
-    <message>
-        <source>All results:</source>
-        <translation>Alle Treffer:</translation>
-    </message>
-    <message>
-        <source>1 result:</source>
-        <translation>1 Treffer:</translation>
-    </message>
-    <message>
-        <source>All %1 results:</source>
-        <translation>Alle %1 Treffer:</translation>
-    </message>
-    <message>
         <source>A snapshot cannot be watched.</source>
         <translation>Ein Snapshot lässt sich nicht beobachten.</translation>
     </message>
@@ -31190,6 +31410,30 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Result actions</source>
         <translation>Trefferaktionen</translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation>Alles auswählen</translation>
+    </message>
+    <message>
+        <source>%1 selected</source>
+        <translation>%1 ausgewählt</translation>
+    </message>
+    <message>
+        <source>All results, loaded or not</source>
+        <translation>Alle Treffer, auch ungeladene</translation>
+    </message>
+    <message>
+        <source>All results</source>
+        <translation>Alle Treffer</translation>
+    </message>
+    <message>
+        <source>1 result</source>
+        <translation>1 Treffer</translation>
+    </message>
+    <message>
+        <source>All %1 results</source>
+        <translation>Alle %1 Treffer</translation>
     </message>
 </context>
 <context>
@@ -31210,36 +31454,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ResultModel</name>
     <message>
-        <source>Other values</source>
-        <translation>Andere Werte</translation>
+        <source>Sort By</source>
+        <translation>Sortieren nach</translation>
     </message>
     <message>
-        <source>Without %1</source>
-        <translation>Ohne %1</translation>
-    </message>
-    <message>
-        <source>Collapsed group</source>
-        <translation>Zugeklappte Gruppe</translation>
-    </message>
-    <message>
-        <source>Expanded group</source>
-        <translation>Aufgeklappte Gruppe</translation>
-    </message>
-    <message>
-        <source>Encrypted</source>
-        <translation>Verschlüsselt</translation>
-    </message>
-    <message>
-        <source>Not readable</source>
-        <translation>Nicht lesbar</translation>
-    </message>
-    <message>
-        <source>Not known</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Empty string</source>
-        <translation>Leerer String</translation>
+        <source>Descending</source>
+        <translation>Absteigend</translation>
     </message>
 </context>
 <context>
@@ -31942,10 +32162,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>values as of %1, F5 reloads · %2</source>
-        <translation>Werte mit Stand %1, F5 lädt neu · %2</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -32279,14 +32495,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sitzung</translation>
     </message>
     <message>
-        <source>Save This &amp;Connection…</source>
-        <translation>&amp;Diese Verbindung speichern…</translation>
-    </message>
-    <message>
-        <source>Sign In &amp;As…</source>
-        <translation>&amp;Anmelden als…</translation>
-    </message>
-    <message>
         <source>A snapshot needs no login.</source>
         <translation>Ein Snapshot braucht keine Anmeldung.</translation>
     </message>
@@ -32374,6 +32582,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
         <translation>Unter %1 antwortet der Cluster Ihres Wiederherstellungsplans. Wechseln Sie, um ihn zu verwenden.</translation>
+    </message>
+    <message>
+        <source>&amp;Save This Connection…</source>
+        <translation>Diese Verbindung spei&amp;chern…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In As…</source>
+        <translation>A&amp;nmelden als…</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Address</source>
+        <translation>&amp;Adresse kopieren</translation>
+    </message>
+    <message>
+        <source>A snapshot has no address.</source>
+        <translation>Ein Snapshot hat keine Adresse.</translation>
+    </message>
+    <message>
+        <source>Address copied</source>
+        <translation>Adresse kopiert</translation>
     </message>
 </context>
 <context>
@@ -33826,6 +34054,10 @@ Nicht verfügbar: %2</translation>
         <source>Select a value cell first. To rename a key, use the tree.</source>
         <translation>Wählen Sie zuerst eine Wertzelle. Schlüssel benennen Sie im Baum um.</translation>
     </message>
+    <message>
+        <source>Staging</source>
+        <translation>Vormerken</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableModel</name>
@@ -34304,6 +34536,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Test bestanden: %n Endpunkt funktioniert.</numerusform>
             <numerusform>Test bestanden: %n Endpunkte funktionieren.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
     </message>
 </context>
 <context>

@@ -1009,6 +1009,30 @@
         <source>interrupted; verifying writes</source>
         <translation>已中断；正在验证写入</translation>
     </message>
+    <message>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Last Change</source>
+        <translation>上次更改</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
 </context>
 <context>
     <name>Check</name>
@@ -8326,20 +8350,28 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>空闲时转为只读(&amp;I)</translation>
     </message>
     <message>
-        <source>E&amp;ditor</source>
-        <translation>编辑器(&amp;D)</translation>
+        <source>&amp;Lines</source>
+        <translation>行(&amp;L)</translation>
     </message>
     <message>
-        <source>&amp;Inspect</source>
-        <translation>查看(&amp;I)</translation>
+        <source>&amp;Columns</source>
+        <translation>列(&amp;C)</translation>
     </message>
     <message>
-        <source>Import and E&amp;xport</source>
-        <translation>导入和导出(&amp;X)</translation>
+        <source>&amp;Folding</source>
+        <translation>折叠(&amp;F)</translation>
     </message>
     <message>
-        <source>Fo&amp;lders</source>
-        <translation>文件夹(&amp;L)</translation>
+        <source>&amp;Zoom</source>
+        <translation>缩放(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>&amp;More</source>
+        <translation>更多(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Kubernetes</source>
+        <translation>&amp;Kubernetes</translation>
     </message>
 </context>
 <context>
@@ -9095,6 +9127,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>DB size %1, in use %2</source>
         <translation>数据库大小 %1，已用 %2</translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>步骤始终按执行顺序排列。</translation>
     </message>
 </context>
 <context>
@@ -12417,26 +12453,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>服务器上有 %2 个键以“%3”开头，显示前 %1 个（%4）</translation>
     </message>
     <message>
-        <source>%1 of %2 values searched, %3 match so far</source>
-        <translation>已搜索 %1 / %2 个值，目前 %3 个匹配</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values searched, %3 match. %4</source>
-        <translation>已搜索 %1 / %2 个值，%3 个匹配。%4</translation>
-    </message>
-    <message>
-        <source>stopped after %1 of %2 values, %3 match</source>
-        <translation>搜索 %1 / %2 个值后停止，%3 个匹配</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values match, first %3 shown</source>
-        <translation>%2 个值中有 %1 个匹配，显示前 %3 个</translation>
-    </message>
-    <message>
-        <source>%1 of %2 values match</source>
-        <translation>%2 个值中有 %1 个匹配</translation>
-    </message>
-    <message>
         <source>No matching keys</source>
         <translation>没有匹配的键</translation>
     </message>
@@ -12499,6 +12515,58 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Read as “%1”</source>
         <translation>按“%1”理解</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have all words</source>
+        <comment>2 names, 3 values</comment>
+        <translation>%1和 %2包含所有词</translation>
+    </message>
+    <message>
+        <source>%1 and %2 match</source>
+        <comment>2 names, 3 values</comment>
+        <translation>%1和 %2匹配</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln name(s)</source>
+        <translation>
+            <numerusform>%Ln 个键名</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln 个值</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>sorting…</source>
+        <translation>正在排序…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 values searched</source>
+        <translation>已搜索 %1 / %2 个值</translation>
+    </message>
+    <message>
+        <source>sorting was stopped</source>
+        <translation>排序已停止</translation>
+    </message>
+    <message>
+        <source>stopped after %1 of %2 values</source>
+        <translation>搜索 %1 / %2 个值后停止</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln result(s), loaded or not</source>
+        <translation>
+            <numerusform>%Ln 个结果（含未加载的）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>values as of %1, F5 reloads</source>
+        <translation>值截至%1，按 F5 重新加载</translation>
+    </message>
+    <message>
+        <source>%1 shown</source>
+        <translation>显示 %1 个</translation>
     </message>
 </context>
 <context>
@@ -16848,8 +16916,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::BackToResults</name>
     <message>
-        <source>Back to Results</source>
-        <translation>返回结果</translation>
+        <source>Back to List</source>
+        <translation>返回列表</translation>
     </message>
 </context>
 <context>
@@ -17527,6 +17595,10 @@ Not available: %2</source>
         <source>To undo an earlier write, use Change History.</source>
         <translation>要撤销更早的写入，请使用变更历史。</translation>
     </message>
+    <message>
+        <source>Staging</source>
+        <translation>暂存</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CharsetBox</name>
@@ -17625,12 +17697,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ClosedTabs</name>
     <message>
-        <source>Reopen C&amp;losed</source>
-        <translation>重新打开已关闭项(&amp;L)</translation>
-    </message>
-    <message>
         <source>There is nothing to reopen.</source>
         <translation>没有可重新打开的内容。</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed</source>
+        <translation>重新打开已关闭项(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -17806,10 +17878,6 @@ Not available: %2</source>
     <message>
         <source>Members</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>&amp;Add Member…</source>
-        <translation>添加成员(&amp;A)…</translation>
     </message>
     <message>
         <source>Move &amp;Leader…</source>
@@ -18014,6 +18082,10 @@ Not available: %2</source>
     <message>
         <source>A member has no client URL until it has started.</source>
         <translation>成员启动后才有客户端 URL。</translation>
+    </message>
+    <message>
+        <source>Add Mem&amp;ber…</source>
+        <translation>添加成员(&amp;B)…</translation>
     </message>
 </context>
 <context>
@@ -18359,6 +18431,22 @@ Not available: %2</source>
         <source>patch, unified diff</source>
         <translation>补丁, 统一差异格式, copy diff</translation>
     </message>
+    <message>
+        <source>Copy As: Value</source>
+        <translation>复制为：值</translation>
+    </message>
+    <message>
+        <source>Cut Key</source>
+        <translation>剪切键</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>粘贴键</translation>
+    </message>
+    <message>
+        <source>Update Endpoints from Member List</source>
+        <translation>根据成员列表更新端点</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -18595,6 +18683,41 @@ Not available: %2</source>
     <message>
         <source>Kubernetes namespace</source>
         <translation>Kubernetes 命名空间</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConditionModel</name>
+    <message>
+        <source>Encrypted</source>
+        <translation>加密</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>Not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Other values</source>
+        <translation>其他值</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>没有 %1</translation>
+    </message>
+    <message>
+        <source>Empty string</source>
+        <translation>空字符串</translation>
+    </message>
+    <message>
+        <source>Collapsed group</source>
+        <translation>已折叠的分组</translation>
+    </message>
+    <message>
+        <source>Expanded group</source>
+        <translation>已展开的分组</translation>
     </message>
 </context>
 <context>
@@ -19111,10 +19234,6 @@ Not available: %2</source>
         <translation>放弃未保存的工作(&amp;S)…</translation>
     </message>
     <message>
-        <source>&amp;Remove from List</source>
-        <translation>从列表中移除(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;New Connection…</source>
         <translation>新建连接(&amp;N)…</translation>
     </message>
@@ -19159,10 +19278,6 @@ Not available: %2</source>
         <translation>查找连接</translation>
     </message>
     <message>
-        <source>Dupli&amp;cate</source>
-        <translation>创建副本(&amp;C)</translation>
-    </message>
-    <message>
         <source>There is no unsaved work.</source>
         <translation>没有未保存的工作。</translation>
     </message>
@@ -19177,6 +19292,14 @@ Not available: %2</source>
     <message>
         <source>No matching connections</source>
         <translation>没有匹配的连接</translation>
+    </message>
+    <message>
+        <source>Remove from &amp;List</source>
+        <translation>从列表中移除(&amp;L)</translation>
+    </message>
+    <message>
+        <source>D&amp;uplicate</source>
+        <translation>创建副本(&amp;U)</translation>
     </message>
 </context>
 <context>
@@ -19503,10 +19626,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::DecryptionAction</name>
     <message>
-        <source>Decrypt &amp;Kubernetes Objects…</source>
-        <translation>解密 Kubernetes 对象(&amp;K)…</translation>
-    </message>
-    <message>
         <source>The cluster is not open yet.</source>
         <translation>集群尚未打开。</translation>
     </message>
@@ -19523,6 +19642,10 @@ Not available: %2</source>
         <translation>
             <numerusform>使用 %1 中的 %Ln 个密钥解密。密钥保留在内存中，直到此标签页关闭。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>&amp;Decrypt Kubernetes Objects…</source>
+        <translation>解密 Kubernetes 对象(&amp;D)…</translation>
     </message>
 </context>
 <context>
@@ -20207,10 +20330,6 @@ Not available: %2</source>
         <translation>编辑器</translation>
     </message>
     <message>
-        <source>Go to &amp;Line…</source>
-        <translation>转到行(&amp;L)…</translation>
-    </message>
-    <message>
         <source>&amp;Fold</source>
         <translation>折叠(&amp;F)</translation>
     </message>
@@ -20251,14 +20370,6 @@ Not available: %2</source>
         <translation>最小化 JSON(&amp;M)</translation>
     </message>
     <message>
-        <source>&amp;Word Wrap</source>
-        <translation>自动换行(&amp;W)</translation>
-    </message>
-    <message>
-        <source>&amp;Show Whitespace</source>
-        <translation>显示空白字符(&amp;S)</translation>
-    </message>
-    <message>
         <source>Zoom &amp;In</source>
         <translation>放大(&amp;I)</translation>
     </message>
@@ -20281,6 +20392,18 @@ Not available: %2</source>
     <message>
         <source>Go to B&amp;racket</source>
         <translation>转到括号(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Go to L&amp;ine…</source>
+        <translation>转到行(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Word Wra&amp;p</source>
+        <translation>自动换行(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Show &amp;Whitespace</source>
+        <translation>显示空白字符(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -20359,10 +20482,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::EndpointLearning</name>
     <message>
-        <source>&amp;Update Endpoints from Member List</source>
-        <translation>根据成员列表更新端点(&amp;U)</translation>
-    </message>
-    <message>
         <source>Session</source>
         <translation>会话</translation>
     </message>
@@ -20387,6 +20506,10 @@ Not available: %2</source>
     <message>
         <source>This session is not connected.</source>
         <translation>本会话未连接。</translation>
+    </message>
+    <message>
+        <source>&amp;Update Endpoints</source>
+        <translation>更新端点(&amp;U)</translation>
     </message>
 </context>
 <context>
@@ -20549,10 +20672,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::EventList</name>
     <message>
-        <source>Time ↓</source>
-        <translation>时间 ↓</translation>
-    </message>
-    <message>
         <source>Event</source>
         <translation>事件</translation>
     </message>
@@ -20603,6 +20722,10 @@ Not available: %2</source>
     <message>
         <source>Shows the keys at this revision</source>
         <translation>显示此修订版本的键</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -20788,6 +20911,10 @@ Not available: %2</source>
     <message>
         <source>Scrolls to new events</source>
         <translation>自动滚动到新事件</translation>
+    </message>
+    <message>
+        <source>Events are always in the order in which they arrived. Use the filter to find some.</source>
+        <translation>事件始终按到达顺序排列。请使用筛选框查找。</translation>
     </message>
 </context>
 <context>
@@ -21686,6 +21813,37 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::FolderSorter</name>
+    <message>
+        <source>Sort Folder by “%1”</source>
+        <translation>文件夹排序依据：“%1”</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>The tree is always in byte order. Select a folder to sort its keys.</source>
+        <translation>树始终按字节顺序排列。请选择一个文件夹来排序其中的键。</translation>
+    </message>
+    <message>
+        <source>A folder cannot be sorted by “%1”. Choose another column.</source>
+        <translation>文件夹无法按“%1”排序。请选择其他列。</translation>
+    </message>
+    <message>
+        <source>Sorted by “%1”, descending</source>
+        <translation>已按“%1”降序排序</translation>
+    </message>
+    <message>
+        <source>Sorted by “%1”, ascending</source>
+        <translation>已按“%1”升序排序</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FormKeys</name>
     <message>
         <source>Discard what you typed?</source>
@@ -21761,29 +21919,6 @@ Not available: %2</source>
     <message>
         <source>Loading schema…</source>
         <translation>正在加载 Schema…</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FoundKeys</name>
-    <message>
-        <source>Enter: open · ↑ ↓: select · Esc: back to the tree</source>
-        <translation>Enter：打开 · ↑ ↓：选择 · Esc：返回树</translation>
-    </message>
-    <message>
-        <source>Names</source>
-        <translation>键名</translation>
-    </message>
-    <message>
-        <source>Matching keys</source>
-        <translation>匹配的键</translation>
-    </message>
-    <message>
-        <source>Values</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Keys with matching values</source>
-        <translation>值匹配的键</translation>
     </message>
 </context>
 <context>
@@ -22002,6 +22137,17 @@ Not available: %2</source>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HeaderSort</name>
+    <message>
+        <source>Sort By</source>
+        <translation>排序方式</translation>
+    </message>
+    <message>
+        <source>Default Order</source>
+        <translation>默认顺序</translation>
     </message>
 </context>
 <context>
@@ -22848,6 +22994,10 @@ Not available: %2</source>
         <source>Only groups are selected. Expand them and select their keys.</source>
         <translation>只选中了分组。请展开分组并选择其中的键。</translation>
     </message>
+    <message>
+        <source>Matching keys</source>
+        <translation>匹配的键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -22924,18 +23074,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Copy Key</source>
         <translation>复制键(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Cut Key</source>
-        <translation>剪切键</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>粘贴键</translation>
-    </message>
-    <message>
-        <source>&amp;Value</source>
-        <translation>值(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Key</source>
@@ -23098,10 +23236,6 @@ Not available: %2</source>
         <translation>收藏和最近的键</translation>
     </message>
     <message>
-        <source>Fav&amp;orite</source>
-        <translation>收藏(&amp;O)</translation>
-    </message>
-    <message>
         <source>Favourite</source>
         <translation>收藏</translation>
     </message>
@@ -23246,10 +23380,6 @@ Not available: %2</source>
         <translation>导出(&amp;X)…</translation>
     </message>
     <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
-    </message>
-    <message>
         <source>Copy To…</source>
         <translation>复制到…</translation>
     </message>
@@ -23272,10 +23402,6 @@ Not available: %2</source>
     <message>
         <source>No keys are loading.</source>
         <translation>没有正在加载的键。</translation>
-    </message>
-    <message>
-        <source>T&amp;yped Tables</source>
-        <translation>类型化表(&amp;Y)</translation>
     </message>
     <message>
         <source>slots, txaioetcd</source>
@@ -23334,16 +23460,8 @@ Not available: %2</source>
         <translation>打开文件夹时加载</translation>
     </message>
     <message>
-        <source>Show Hidden &amp;Keys</source>
-        <translation>显示隐藏键(&amp;K)</translation>
-    </message>
-    <message>
         <source>The v3 API has no hidden keys.</source>
         <translation>v3 API 没有隐藏键。</translation>
-    </message>
-    <message>
-        <source>&amp;Expand All Below</source>
-        <translation>展开所有下级(&amp;E)</translation>
     </message>
     <message>
         <source>C&amp;ollapse All Below</source>
@@ -23432,6 +23550,66 @@ Not available: %2</source>
     <message>
         <source>This is the top level.</source>
         <translation>已经是最顶层。</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Value</source>
+        <translation>复制值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>剪切</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>粘贴(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Select one row.</source>
+        <translation>请只选择一行。</translation>
+    </message>
+    <message>
+        <source>Open in Ta&amp;b</source>
+        <translation>在标签页中打开(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Favorite</source>
+        <translation>收藏(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>导入(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>These keys have no such column.</source>
+        <translation>这些键没有此列。</translation>
+    </message>
+    <message>
+        <source>&amp;Typed Tables</source>
+        <translation>类型化表(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Expand &amp;All Below</source>
+        <translation>展开所有下级(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Show &amp;Hidden Keys</source>
+        <translation>显示隐藏键(&amp;H)</translation>
     </message>
 </context>
 <context>
@@ -23537,6 +23715,10 @@ Not available: %2</source>
     <message>
         <source>Nothing was copied: the limit is %1 rows</source>
         <translation>未复制：上限为 %1 行</translation>
+    </message>
+    <message>
+        <source>with your unsaved changes</source>
+        <translation>包含未保存的更改</translation>
     </message>
 </context>
 <context>
@@ -24188,6 +24370,10 @@ Not available: %2</source>
         <source>Created at %1: %2</source>
         <translation>已在%1 创建：%2</translation>
     </message>
+    <message>
+        <source>Discard</source>
+        <translation>丢弃</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTabBar</name>
@@ -24436,14 +24622,6 @@ Not available: %2</source>
     <message>
         <source>No Groups</source>
         <translation>不分组</translation>
-    </message>
-    <message>
-        <source>Sort by</source>
-        <translation>排序方式</translation>
-    </message>
-    <message>
-        <source>Descending</source>
-        <translation>降序</translation>
     </message>
     <message>
         <source>Enter a path such as metadata.name.</source>
@@ -25338,6 +25516,10 @@ Not available: %2</source>
         <source>Locks are advisory: any client can still write the protected keys.</source>
         <translation>锁只是建议性的：任何客户端仍可写入它所保护的键。</translation>
     </message>
+    <message>
+        <source>The queue is always in the order in which its entries get their turn.</source>
+        <translation>队列始终按各项轮到的先后顺序排列。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LocksWorkspace</name>
@@ -26231,6 +26413,22 @@ Not available: %2</source>
         <source>Close Tab</source>
         <translation>关闭标签页</translation>
     </message>
+    <message>
+        <source>&amp;Undo %1</source>
+        <translation>撤销%1(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo %1</source>
+        <translation>重做%1(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Typing</source>
+        <translation>输入</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MaintenanceTools</name>
@@ -26819,10 +27017,6 @@ Not available: %2</source>
         <translation>此成员恢复可访问后，将列出其指标。</translation>
     </message>
     <message>
-        <source>No metric matches. Change or clear the filter.</source>
-        <translation>没有匹配的指标。请修改或清除筛选条件。</translation>
-    </message>
-    <message>
         <source>Only the first %1 metrics are listed.</source>
         <translation>仅列出前 %1 个指标。</translation>
     </message>
@@ -26841,6 +27035,10 @@ Not available: %2</source>
     <message>
         <source>Copy &amp;Name</source>
         <translation>复制名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>No metric matches.</source>
+        <translation>没有匹配的指标。</translation>
     </message>
 </context>
 <context>
@@ -28125,6 +28323,10 @@ Not available: %2</source>
         <source>Differing keys</source>
         <translation>不一致的键</translation>
     </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>这些行始终按键的顺序排列。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastKeys</name>
@@ -28216,6 +28418,10 @@ Not available: %2</source>
     <message>
         <source>has the role %1</source>
         <translation>拥有角色 %1</translation>
+    </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>这些行始终按键的顺序排列。</translation>
     </message>
 </context>
 <context>
@@ -28666,6 +28872,10 @@ Not available: %2</source>
         <source>Namespace objects</source>
         <translation>命名空间对象</translation>
     </message>
+    <message>
+        <source>The objects are always grouped as the plan has them.</source>
+        <translation>对象始终按计划中的方式分组。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlaygroundLauncher</name>
@@ -28860,6 +29070,10 @@ Not available: %2</source>
     <message>
         <source>Connections</source>
         <translation>连接</translation>
+    </message>
+    <message>
+        <source>Connections stay in your own order. Drag one to move it.</source>
+        <translation>连接保持您自己的顺序。拖动即可移动。</translation>
     </message>
 </context>
 <context>
@@ -29059,14 +29273,6 @@ Not available: %2</source>
     <message>
         <source>Search as text</source>
         <translation>作为文本搜索</translation>
-    </message>
-    <message>
-        <source>The text is a pattern with * and ?.</source>
-        <translation>文本是带 * 和 ? 的模式。</translation>
-    </message>
-    <message>
-        <source>The words may come in any order.</source>
-        <translation>各词的顺序不限。</translation>
     </message>
 </context>
 <context>
@@ -29405,6 +29611,21 @@ Not available: %2</source>
     <message>
         <source>Keep Writable</source>
         <translation>保持可写</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReadingLine</name>
+    <message>
+        <source>Try a shorter text, or * for any characters.</source>
+        <translation>请尝试更短的文本，或用 * 表示任意字符。</translation>
+    </message>
+    <message>
+        <source>Clear Filter</source>
+        <translation>清除筛选</translation>
+    </message>
+    <message>
+        <source>Exact Text</source>
+        <translation>精确文本</translation>
     </message>
 </context>
 <context>
@@ -29935,6 +30156,10 @@ Not available: %2</source>
         <source>Without %1, too few voting members are up and connected to keep the quorum.</source>
         <translation>没有 %1，正在运行且互相连通的投票成员不足以保持法定人数。</translation>
     </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>步骤始终按执行顺序排列。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplaceModel</name>
@@ -30305,6 +30530,10 @@ Not available: %2</source>
         <source>Damaged or missing entries were not searched.</source>
         <translation>未搜索损坏或缺失的条目。</translation>
     </message>
+    <message>
+        <source>Requests are always in the order of the WAL. Use the filter to find some.</source>
+        <translation>请求始终按 WAL 中的顺序排列。请使用筛选框查找。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestModel</name>
@@ -30460,6 +30689,10 @@ Not available: %2</source>
     <message>
         <source>Reading WAL and database…</source>
         <translation>正在读取 WAL 和数据库…</translation>
+    </message>
+    <message>
+        <source>These keys are always in the order of the request.</source>
+        <translation>这些键始终按请求中的顺序排列。</translation>
     </message>
 </context>
 <context>
@@ -30835,6 +31068,10 @@ Not available: %2</source>
         <source>The first is selected.</source>
         <translation>已选中第一个。</translation>
     </message>
+    <message>
+        <source>These rows are always in the order of their keys.</source>
+        <translation>这些行始终按键的顺序排列。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -30899,26 +31136,6 @@ Not available: %2</source>
         <translation>复制名称</translation>
     </message>
     <message>
-        <source>%1 selected:</source>
-        <translation>已选 %1 项：</translation>
-    </message>
-    <message>
-        <source>All results, loaded or not:</source>
-        <translation>全部结果（含未加载的）：</translation>
-    </message>
-    <message>
-        <source>All results:</source>
-        <translation>全部结果：</translation>
-    </message>
-    <message>
-        <source>1 result:</source>
-        <translation>1 个结果：</translation>
-    </message>
-    <message>
-        <source>All %1 results:</source>
-        <translation>全部 %1 个结果：</translation>
-    </message>
-    <message>
         <source>A snapshot cannot be watched.</source>
         <translation>无法监听快照。</translation>
     </message>
@@ -30929,6 +31146,30 @@ Not available: %2</source>
     <message>
         <source>Result actions</source>
         <translation>结果操作</translation>
+    </message>
+    <message>
+        <source>Select All</source>
+        <translation>全选</translation>
+    </message>
+    <message>
+        <source>%1 selected</source>
+        <translation>已选 %1 项</translation>
+    </message>
+    <message>
+        <source>All results, loaded or not</source>
+        <translation>全部结果（含未加载的）</translation>
+    </message>
+    <message>
+        <source>All results</source>
+        <translation>全部结果</translation>
+    </message>
+    <message>
+        <source>1 result</source>
+        <translation>1 个结果</translation>
+    </message>
+    <message>
+        <source>All %1 results</source>
+        <translation>全部 %1 个结果</translation>
     </message>
 </context>
 <context>
@@ -30949,36 +31190,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ResultModel</name>
     <message>
-        <source>Other values</source>
-        <translation>其他值</translation>
+        <source>Sort By</source>
+        <translation>排序方式</translation>
     </message>
     <message>
-        <source>Without %1</source>
-        <translation>没有 %1</translation>
-    </message>
-    <message>
-        <source>Collapsed group</source>
-        <translation>已折叠的分组</translation>
-    </message>
-    <message>
-        <source>Expanded group</source>
-        <translation>已展开的分组</translation>
-    </message>
-    <message>
-        <source>Encrypted</source>
-        <translation>加密</translation>
-    </message>
-    <message>
-        <source>Not readable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>Not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Empty string</source>
-        <translation>空字符串</translation>
+        <source>Descending</source>
+        <translation>降序</translation>
     </message>
 </context>
 <context>
@@ -31680,10 +31897,6 @@ Not available: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>values as of %1, F5 reloads · %2</source>
-        <translation>值截至%1，按 F5 重新加载 · %2</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -32017,14 +32230,6 @@ Not available: %2</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>Save This &amp;Connection…</source>
-        <translation>保存此连接(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Sign In &amp;As…</source>
-        <translation>以其他用户登录(&amp;A)…</translation>
-    </message>
-    <message>
         <source>A snapshot needs no login.</source>
         <translation>快照无需登录。</translation>
     </message>
@@ -32112,6 +32317,26 @@ Not available: %2</source>
     <message>
         <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
         <translation>恢复计划中的集群已在 %1 应答。切换后即可使用。</translation>
+    </message>
+    <message>
+        <source>&amp;Save This Connection…</source>
+        <translation>保存此连接(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Sign &amp;In As…</source>
+        <translation>以其他用户登录(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Address</source>
+        <translation>复制地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>A snapshot has no address.</source>
+        <translation>快照没有地址。</translation>
+    </message>
+    <message>
+        <source>Address copied</source>
+        <translation>已复制地址</translation>
     </message>
 </context>
 <context>
@@ -33554,6 +33779,10 @@ Not available: %2</source>
         <source>Select a value cell first. To rename a key, use the tree.</source>
         <translation>请先选择值单元格。要重命名键，请使用键树。</translation>
     </message>
+    <message>
+        <source>Staging</source>
+        <translation>暂存</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableModel</name>
@@ -34027,6 +34256,10 @@ Not available: %2</source>
         <translation>
             <numerusform>测试通过：%n 个端点可用。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>步骤始终按执行顺序排列。</translation>
     </message>
 </context>
 <context>
