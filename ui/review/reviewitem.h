@@ -4,6 +4,7 @@
 #include "core/values/encoding.h"
 #include "ui/widgets/listcell.h"
 
+#include <QHash>
 #include <QList>
 
 #include <functional>
@@ -29,6 +30,9 @@ struct ReviewItem
     QString readableKey = {};              ///< stands before the bytes of the key: "slot 2 · 300"
     Encoding encoding = {};                ///< of the values
     Act headAct = {};
+    /// Short remarks, such as "kept", by the line of `after`, counted from 0. Each stands at the right of its
+    /// line, which is never folded away.
+    QHash<qsizetype, QString> lineNotes = {};
 
     QString alert = {}; ///< what the person has to settle; empty = nothing
     QList<Act> remedies = {};
