@@ -364,6 +364,9 @@ bool KeyTreeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     QString text = printable(name.data(KeyTreeModel::KeyBytesRole).toByteArray());
     if (text.size() > 1'000)
         text = text.left(1'000) + QChar(u'…');
+    if (const QString value = cellText(index);
+        index.column() == KeyTreeModel::ValueColumn && !value.isEmpty())
+        text += QLatin1Char('\n') + value;
     const QString state = stateText(name);
     if (!state.isEmpty())
         text += QLatin1Char('\n') + state;

@@ -5,6 +5,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/textdirection.h"
+#include "ui/widgets/valueclipboard.h"
 
 #include <QAction>
 #include <QColor>
@@ -25,6 +26,7 @@
 #include <QStyle>
 #include <QStyledItemDelegate>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -64,6 +66,20 @@ private:
     const GroupedList::Lines m_lines;
 };
 
+/// The width at which paintListCell() cuts neither line.
+int uncutWidth(const ListCell &cell, const QFont &listFont)
+{
+    constexpr int padding = 18;
+    constexpr int glyphWidth = 25;
+    QFont first = cell.isFixed ? monospaceFont() : listFont;
+    first.setBold(cell.isBold);
+    QFont second = listFont;
+    second.setPointSizeF(second.pointSizeF() * 8 / 9);
+    return padding + (cell.glyph ? glyphWidth : 0) +
+           std::max(QFontMetrics(first).horizontalAdvance(cell.text),
+                    QFontMetrics(second).horizontalAdvance(cell.second));
+}
+
 } // namespace
 
 GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListModel::Cells cells,
@@ -95,6 +111,14 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
     }
     new ColumnPolicy(*this, *header(), rules);
     m_sort = new HeaderSort(*this, *header());
+    // The delegate gives no widths, because Qt would then read cells whenever it lays out rows.
+    disconnect(header(), &QHeaderView::sectionHandleDoubleClicked, this, nullptr);
+    connect(header(), &QHeaderView::sectionHandleDoubleClicked, this, [this](int column) {
+        int width = header()->sectionSizeHint(column);
+        for (const QByteArray &id : onScreen())
+            width = std::max(width, uncutWidth(cellOf(id, column), font()));
+        header()->resizeSection(column, width);
+    });
 }
 
 void GroupedList::setFixedOrder(const QString &reason)
@@ -243,16 +267,21 @@ void GroupedList::contextMenuEvent(QContextMenuEvent *event)
 {
     const bool hasRowActions = !m_menuActions.isEmpty() && !current().isEmpty();
     const bool canSort = m_sort && !isHeaderHidden();
-    if (!hasRowActions && !canSort)
+    const QModelIndex cell =
+        event->reason() == QContextMenuEvent::Keyboard ? currentIndex() : indexAt(event->pos());
+    const QString cellText =
+        m_model->idAt(cell.row()).isEmpty() ? QString() : cell.data(Qt::AccessibleTextRole).toString();
+    if (!hasRowActions && !canSort && cellText.isEmpty())
         return;
     auto *const menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (hasRowActions)
         menu->addActions(m_menuActions);
-    if (canSort) {
-        menu->addSeparator();
+    menu->addSeparator();
+    if (!cellText.isEmpty())
+        menu->addAction(tr("Copy Cell"), this, [cellText] { copyShownText(cellText); });
+    if (canSort)
         menu->addAction(m_sort->menuAction());
-    }
     menu->popup(event->globalPos());
 }
 

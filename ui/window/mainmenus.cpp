@@ -191,6 +191,12 @@ void MainWindow::addFileActions()
     closeKey->setKeys({Qt::CTRL | Qt::Key_W, Qt::CTRL | Qt::Key_F4});
     closeKey->setAutoRepeat(false); // a key that is held down must not run through to the connection
     connect(closeKey, &QShortcut::activated, this, &MainWindow::closeKeyOrTab);
+    // As in a browser. On the start page, Ctrl+T tests a connection.
+    auto *const newTab = new QShortcut(Qt::CTRL | Qt::Key_T, this);
+    newTab->setEnabled(false);
+    connect(this, &MainWindow::tabsChanged, newTab,
+            [this, newTab] { newTab->setEnabled(currentSession() != nullptr); });
+    connect(newTab, &QShortcut::activated, open, &QAction::trigger);
     // Settings has a check box for this one, so it is in no menu.
     m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Other);
     m_restores->setCheckable(true);

@@ -462,9 +462,17 @@ void MainWindow::updateTitle()
                                   : tr("%1 - Etcdscope", "a session").arg(name));
 }
 
+/// With a single connection, the user means the tabs of its keys.
 void MainWindow::stepTab(int step)
 {
     const int count = m_tabs->count();
+    if (count == 1) {
+        const QByteArray id = step > 0 ? "keys.nextTab" : "keys.previousTab";
+        for (QAction *const action : reachableActions()) {
+            if (ActionRegistry::idOf(action) == id && action->isEnabled())
+                return action->trigger();
+        }
+    }
     m_tabs->setCurrentIndex((m_tabs->currentIndex() + step + count) % count);
 }
 

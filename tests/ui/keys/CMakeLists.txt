@@ -45,6 +45,7 @@ etcdscope_test_classes(
   resultlist
   searchreadings
   searchresults
+  treehabits
   treerows
   treeselection
   valueediting

@@ -153,6 +153,21 @@ private slots:
         QCOMPARE(browser().selection().rows, 3);
     }
 
+    void backRetracesClicksAfterSeveralWereSelected()
+    {
+        search(u"web"_s);
+        QTRY_COMPARE(column(0), u"/web-1 /web-10 /web-2"_s);
+        for (const int row : {0, 1, 2}) {
+            QTest::mouseClick(table()->viewport(), Qt::LeftButton,
+                              row == 1 ? Qt::ShiftModifier : Qt::NoModifier,
+                              table()->visualRect(table()->model()->index(row, 0)).center());
+            QCoreApplication::processEvents();
+        }
+        QTRY_COMPARE(f->workspace->current().key(), "/web-2");
+        f->press(Qt::Key_Left, Qt::AltModifier);
+        QTRY_COMPARE(f->workspace->current().key(), "/web-10");
+    }
+
     void theOpenKeyStaysWhenItsRowLeaves()
     {
         search(u"web"_s);

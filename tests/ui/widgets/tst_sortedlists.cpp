@@ -5,6 +5,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
+#include <QClipboard>
 #include <QContextMenuEvent>
 #include <QHeaderView>
 #include <QMenu>
@@ -113,6 +114,32 @@ private slots:
         m_list->setRows({"b 1", "a 2"});
         click(0);
         QCOMPARE(names(), "a b");
+    }
+
+    void theMenuCopiesTheCellUnderThePointer()
+    {
+        m_list->setRows({"a 1", "b 2048"});
+        const QPoint place = m_list->visualRect(m_list->model()->index(1, 1)).center();
+        QContextMenuEvent click(QContextMenuEvent::Mouse, place, m_list->viewport()->mapToGlobal(place));
+        QCoreApplication::sendEvent(m_list->viewport(), &click);
+        QWidget *const menu = QApplication::activePopupWidget();
+        QVERIFY(menu);
+        for (QAction *const action : menu->actions()) {
+            if (action->text() == u"Copy Cell")
+                action->trigger();
+        }
+        menu->close();
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"2 KiB"_s);
+    }
+
+    void aDoubleClickOnABorderFitsTheColumn()
+    {
+        const QByteArray name = "a-name-longer-than-its-title";
+        m_list->setRows({"a 1", name + " 2"});
+        const int before = m_list->columnWidth(0);
+        QTest::mouseDClick(m_list->header()->viewport(), Qt::LeftButton, {}, {before - 1, 5});
+        QVERIFY(m_list->columnWidth(0) < before);
+        QVERIFY(m_list->columnWidth(0) > m_list->fontMetrics().horizontalAdvance(QString::fromUtf8(name)));
     }
 
     void aFixedOrderIsExplained()

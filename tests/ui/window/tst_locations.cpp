@@ -466,6 +466,26 @@ private slots:
         QCOMPARE(m_server.etcdctl({"get", "--prefix", "/", "-w", "fields"}), stored);
     }
 
+    void ctrlTabStepsThroughTheKeysOfASingleConnection()
+    {
+        click("/other/f", Qt::MiddleButton);
+        click("/app/web/e", Qt::MiddleButton);
+        click("/app/a");
+        QCOMPARE(tabs(), "/other/f /app/web/e /app/a");
+        press("Ctrl+Tab");
+        QCOMPARE(shown(), "/other/f");
+        QTest::keyClick(window().focusWidget(), Qt::Key_Backtab, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(shown(), "/app/a");
+    }
+
+    void ctrlTOpensTheStartPage()
+    {
+        QCOMPARE(window().tabs().size(), 1);
+        press("Ctrl+T");
+        QCOMPARE(window().tabs().size(), 2);
+        QVERIFY(window().startPage() && !window().currentSession());
+    }
+
     void aConnectionReopensWithItsTabsAndStaysReadOnly()
     {
         click("/other/f", Qt::MiddleButton);

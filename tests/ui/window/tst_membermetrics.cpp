@@ -75,9 +75,10 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|"));
         QContextMenuEvent event(QContextMenuEvent::Keyboard, {5, 5}, {5, 5});
         QApplication::sendEvent(w->part<QAbstractItemView>("clusterMembers")->viewport(), &event);
-        QCOMPARE(menuEntries(),
-                 u"Show Member | Copy ID Copy Client URL Copy Peer URL | Move Leader… Promote… "
-                 u"Defragment Member… Update Peer URLs… | Replace Member… Remove Member… | Sort By"_s);
+        QCOMPARE(
+            menuEntries(),
+            u"Show Member | Copy ID Copy Client URL Copy Peer URL | Move Leader… Promote… "
+            u"Defragment Member… Update Peer URLs… | Replace Member… Remove Member… | Copy Cell Sort By"_s);
         QApplication::activePopupWidget()->close();
         for (const auto &[id, field] :
              {std::pair{"cluster.copyId", 0}, {"cluster.copyPeerUrl", 3}, {"cluster.copyClientUrl", 4}}) {

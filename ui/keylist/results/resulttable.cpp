@@ -240,7 +240,9 @@ void ResultTable::reportMove()
 void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     RowTable::currentChanged(current, previous);
-    reportMove();
+    // A click selects its row a moment later. Until then, highlightedKey() is a row of the old selection.
+    if (QGuiApplication::mouseButtons() == Qt::NoButton || selectionModel()->isSelected(current))
+        reportMove();
 }
 
 void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)

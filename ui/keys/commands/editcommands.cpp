@@ -14,6 +14,8 @@
 #include "ui/text/storetext.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QGuiApplication>
+
 namespace etcdscope {
 
 namespace {
@@ -193,7 +195,17 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
          .isChecked = [](const KeyContext &c) { return c.keys().preferences().isFavourite(c.target.bytes); },
          .whyNot = needsRow,
          .run =
-             [](const KeyContext &c) { c.keys().preferences().setFavourite(c.target.bytes, c.isChecked); }},
+             [needsTransaction](const KeyContext &c) {
+                 c.keys().preferences().setFavourite(c.target.bytes, c.isChecked);
+                 // In many programs, Ctrl+D duplicates.
+                 const bool isShortcut = QGuiApplication::keyboardModifiers().testFlag(Qt::ControlModifier);
+                 if (!c.isChecked)
+                     c.say(tr("Removed from favorites."));
+                 else if (isShortcut && needsTransaction(c).isEmpty())
+                     c.say(tr("Added to favorites. For a copy, choose Key → Duplicate."));
+                 else
+                     c.say(tr("Added to favorites."));
+             }},
         alsoForResults(ResultAction::Delete, {.id = "keys.delete",
                                               .text = tr("&Delete…"),
                                               .shortcut = Qt::Key_Delete,

@@ -32,9 +32,11 @@ public:
     {
     }
 
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return {0, listRowHeight(option.fontMetrics)};
+        constexpr int padding = 16; // of paintListCell()
+        return {QStyledItemDelegate::sizeHint(option, index).width() + padding,
+                listRowHeight(option.fontMetrics)};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
