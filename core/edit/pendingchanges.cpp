@@ -146,7 +146,7 @@ void PendingChanges::keepReplacedValues(const StagedChanges &before)
         const SharedChange now = m_stage.find(change.write.key);
         if (!now || now->write.wanted != Write::Wanted::Gone || !now->write.partner.isEmpty())
             continue;
-        if (const auto draft = draftOfChange(change, before);
+        if (const auto draft = change.write.isVerbatim ? std::nullopt : draftOfChange(change, before);
             draft && (change.write.isTyped || ++kept <= maxUnstagedEdits))
             keepAsDraft(*draft, m_drafts);
     }
@@ -211,6 +211,7 @@ QByteArrayList PendingChanges::stageEdits(const QByteArrayList &keys, bool isVer
             continue;
         Write write = draft->write();
         write.isVerbatim = isVerbatim;
+        write.isTyped = !isVerbatim; // a restored version has only passed through the editor
         if (write.hadExpiry && !write.changesExpiry())
             write.restoreExpiry(draft->base); // Changes asks for a TTL if the lease has ended
         if (const SharedChange staged = m_stage.find(key);
@@ -248,8 +249,7 @@ PendingChanges::Unstaged PendingChanges::unstage(const Test &test)
     m_stage.dropIf(test);
     Unstaged unstaged{.changes = count - m_stage.counts().changes};
     for (const SharedChange &change : before) {
-        if ((!change->write.isTyped && unstaged.changes > maxUnstagedEdits) ||
-            m_stage.find(change->write.key))
+        if (!change->write.isTyped || m_stage.find(change->write.key))
             continue;
         std::optional<Draft> draft = draftOfChange(*change, before);
         if (!draft)
@@ -278,8 +278,12 @@ void PendingChanges::discardStaged(const Test &test)
 
 void PendingChanges::discard(const QByteArray &key)
 {
-    if (const SharedChange staged = m_stage.find(key); decidesValue(staged))
+    if (const SharedChange staged = m_stage.find(key); decidesValue(staged)) {
+        // Undo Discard brings back any value, typed or not.
+        if (const auto draft = draftOfChange(*staged, m_stage.changes()); draft && draft->key == key)
+            keepAsDraft(*draft, m_drafts);
         unstage([&staged](const StagedChange &change) { return &change == staged.get(); });
+    }
     m_drafts.discard(key);
 }
 
@@ -318,7 +322,8 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
         if (const auto draft = draftOfChange(*change, now ? StagedChanges() : before))
             keepAsDraft(*draft, m_drafts);
     }
-    for (const QByteArray &key : edited) {
+    const QList<QByteArray> editedNow = m_drafts.keys();
+    for (const QByteArray &key : editedNow) {
         const Draft *const draft = m_drafts.find(key);
         if (draft && !draft->unencodedText && stagesValue(m_stage.find(key), draft->value))
             m_drafts.remove(key);

@@ -142,6 +142,8 @@ private:
             one(change.indexedRows);
         if (m_version > 5)
             one(write.isTyped);
+        else // it may have been typed, so unstaging must keep it
+            write.isTyped = write.wanted == Write::Wanted::Value && change.undoes == 0;
         if (m_version > 6)
             one(write.isVerbatim);
         if (m_reads)

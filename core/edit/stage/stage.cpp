@@ -35,6 +35,7 @@ Write mergedWrite(const Write &staged, Write write)
         return write;
     const Write &expiry = write.changesExpiry() ? write : staged;
     Write merged = write.wanted == Write::Wanted::Unchanged ? staged : write;
+    merged.isTyped |= staged.isTyped && !merged.isVerbatim; // an edited cell builds on the typed text
     merged.lease = expiry.lease;
     merged.timeToLive = expiry.timeToLive;
     merged.partner = merged.expected ? QByteArray() : staged.partner;
@@ -143,6 +144,7 @@ bool Stage::takeOver(const SharedChange &change, const StagedChanges &added, Edi
         from.expected = staged->write.expected;
         to.value = *staged->write.valueAfter();
         to.isVerbatim = staged->write.isVerbatim;
+        to.isTyped = staged->write.isTyped;
         to.lease = staged->write.changesExpiry() ? staged->write.lease : to.lease;
         to.timeToLive = staged->write.timeToLive;
         edits[from.key] = sharedChange({from});

@@ -132,6 +132,10 @@ StageApply::StageApply(KeySpace &keys, Stage &stage)
         m_report.written += changes;
         m_report.settledByReading = true;
     });
+    connect(&m_check, &StageCheck::foundDeleted, this, [this](qint64 changes) {
+        m_report.alreadyDeleted += changes;
+        m_report.total -= changes;
+    });
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, &StageApply::stop);
     connect(&keys.stage(), &Stage::edited, this, [this] {
         m_mayGoOn = false; // nothing is written that the person has not reviewed
@@ -187,7 +191,7 @@ void StageApply::checked(const std::optional<Error> &error)
     m_report.error = error;
     if (error) {
         end(Report::Kind::Failed);
-    } else if (counts.changes == 0) { // an earlier attempt has written them after all
+    } else if (counts.changes == 0) { // an earlier attempt has written them, or the keys were gone
         end(Report::Kind::Applied);
     } else if (counts.conflicts > 0 || counts.endedLeases > 0 || m_attempts++ == mostApplyAttempts) {
         end(Report::Kind::Blocked);

@@ -47,6 +47,7 @@ public:
         Position position = {};
         std::optional<Error> error = {};
         bool settledByReading = false;
+        qint64 alreadyDeleted = 0; ///< deletions whose keys were gone; they are not in `total`
     };
 
     /// `keys` owns this object, so closing a panel cancels nothing. `stage` is that of `keys`.

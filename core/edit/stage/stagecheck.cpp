@@ -38,6 +38,12 @@ bool isWritten(const Write &write, const std::optional<Entry> &now)
     return !write.changesExpiry() || (now->lease == write.lease.id && !now->timeToLive);
 }
 
+/// A rename whose old key is gone is a conflict, because it would bring the value back.
+bool isPlainDeletion(const Write &write)
+{
+    return write.wanted == Write::Wanted::Gone && write.expected && write.partner.isEmpty();
+}
+
 qint64 knownRevision(const StagedChange &change)
 {
     const std::optional<Entry> &known = change.isOvertaken ? change.theirs : change.write.expected;
@@ -191,7 +197,7 @@ Call<void> StageCheck::readBatch(const StagedChanges &batch)
 void StageCheck::judge(const SharedChange &change, const std::optional<Entry> &now)
 {
     ++m_keysRead;
-    if (change->isUnsure && isWritten(change->write, now))
+    if ((change->isUnsure || isPlainDeletion(change->write)) && isWritten(change->write, now))
         m_written.insert(change->write.key);
     const bool isOvertaken = !isAsStaged(change->write, now);
     if (isOvertaken == change->isOvertaken && (now ? now->modRevision : 0) == knownRevision(*change) &&
@@ -238,11 +244,12 @@ void StageCheck::end(const Result<void> &result)
         learnLimit(result.error(), std::min<qint64>(m_doubted.size(), m_limits.transactionLimit), 0))
         return start(m_depth);
     qint64 written = 0;
+    qint64 deleted = 0;
     for (auto &[before, after] : m_found) {
         if (const Write &write = before->write;
             m_written.contains(write.key) && (write.partner.isEmpty() || m_written.contains(write.partner)))
             after = nullptr;
-        written += !after && !before->isNewName();
+        (before->isUnsure ? written : deleted) += !after && !before->isNewName();
         if (!after && before->undoes != 0)
             m_keys.journal().noteTakenBack(before->undoes, 1, {});
     }
@@ -252,6 +259,8 @@ void StageCheck::end(const Result<void> &result)
         m_stage.setEndedLeases(m_leases);
     if (written > 0)
         emit provedWritten(written);
+    if (deleted > 0)
+        emit foundDeleted(deleted);
     emit finished(result ? std::nullopt : std::optional(result.error()));
 }
 

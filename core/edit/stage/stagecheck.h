@@ -53,6 +53,8 @@ signals:
     void finished(const std::optional<etcdscope::Error> &error);
     /// Changes whose outcome was unknown turned out to be written, and have left the stage.
     void provedWritten(qint64 changes);
+    /// Deletions have left the stage, because their keys no longer exist.
+    void foundDeleted(qint64 changes);
 
 private:
     void schedule(Depth depth);
@@ -77,7 +79,7 @@ private:
     StagedChanges m_doubted;
     QSet<qint64> m_leases; // at the end: those that have ended
     std::vector<Stage::Replacement> m_found;
-    QSet<QByteArray> m_written; // keys of unsure changes that are as wanted
+    QSet<QByteArray> m_written; // keys of unsure changes and of deletions that are as wanted
     qint64 m_keysRead = 0;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/journal.h"
 #include "core/edit/pendingchanges.h"
+#include "core/edit/savedwork.h"
 #include "core/preferences/preferences.h"
 #include "tests/support/testclass.h"
 
@@ -46,6 +47,41 @@ private slots:
     {
         const SharedChange staged = m_pending->stage().find(m_stored.key);
         QVERIFY(m_pending->settle(staged, m_both));
+        QCOMPARE(editedValue(), m_both);
+    }
+
+    void onlyTypedValuesReturnAsEditsAfterARestart()
+    {
+        const auto stored = [](const QByteArray &key) {
+            return Entry{.key = key, .value = "0", .modRevision = 5};
+        };
+        Write rollback = Write::save(stored("/rollback"), "1");
+        rollback.isVerbatim = true;
+        QVERIFY(m_pending->put({rollback, Write::save(stored("/import"), "1")}).blockedKey.isEmpty());
+        m_pending->drafts().put({.key = "/version", .base = stored("/version"), .value = "1"});
+        QVERIFY(m_pending->stageEdits({"/version"}, true).isEmpty());
+        SavedWork work;
+        work.staged = m_pending->stage().changes();
+        m_pending.emplace(m_journal, m_preferences);
+        m_pending->restoreStaged(SavedWork::fromBytes(work.toBytes())->staged);
+        QCOMPARE(m_pending->unstage([](const StagedChange &) { return true; }).changes, 4);
+        QCOMPARE(m_pending->drafts().keys(), QByteArrayList{m_stored.key});
+    }
+
+    void typedTextSurvivesACellEditAndARename()
+    {
+        m_pending->drafts().remove(m_stored.key);
+        QVERIFY(m_pending->put({Write::save(m_stored, m_both)}, m_pending->stage().changes())
+                    .blockedKey.isEmpty());
+        Write from = Write::remove(m_stored);
+        Write to = Write::create("/b", m_stored.value);
+        from.partner = to.key;
+        to.partner = from.key;
+        QCOMPARE(m_pending->add({sharedChange({from}), sharedChange({to})}), 0);
+        m_pending->undoStaging();
+        QCOMPARE(m_pending->drafts().size(), 0);
+        m_pending->redoStaging();
+        QCOMPARE(m_pending->unstage([](const StagedChange &) { return true; }).edits, 1);
         QCOMPARE(editedValue(), m_both);
     }
 
