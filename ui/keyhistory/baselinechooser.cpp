@@ -11,6 +11,7 @@
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/typedrevision.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -88,12 +89,29 @@ void BaselineChooser::takeVisits()
 void BaselineChooser::takeTyped()
 {
     const TypedRevision typed = readRevision(m_revision->text(), m_keys);
+    if (typed.nearest > 0)
+        return choose({.visit = {.revision = typed.nearest, .history = Visit::History::Same},
+                       .caveat = nearestRevisionText(typed.nearest)});
     if (typed.revision > 0)
         choose({.visit = {.revision = typed.revision, .history = Visit::History::Same}});
     if (typed.isTime)
         emit noted(typed.note, typed.isRefusedTime());
     else if (typed.revision == 0)
-        emit noted(tr("Enter a revision, or a time such as “14:00”."), true);
+        emit noted(tr("Enter a revision, or a time such as “14:00”, “yesterday” or “2 h”."), true);
+}
+
+QString BaselineChooser::nearestRevisionText(qint64 revision) const
+{
+    const RevisionClock &clock = m_keys.feed().clock();
+    const qint64 firstKnown = clock.marks().front().seenBy;
+    if (readPastTime(m_revision->text(), QDateTime::currentDateTime()) < firstKnown)
+        return tr("etcd stores no timestamps, and Etcdscope has recorded them only since %1. Earlier changes "
+                  "are not listed. To see them, enter a lower revision.")
+            .arg(momentText(firstKnown));
+    return tr("Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so "
+              "it "
+              "may include earlier changes.")
+        .arg(revisionText(revision));
 }
 
 void BaselineChooser::askForFile()

@@ -23,6 +23,7 @@ struct Baseline
 {
     Visit visit = {}; ///< for a typed revision it has no time; unused with a file
     QString file = {};
+    QString caveat = {}; ///< says why `visit` is not exactly at the time that was typed
 
     [[nodiscard]] bool isEmpty() const { return visit.revision == 0 && file.isEmpty(); }
 };
@@ -54,6 +55,7 @@ signals:
 private:
     void takeVisits();
     void takeTyped();
+    [[nodiscard]] QString nearestRevisionText(qint64 revision) const;
     void choose(const Baseline &baseline);
 
     KeySpace &m_keys;

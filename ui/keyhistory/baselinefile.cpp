@@ -92,7 +92,7 @@ void BaselineFile::compare(std::unique_ptr<KeySource> file)
 QString BaselineFile::failureText() const
 {
     if (m_comparison->file().facts().import.hasNoValues)
-        return tr("It has no values, as after etcdctl get --keys-only.");
+        return tr("It has no values, probably because it was made with --keys-only.");
     const TransferFailure &failure = m_comparison->file().failure();
     return failure.cause == TransferFailure::Cause::Source ? errorText(failure.error)
                                                            : keyFileFailureText(failure);
@@ -108,10 +108,11 @@ QString BaselineFile::limitsText() const
     if (facts.clusterId != 0 && cluster != 0 && facts.clusterId != cluster)
         sentences += tr("The file is from another cluster.");
     else if (facts.position > m_now)
-        sentences += tr("The file has a higher revision than these keys, but is shown as “Then”.");
+        sentences += tr("The file is newer than these keys, but its values are shown under “Then”.");
     if (const qint64 leftOut = m_comparison->leftOut(); leftOut > 0)
-        sentences += tr("%Ln key(s) that the file lacks are older than it, and are not listed.", nullptr,
-                        int(leftOut));
+        sentences += tr("%Ln key(s) are not in the file, but are not listed because they have not changed "
+                        "since the export.",
+                        nullptr, int(leftOut));
     sentences += salvagedText(facts.completeness);
     sentences.removeAll(QString());
     return sentences.join(u' ');

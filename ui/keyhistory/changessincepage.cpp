@@ -11,6 +11,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/revisiontext.h"
+#include "ui/text/timetext.h"
 #include "ui/values/diffcopier.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
@@ -49,6 +50,7 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
     , m_filter(new FilterField(this))
     , m_leased(new QCheckBox(this))
     , m_unknown(new NoteLine(Glyph::Warning, QStringLiteral("sinceUnknown"), this))
+    , m_missingTimes(new NoteLine(Glyph::Clock, QStringLiteral("sinceMissingTimes"), this))
     , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("sinceOutdated"), this))
     , m_message(new MessageBar(this))
     , m_copier(new DiffCopier(this))
@@ -145,9 +147,10 @@ void ChangesSincePage::buildLayout()
         head->parts().addWidget(part, part == m_title ? 1 : 0);
     widen->setVisible(!m_folder.isEmpty());
     m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
-    framePage(
-        *this,
-        {.header = head, .content = m_panel, .empty = m_empty, .notes = {m_unknown, m_outdated, m_message}});
+    framePage(*this, {.header = head,
+                      .content = m_panel,
+                      .empty = m_empty,
+                      .notes = {m_unknown, m_missingTimes, m_outdated, m_message}});
     setFirstFocus(*this, m_chooser);
     orderTabsByLayout(*this);
 }
@@ -161,6 +164,7 @@ void ChangesSincePage::stop()
     m_result = {};
     m_awaitsCluster = false;
     m_unknown->setText({});
+    m_missingTimes->setText({});
     m_outdated->setText({});
     m_message->dismiss();
 }
@@ -177,7 +181,8 @@ void ChangesSincePage::compare()
     if (since.isEmpty())
         return showEmpty(tr("Since when?"),
                          m_chooser->whyNoVisit() + u' ' +
-                             tr("Enter a revision above, or choose a snapshot or an export."),
+                             tr("Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a "
+                                "snapshot or an export."),
                          tr("Choose File…"), askForFile);
     if (!since.file.isEmpty()) {
         m_sinceFile = std::make_unique<BaselineFile>(since.file, m_sources.keys, m_folder);
@@ -192,12 +197,12 @@ void ChangesSincePage::compare()
             std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit, m_sources.namesFile);
         connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &ChangesSincePage::showResult);
     } else {
-        return showEmpty(since.visit.time != 0 ? tr("This visit does not apply")
-                                               : tr("This revision does not apply"),
+        return showEmpty(since.visit.time != 0 ? tr("Cannot compare with this visit")
+                                               : tr("Cannot compare with this revision"),
                          (since.visit.history == Visit::History::OtherCluster
-                              ? tr("It was a visit to another cluster, whose revisions mean something else.")
-                              : tr("The cluster was restored or replaced since then, so its revisions mean "
-                                   "something else.")) +
+                              ? tr("That visit was to a different cluster.")
+                              : tr("The cluster has been restored or replaced since then, so the revision "
+                                   "numbers no longer match.")) +
                              u' ' + tr("Compare with a snapshot or an export instead."),
                          tr("Choose File…"), askForFile);
     }
@@ -243,6 +248,7 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
     m_panel->showChanges(changes);
     reportMatches();
     m_unknown->setText(unknownText());
+    m_missingTimes->setText(missingTimesText());
     noteLaterChanges();
     if (changes->keys.isEmpty()) {
         const std::optional<qint64> deleted = changes->unnamedDeletions;
@@ -252,7 +258,7 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
         return showEmpty(title, tr("Compared at %1.").arg(revisionText(m_result.now.value)));
     }
     const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
-    m_leased->setText(tr("Show %Ln key(s) on leases", nullptr, leased));
+    m_leased->setText(tr("Show %Ln key(s) with a lease", nullptr, leased));
     m_leased->setVisible(leased > 0);
     m_panel->show();
     if (m_empty->isAncestorOf(window()->focusWidget()))
@@ -267,23 +273,50 @@ QString ChangesSincePage::unknownText() const
     const QList<PastChange> &rows = m_panel->model().changes();
     const int uncertain = int(std::ranges::count(rows, PastChange::Kind::MaybeCreated, &PastChange::kind));
     const int withoutValue = int(std::ranges::count(rows, false, &PastChange::isOldValueKnown)) - uncertain;
-    QStringList sentences{m_sinceFile ? m_sinceFile->limitsText() : QString()};
+    QStringList sentences{m_sinceFile ? m_sinceFile->limitsText() : m_chooser->baseline().caveat};
     if (!m_sources.keys.feed().ranges().covers(KeyRange::prefix(m_folder)))
         sentences += tr("Only the keys that this connection shows are compared.");
     if (changes.compactedAt > 0 && (withoutValue > 0 || changes.unnamedDeletions != 0))
         sentences += tr("The history before %1 is compacted.").arg(revisionText(changes.compactedAt));
     if (withoutValue > 0)
-        sentences += tr("The old value of %Ln key(s) cannot be known or rolled back.", nullptr, withoutValue);
+        sentences +=
+            tr("%Ln key(s) cannot be rolled back, because the previous value is no longer available.",
+               nullptr, withoutValue);
     if (!changes.unnamedDeletions)
-        sentences += tr("Keys that were deleted before then may be missing from the list.");
+        sentences += tr("Keys that were deleted before the compaction may be missing from the list.");
     else if (*changes.unnamedDeletions > 0)
-        sentences += tr("%Ln key(s) were deleted before then, and their names cannot be known.", nullptr,
+        sentences += tr("%Ln key(s) were deleted before the compaction and cannot be listed.", nullptr,
                         int(*changes.unnamedDeletions));
     if (uncertain > 0)
-        sentences += tr("Keys marked “?” may have existed before, so All does not check them.");
+        sentences += tr("Keys marked “?” may have existed before, so “All” leaves them unchecked.");
     if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
-        sentences += tr("Without the server's status, a restore since this visit cannot be ruled out.");
+        sentences +=
+            tr("The server's status is unavailable, so a restore since this visit would go unnoticed.");
     sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+/// Why some of the rows that are shown have no time.
+QString ChangesSincePage::missingTimesText() const
+{
+    const RevisionClock &clock = m_sources.keys.feed().clock();
+    bool hasDeletion = false;
+    qint64 lastUntimed = 0;
+    for (const PastChange &change : m_panel->model().changes()) {
+        hasDeletion |= !change.now;
+        if (change.now && !clock.timeOf(change.now->modRevision))
+            lastUntimed = std::max(lastUntimed, change.now->modRevision);
+    }
+    QStringList sentences;
+    if (lastUntimed > 0 && !clock.marks().empty() && lastUntimed <= clock.marks().front().revision)
+        sentences +=
+            tr("Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.")
+                .arg(momentText(clock.marks().front().seenBy));
+    else if (lastUntimed > 0)
+        sentences +=
+            tr("Some changes have no time: etcd stores none, and Etcdscope did not see them happen.");
+    if (hasDeletion)
+        sentences += tr("Deletions have no time, because etcd returns no metadata for a deleted key.");
     return sentences.join(u' ');
 }
 
@@ -291,8 +324,10 @@ void ChangesSincePage::filter()
 {
     m_panel->model().setFilter(m_reading->filter(), m_leased->isChecked());
     m_panel->showKey(m_panel->key());
-    if (m_result.now.isValid())
+    if (m_result.now.isValid()) {
         m_unknown->setText(unknownText());
+        m_missingTimes->setText(missingTimesText());
+    }
     reportMatches();
 }
 
@@ -308,9 +343,9 @@ void ChangesSincePage::noteLaterChanges()
     };
     if (m_result.now.isValid() && m_outdated->isHidden() &&
         std::ranges::any_of(m_sources.keys.feed().seen().all(), isLater))
-        m_outdated->setText(
-            tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_result.now.value)),
-            tr("Compare Again"));
+        m_outdated->setText(tr("Keys have changed since this list was made at revision %1.")
+                                .arg(formatNumber(m_result.now.value)),
+                            tr("Compare Again"));
 }
 
 void ChangesSincePage::copyDiff()

@@ -67,6 +67,7 @@ private:
     void showEmpty(const QString &title, const QString &explanation, const QString &button = {},
                    std::function<void()> pressed = {});
     [[nodiscard]] QString unknownText() const;
+    [[nodiscard]] QString missingTimesText() const;
     void filter();
     void reportMatches();
     void noteLaterChanges();
@@ -82,6 +83,7 @@ private:
     ReadingLine *m_reading = nullptr;
     QCheckBox *m_leased;
     NoteLine *m_unknown;
+    NoteLine *m_missingTimes;
     NoteLine *m_outdated;
     MessageBar *m_message;
     DiffCopier *m_copier;

@@ -201,7 +201,7 @@ void RestorePanel::showPastChange(const PastChange &change)
 {
     QString title = shortName(change.key) + u' ' + RestoreModel::markOf(change);
     if (change.isOldValueKnown() && !change.rollback)
-        title = tr("%1 · only its holder may write the key of a lock").arg(title);
+        title = tr("%1 · lock keys cannot be rolled back").arg(title);
     const std::optional<QByteArray> now = change.now ? std::optional(change.now->value) : std::nullopt;
     const std::optional<QByteArray> then = change.then ? std::optional(change.then->value) : std::nullopt;
     if (now || then)

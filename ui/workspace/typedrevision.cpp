@@ -51,14 +51,16 @@ TypedRevision readRevision(const QString &text, const RevisionClock &clock, cons
     const std::optional<qint64> time = readPastTime(text, now);
     if (!time)
         return {};
-    const auto answer = [](qint64 revision, const QString &note) {
-        return TypedRevision{.revision = revision, .isTime = true, .note = note};
+    const auto answer = [](qint64 revision, const QString &note, qint64 nearest = 0) {
+        return TypedRevision{.revision = revision, .isTime = true, .note = note, .nearest = nearest};
     };
     if (!features.changes)
         return answer(0, RevisionWords::tr("A snapshot has no timestamps. Enter a number."));
     const std::optional<RevisionClock::Revisions> found = clock.revisionAt(*time);
-    if (!found)
-        return answer(0, unknownTimeText(*time, clock, now));
+    if (!found) {
+        const bool isTooEarly = !clock.marks().empty() && *time < clock.marks().front().seenBy;
+        return answer(0, unknownTimeText(*time, clock, now), isTooEarly ? clock.marks().front().revision : 0);
+    }
     const QString moment = momentText(*time, now.date());
     const QString lowest = positionText(features, found->lowest);
     const QString highest = positionText(features, found->highest);
@@ -67,10 +69,12 @@ TypedRevision readRevision(const QString &text, const RevisionClock &clock, cons
     const std::optional<RevisionClock::Times> first = clock.timeOf(found->lowest + 1);
     const std::optional<RevisionClock::Times> last = clock.timeOf(found->highest);
     if (first && last && last->latest - first->earliest > longestGap)
-        return answer(0, RevisionWords::tr("This tab did not follow the cluster from %1 to %2, when it went "
-                                           "from %3 to %4. Enter a number.")
-                             .arg(momentText(first->earliest, now.date()),
-                                  momentText(last->latest, now.date()), lowest, highest));
+        return answer(0,
+                      RevisionWords::tr("This tab did not follow the cluster from %1 to %2, when it went "
+                                        "from %3 to %4. Enter a number.")
+                          .arg(momentText(first->earliest, now.date()), momentText(last->latest, now.date()),
+                               lowest, highest),
+                      found->lowest);
     return answer(found->lowest,
                   RevisionWords::tr("At %1 the cluster was between %2 and %3. The earlier one is used.")
                       .arg(moment, lowest, highest));
@@ -83,7 +87,7 @@ TypedRevision readRevision(const QString &text, KeySpace &keys, const QDateTime 
 
 QString revisionFieldHint()
 {
-    return RevisionWords::tr("A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”");
+    return RevisionWords::tr("A number, or a time such as “14:00”, “yesterday” or “2 h”");
 }
 
 TypedRevision RevisionReader::read(const QString &text, KeySpace &keys) const

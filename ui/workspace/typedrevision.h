@@ -20,6 +20,9 @@ struct TypedRevision
     bool isTime = false;
     /// A sentence for a time: which revision that is and how uncertain, or why there is none.
     QString note = {};
+    /// For a refused time: the last revision known before it, or else the first revision with a known time.
+    /// 0 = there is none.
+    qint64 nearest = 0;
 
     [[nodiscard]] bool isRefusedTime() const { return isTime && revision == 0; }
 };

@@ -96,6 +96,24 @@ QString partInForm(const QString &text, const char *form)
     return {};
 }
 
+/// Rewrites the end of a text as 24-hour time: "2 pm", "14 Uhr", "下午2点" and "14时30分".
+QString withDigitalTime(const QString &text)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"((?:um |(上午|下午) ?)?(?<![\d:])(\d\d?)(?::(\d\d))? ?)"
+                       R"((?:([ap]m)|Uhr|[点时](?: ?(\d\d?) ?分?)?)$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = form.match(text);
+    const QString half = match.captured(1) + match.captured(4).toLower();
+    int hour = match.captured(2).toInt();
+    if (!match.hasMatch() || (!half.isEmpty() && hour > 12))
+        return text;
+    if (!half.isEmpty())
+        hour = hour % 12 + (half == u"pm" || half == u"下午" ? 12 : 0);
+    const QString minutes = match.captured(3) + match.captured(5);
+    return text.first(match.capturedStart()) + QString::number(hour) + u':' + minutes.rightJustified(2, u'0');
+}
+
 /// `zone` is empty, "Z", "UTC", "+01:00", "+0100", or the name of the local zone at that time.
 QDateTime timeInZone(QDate date, QTime time, const QString &zone)
 {
@@ -164,15 +182,21 @@ std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)
 
 std::optional<qint64> readPastTime(const QString &text, const QDateTime &now)
 {
-    static const QRegularExpression form(QStringLiteral(
-        R"(^(?:at )?(?:([-./\d]+)(?:T|,? ))?(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)? ?([-+A-Za-z]\S*)?$)"));
-    const QString typed = narrowed(text);
+    static const QRegularExpression form(
+        QStringLiteral(R"(^(?:at |um )?(?:([-./\d]+)(?:T|,? ))?(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?)"
+                       R"( ?([-+A-Za-z]\S*)?$)"));
+    QString typed = withDigitalTime(narrowed(text));
     //: May be typed where a revision is asked for. %1 is a duration, such as "10 min".
-    if (const QString past = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "%1 ago")); !past.isEmpty()) {
-        // "10 ago" may mean revisions as well as seconds.
-        const std::optional<qint64> seconds = past.back().isDigit() ? std::nullopt : readDuration(past);
-        return seconds ? std::optional(now.toMSecsSinceEpoch() - *seconds * 1'000) : std::nullopt;
-    }
+    const QString ago = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "%1 ago"));
+    const QString span = ago.isEmpty() ? typed : ago;
+    // "10 ago" may mean revisions as well as seconds.
+    if (const auto seconds = span.isEmpty() || span.back().isDigit() ? std::nullopt : readDuration(span))
+        return now.toMSecsSinceEpoch() - *seconds * 1'000;
+    if (const QDate day = readDate(typed); day.isValid())
+        return day.startOfDay().toMSecsSinceEpoch();
+    const bool hasTime = typed.contains(u':');
+    if (!hasTime)
+        typed += QLatin1String(" 0:00");
     //: May be typed where a revision is asked for. %1 is a time of day, such as "14:00".
     const QString ofYesterday = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "yesterday %1"));
     //: May be typed where a revision is asked for. %1 is a time of day, such as "14:00".
@@ -188,6 +212,8 @@ std::optional<qint64> readPastTime(const QString &text, const QDateTime &now)
     const bool isDayClear = hasDate ? !hasWord : match.capturedLength(6) == 0;
     if (!match.hasMatch() || !isDayClear || !date.isValid() || !time.isValid())
         return std::nullopt;
+    if (!hasTime)
+        return hasWord ? std::optional(date.startOfDay().toMSecsSinceEpoch()) : std::nullopt;
     const QDateTime moment = timeInZone(date, time, match.captured(6));
     return moment.isValid() ? std::optional(moment.toMSecsSinceEpoch()) : std::nullopt;
 }

@@ -33,8 +33,9 @@ namespace etcdscope {
 [[nodiscard]] std::optional<qint64> readDeadline(const QString &text, const QDateTime &now);
 
 /// Parses a time at which something was: "14:00", "at 14:00:30", "yesterday 14:00", "2026-12-27 14:00",
-/// "2026-12-27T13:00:05.250Z", "10 min ago". A time without a day is the last such time, and one without a
-/// zone is local. Returns milliseconds since 1970. With a day, that may be after `now`.
+/// "2026-12-27T13:00:05.250Z", "2 pm", "10 min ago", "2 h". A time without a day is the last such time, and
+/// one without a zone is local. A day alone, such as "yesterday", means its start. Returns milliseconds since
+/// 1970. With a day, that may be after `now`.
 [[nodiscard]] std::optional<qint64> readPastTime(const QString &text, const QDateTime &now);
 
 } // namespace etcdscope

@@ -88,7 +88,7 @@ private slots:
         visit();
         QVERIFY(w->trigger("keys.changesSince"));
         if (restores) {
-            ETCDSCOPE_SOON(emptyTitle() == u"This visit does not apply" && !w->part("restoreTable"));
+            ETCDSCOPE_SOON(emptyTitle() == u"Cannot compare with this visit" && !w->part("restoreTable"));
             return;
         }
         ETCDSCOPE_SOON(w->part("restoreTable"));
@@ -254,7 +254,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("restoreTitle", kind == "plain"
                                                    ? "0 created · 1 changed · 1 deleted · 2 uncertain"
                                                    : "1 created · 1 changed · 1 deleted"));
-        QCOMPARE(w->says("sinceUnknown", "1 key(s) that the file lacks"), kind == "etcdctl");
+        QCOMPARE(w->says("sinceUnknown", "1 key(s) are not in the file"), kind == "etcdctl");
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);
         QCOMPARE(entry("old").value, "1");

@@ -61,13 +61,24 @@ private slots:
             {"10 min ago", "14:50:00"},
             {"1h 30m ago", "13:30:00"},
             {"10 ago", ""},
-            {"10 min", ""},
+            {"10 min", "14:50:00"},
+            {"2 h", "13:00:00"},
+            {"2h", "13:00:00"},
             {"ago", ""},
             {"24:00", ""},
             {"14:60", ""},
-            {"2:00 pm", ""},
+            {"2:00 pm", "14:00:00"},
+            {"12am", "00:00:00"},
+            {"14 pm", ""},
+            {"um 14 Uhr", "14:00:00"},
+            {"14:05 Uhr", "14:05:00"},
+            {"下午2点", "14:00:00"},
+            {"14时30分", "14:30:00"},
             {"14:00Z", ""},
-            {"yesterday", ""},
+            {"yesterday", "2026-12-26T00:00:00"},
+            {"Today", "00:00:00"},
+            {"2026-12-20", "2026-12-20T00:00:00"},
+            {"at", ""},
             {"yesterday 2026-12-20 14:00", ""},
             {"2026-02-30 14:00", ""},
             {"12/11/2026 14:00", ""},
@@ -127,6 +138,8 @@ private slots:
                  "went from revision 100 to revision 400. Enter a number.");
         QCOMPARE(read(u"11:00"_s), u"0 etcd stores no timestamps, and this tab has recorded them only since "
                                    u"12:00:00, not for 11:00:00.");
+        for (const QString &text : {u"12:30"_s, u"yesterday"_s})
+            QCOMPARE(readRevision(text, clock, {}, now).nearest, 100);
         QCOMPARE(read(u"1 s ago"_s), u"0 This tab has timestamps only until 14:59:57, not for 14:59:59.");
         QCOMPARE(read(u"today 16:00"_s), u"0 16:00:00 is in the future.");
     }
