@@ -18,6 +18,8 @@
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/stagedproblems.h"
+#include "ui/workspace/undobutton.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
@@ -91,24 +93,10 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
             [this] { std::exchange(m_isWaiting, false) ? follow() : m_keys.apply().stop(); });
     connect(m_leaveOut, &QPushButton::clicked, this,
             [this] { StagePanel::unstageAndReport(m_keys, m_sheets.message(), &StagedChange::isOvertaken); });
-    connect(&keys.apply(), &StageApply::finished, this, [this] {
-        const StageApply::Report &report = m_keys.apply().report();
-        using enum Severity;
-        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied ? Note
-                                       : report.kind == StageApply::Report::Kind::Failed
-                                           ? severityOf(report.error)
-                                           : Warning,
-                                       ChangeText::report(report, m_keys.stage(), m_keys.store().features()));
-        if (report.kind != StageApply::Report::Kind::Applied)
-            return;
-        // The next write may be its undo.
-        connect(
-            &m_keys.journal(), &Journal::added, this,
-            [this, said = m_sheets.message().text()] {
-                if (m_sheets.message().text() == said)
-                    m_sheets.message().dismiss();
-            },
-            Qt::SingleShotConnection);
+    connect(&keys.apply(), &StageApply::finished, this, &ApplyBar::showReport);
+    connect(&keys.apply().check(), &StageCheck::foundDeleted, this, [this](qint64 changes) {
+        if (!m_keys.apply().isActive()) // otherwise the report says it
+            m_sheets.message().showMessage(Severity::Note, ChangeText::alreadyDeleted(changes));
     });
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_sheets.message().showMessage(
@@ -116,6 +104,36 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
             tr("Reconnected: %Ln change(s) had been written after all.", nullptr, int(changes)));
     });
     follow();
+}
+
+void ApplyBar::showReport()
+{
+    using enum StageApply::Report::Kind;
+    const StageApply::Report &report = m_keys.apply().report();
+    MessageBar &message = m_sheets.message();
+    const Severity trouble = report.kind == Failed ? severityOf(report.error) : Severity::Warning;
+    message.showMessage(report.kind == Applied ? Severity::Note : trouble,
+                        ChangeText::report(report, m_keys.stage(), m_keys.store().features()));
+    const JournalRun *const run = m_keys.journal().find(m_keys.apply().runId());
+    if (run && run->size() > 0 && !run->summary().hasUnknown) {
+        QPushButton *const undo =
+            message.addButton(ChangeText::isUndo(*run, m_keys.journal()) ? tr("Redo") : tr("Undo"),
+                              QStringLiteral("applyUndo"));
+        markAsUndoButton(*undo, run->tag.id);
+        connect(undo, &QPushButton::clicked, this, [this, id = run->tag.id] {
+            Workspace::lead(this, ToUndo{id, m_keys.store().api()});
+        });
+    }
+    if (report.kind != Applied)
+        return;
+    // The next write may be its undo.
+    connect(
+        &m_keys.journal(), &Journal::added, this,
+        [&message, said = message.text()] {
+            if (message.text() == said)
+                message.dismiss();
+        },
+        Qt::SingleShotConnection);
 }
 
 QString ApplyBar::promise() const
@@ -207,9 +225,10 @@ void ApplyBar::askOrApply()
         if (counts.deletions > WriteTarget::mostWithoutTyping)
             effect.danger = tr("This deletes or renames %1.").arg(keysText(counts.deletions));
         if (isSplit()) {
-            effect.warning = tr("Applied in %Ln batch(es), so other clients may see a partial result. If a "
-                                "batch fails, earlier batches stay written and the rest stays staged.",
-                                nullptr, int(m_parts));
+            effect.warning =
+                tr("Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, "
+                   "the earlier ones are not undone, and the remaining changes stay staged.",
+                   nullptr, int(m_parts));
             effect.text =
                 limits.transactions
                     ? tr("A transaction holds at most %1 operations and %2. All keys are checked before the "

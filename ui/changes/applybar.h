@@ -42,6 +42,7 @@ private:
     void askOrApply();
     void listProblems(EffectSheet &sheet);
     void showProgress();
+    void showReport();
     void start(StageApply::Manner manner, const Consent &consent);
     [[nodiscard]] QString promise() const;
 

@@ -50,29 +50,27 @@ namespace etcdscope {
 
 namespace {
 
-/// Qt makes the first row of a list current when Tab enters it. While `other` has the selection, Tab only
-/// passes through: the review of that selection lies behind both lists.
-class TabPassage final : public QObject
+/// Qt makes the first row of a list current when the list gets the focus, also when its page is shown again.
+/// That would replace the review. This filter prevents it whenever `keepsReview` returns true.
+class FocusPassage final : public QObject
 {
 public:
-    TabPassage(QAbstractItemView &list, const QAbstractItemView &other)
+    FocusPassage(QAbstractItemView &list, std::function<bool(Qt::FocusReason)> keepsReview)
         : QObject(&list)
-        , m_other(other)
+        , m_keepsReview(std::move(keepsReview))
     {
         list.installEventFilter(this);
     }
 
 private:
-    bool eventFilter(QObject *, QEvent *event) override
+    bool eventFilter(QObject *list, QEvent *event) override
     {
-        if (event->type() != QEvent::FocusIn)
-            return false;
-        const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
-        return (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason) &&
-               m_other.currentIndex().isValid();
+        return event->type() == QEvent::FocusIn &&
+               !static_cast<QAbstractItemView *>(list)->currentIndex().isValid() &&
+               m_keepsReview(static_cast<QFocusEvent *>(event)->reason());
     }
 
-    const QAbstractItemView &m_other;
+    const std::function<bool(Qt::FocusReason)> m_keepsReview;
 };
 
 } // namespace
@@ -149,6 +147,13 @@ void ChangesView::buildLayout()
 {
     for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
         m_stage->addHeadButton(newHeadButton(action, this));
+    if (m_keys.store().features().history) {
+        auto *const since = new QAction(tr("Changes Since…"), this);
+        since->setObjectName(QStringLiteral("changesSince"));
+        since->setToolTip(tr("See what any client has changed since a time or a revision"));
+        connect(since, &QAction::triggered, this, [this] { Workspace::lead(this, ToChangesSince()); });
+        m_journal->addHeadButton(newHeadButton(since, this));
+    }
     m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("List actions"),
                                            {m_actions.undo, m_actions.forget}, this));
     m_problems = new StagedProblems(m_keys, QStringLiteral("stage"), this);
@@ -211,8 +216,14 @@ void ChangesView::connectParts()
     // One of the two lists has the selection, and the review shows that one.
     GroupedList *const staged = &m_stage->list();
     GroupedList *const written = &m_journal->list();
+    new FocusPassage(*staged, [written](Qt::FocusReason reason) {
+        return (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason) &&
+               written->currentIndex().isValid();
+    });
+    new FocusPassage(*written, [this](Qt::FocusReason reason) {
+        return reason != Qt::ShortcutFocusReason && !m_keys.stage().changes().isEmpty();
+    });
     for (GroupedList *const list : {staged, written}) {
-        new TabPassage(*list, list == staged ? *written : *staged);
         connect(list, &GroupedList::chosen, this, [this, list, staged, written] {
             (list == staged ? written : staged)->selectionModel()->clear();
             fillReview();
@@ -238,6 +249,8 @@ void ChangesView::refresh()
                                    write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
     }
     m_undoNote->expect(bytes); // first, since it may resize the list
+    if (m_stage->list().isEmpty() && !m_keys.stage().changes().isEmpty()) // also a stage restored from disk
+        m_journal->list().selectionModel()->clear();
     m_stage->refresh();
     fillReview();
     const Stage::Counts &counts = m_keys.stage().counts();

@@ -12,6 +12,7 @@
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/commandoffer.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/undobutton.h"
 
 #include <QAction>
 #include <QKeySequence>
@@ -21,6 +22,15 @@
 #include <algorithm>
 
 namespace etcdscope {
+
+namespace {
+
+bool canBeOffered(const JournalRun &run)
+{
+    return run.size() > 0 && !run.summary().hasUnknown && run.tag.kind != RunTag::Kind::BrokenLock;
+}
+
+} // namespace
 
 ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
@@ -101,6 +111,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
         m_lastStaged = nullptr;
         m_written.api = api;
         m_written.run = id;
+        m_ticksOnPage = 0;
         if (m_quiet.isActive())
             return;
         m_quiet.start();
@@ -120,9 +131,14 @@ void ChangesWorkspace::offerUndo()
     KeySpace &keys = view.keys();
     if (keys.isBeingWritten())
         return;
+    // A page's report counts once there was time to read it. That of a rename soon gives way to the new key.
+    constexpr int ticksToRead = 10;
+    const bool isOnPage = showsUndoButton(parentWidget() ? *parentWidget() : *this, m_written.run);
+    if (isOnPage && ++m_ticksOnPage < ticksToRead)
+        return;
     m_quiet.stop();
     const JournalRun *const run = keys.journal().find(m_written.run);
-    if (!run || run->size() == 0 || run->summary().hasUnknown || run->tag.kind == RunTag::Kind::BrokenLock)
+    if (isOnPage || !run || !canBeOffered(*run))
         return emit offerRequested({}, nullptr);
     m_offered = m_written;
     const bool isQuick = view.undoer().isQuick(run->tag.id);

@@ -65,7 +65,8 @@ private:
     QAction *m_offer;
     ToUndo m_offered;
     ToUndo m_written;
-    QTimer m_quiet; // until a run has ended
+    QTimer m_quiet;        // until a run has ended
+    int m_ticksOnPage = 0; // of m_quiet, during which a page has shown its own report of m_written
 };
 
 [[nodiscard]] WorkspaceSpec changesWorkspace();

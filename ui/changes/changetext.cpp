@@ -110,9 +110,7 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         return tr("Renamed %1 → %2").arg(what, place(sum.newPrefix));
     if (sum.created == keys || sum.deleted == keys)
         return (sum.created == keys ? tr("Created %1") : tr("Deleted %1")).arg(what);
-    if (run.tag.kind == Staged)
-        return tr("Applied staged changes to %1").arg(what);
-    if (sum.changed != keys)
+    if (run.tag.kind == Staged || sum.changed != keys)
         return tr("Changed %1").arg(what);
     return (run.at(0).after == run.at(0).before->value ? tr("Changed the TTL of %1") : tr("Saved %1"))
         .arg(what);
@@ -147,13 +145,15 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
     if (!run.withheld.isEmpty())
         parts += tr("%Ln secret(s) not on disk", nullptr, int(run.withheld.size()));
-    if (run.size() == 1)
+    // Where all keys had the same fate, the title has said it.
+    const bool isInTitle = run.tag.kind != RunTag::Kind::Transaction;
+    if (run.size() == 1 && !(isInTitle && sum.deleted == 1))
         parts += onlyEffect;
     for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},
                                        {sum.changed, tr("%1 changed")},
                                        {sum.deleted, tr("%1 deleted")},
                                        {sum.renamed, tr("%1 renamed")}}) {
-        if (count > 0 && run.size() > 1)
+        if (count > 0 && run.size() > 1 && !(isInTitle && count == sum.keys()))
             parts += words.arg(formatNumber(count));
     }
     parts.removeDuplicates();
@@ -235,7 +235,7 @@ QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &fe
     const std::optional<Entry> &expected = change.write.expected;
     const QString text =
         change.isNewName() ? tr("A key with the new name was written at %1. Renaming never overwrites a key.")
-        : !expected        ? tr("This key already exists, written at %1.")
+        : !expected        ? tr("This key already exists. It was written at %1.")
         : expected->value == change.theirs->value ? tr("The lease of this key changed at %1.")
                                                   : tr("This key was modified at %1.");
     return text.arg(positionText(features, change.theirs->modRevision));
@@ -248,34 +248,48 @@ QString ChangeText::obstacle(const Stage &stage)
         return stage.counts().endedLeases > 0 ? tr("A lease has expired.")
                                               : tr("Other clients keep writing these keys. Try again.");
     const QString key = shortName((*first)->write.key);
-    return stage.counts().conflicts == 1 ? tr("%1 was modified concurrently.").arg(key)
-                                         : tr("%1 and %Ln other key(s) were modified concurrently.", nullptr,
-                                              int(stage.counts().conflicts - 1))
+    return stage.counts().conflicts == 1 ? tr("%1 was modified in the meantime.").arg(key)
+                                         : tr("%1 and %Ln other key(s) were modified in the meantime.",
+                                              nullptr, int(stage.counts().conflicts - 1))
                                                .arg(key);
+}
+
+QString ChangeText::alreadyDeleted(qint64 keys)
+{
+    return tr("%Ln key(s) staged for deletion had already been deleted.", nullptr, int(keys));
 }
 
 QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
                            const StoreFeatures &features)
 {
+    if (report.alreadyDeleted == 0)
+        return outcome(report, stage, features);
+    const QString deleted = alreadyDeleted(report.alreadyDeleted);
+    return report.total == 0 ? deleted : QString(outcome(report, stage, features) + u' ' + deleted);
+}
+
+QString ChangeText::outcome(const StageApply::Report &report, const Stage &stage,
+                            const StoreFeatures &features)
+{
     using enum StageApply::Report::Kind;
     const QString written = report.written == 0
-                                ? tr("Nothing was written, and everything stays staged.")
-                                : tr("%1 of %2 changes were written. The rest stays staged.")
+                                ? tr("Nothing was written. Your changes are still staged.")
+                                : tr("%1 of %2 changes were written. The others are still staged.")
                                       .arg(formatNumber(report.written), formatNumber(report.total));
     switch (report.kind) {
     case Applied:
-        return report.settledByReading
-                   ? tr("Applied %Ln change(s), verified by reading the keys after a lost response.", nullptr,
-                        int(report.written))
-                   : tr("Applied %Ln change(s) at %1.", nullptr, int(report.written))
-                         .arg(positionText(features, report.position.value));
+        return report.settledByReading ? tr("Applied %Ln change(s). The response was lost, so this was "
+                                            "verified by reading the keys.",
+                                            nullptr, int(report.written))
+                                       : tr("Applied %Ln change(s) at %1.", nullptr, int(report.written))
+                                             .arg(positionText(features, report.position.value));
     case Blocked:
         return obstacle(stage) + u' ' + written;
     case TooLarge:
         return tr("The transaction is too large for this server. %1").arg(written);
     case Failed:
         if (report.written == 0 && report.error && isDeclined(*report.error))
-            return tr("Canceled. Everything stays staged.");
+            return tr("Canceled. Your changes are still staged.");
         return written + u' ' + errorText(report.error.value_or(Error()));
     case Unknown:
         return tr("No response: the outcome of %Ln change(s) is not known until the cluster responds. "

@@ -34,6 +34,9 @@ public:
     [[nodiscard]] static QString report(const StageApply::Report &report, const Stage &stage,
                                         const StoreFeatures &features);
 
+    /// For StageCheck::foundDeleted().
+    [[nodiscard]] static QString alreadyDeleted(qint64 keys);
+
     /// These have keys, values and note, but no acts. `all` has the other half of a renaming.
     [[nodiscard]] static ReviewItem item(const StagedChange &change, const StagedChanges &all);
     [[nodiscard]] static ReviewItem item(const JournalRun &run, qsizetype entry);
@@ -41,6 +44,8 @@ public:
 private:
     [[nodiscard]] static QString expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLive &time,
                                         bool isNew);
+    [[nodiscard]] static QString outcome(const StageApply::Report &report, const Stage &stage,
+                                         const StoreFeatures &features);
     [[nodiscard]] static QString obstacle(const Stage &stage);
 };
 

@@ -77,8 +77,9 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
               {.header = m_head, .facts = stacked({m_note, m_reading}, nullptr, this), .content = m_list});
 
     connect(m_reading, &ReadingLine::changed, this, &JournalPanel::refresh);
-    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
-        connect(m_filter, signal, m_list, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterField::listRequested, this,
+            [this] { m_list->setFocus(Qt::ShortcutFocusReason); });
+    connect(m_filter, &FilterField::left, m_list, qOverload<>(&QWidget::setFocus));
     connect(m_list, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == UndoColumn && !index.data().toString().isEmpty())
             m_undoer.stage(current());

@@ -144,7 +144,7 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
     const PendingChanges::Unstaged unstaged = keys.pending().unstage(test);
     QStringList sentences{tr("Unstaged %Ln change(s).", nullptr, int(unstaged.changes))};
     if (unstaged.changes > chosen)
-        sentences += tr("A row and its indexes only change together.");
+        sentences += tr("A row and its index entries are always unstaged together.");
     if (unstaged.edits > 0)
         sentences += tr("%Ln value(s) kept as unsaved edits.", nullptr, int(unstaged.edits));
     bar.showMessage(Severity::Note, sentences.join(u' '));

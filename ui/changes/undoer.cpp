@@ -92,7 +92,7 @@ void Undoer::writeUndo(quint64 id)
                                          write.lease.id != 0
                                      ? tr("The key's lease has expired.")
                                  : outcome->error ? errorSentence(*outcome->error)
-                                                  : tr("The key was modified concurrently.")));
+                                                  : tr("The key was modified in the meantime.")));
     });
 }
 
@@ -112,7 +112,7 @@ void Undoer::stage(quint64 id, const QByteArray &key)
                                nullptr, int(added))
                           : tr("Nothing was staged.")};
             if (added > 0 && before > 0)
-                sentences += tr("Apply also writes what was staged before.");
+                sentences += tr("Apply also writes the changes that you staged earlier.");
             if (leftOut > 0)
                 sentences += PendingText::skipped(leftOut);
             if (run.summary().hasUnknownLease)

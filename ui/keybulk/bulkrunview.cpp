@@ -13,6 +13,8 @@
 #include "ui/widgets/rowtextview.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/targetheader.h"
+#include "ui/workspace/undobutton.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>
@@ -99,6 +101,11 @@ void BulkRunView::takeRun()
         return;
     connect(m_run, &BulkRun::progressed, this, &BulkRunView::update);
     connect(m_run, &BulkRun::stateChanged, this, &BulkRunView::update);
+    connect(m_run, &Job::finished, this, [this] {
+        if (!isVisible())
+            Workspace::say(this, isAllDone(*m_run) ? runTitle(*m_run) : runText(*m_run));
+    });
+    markAsUndoButton(*m_undo, m_run->id());
     update();
 }
 
@@ -112,9 +119,9 @@ void BulkRunView::update()
     const bool allDone = m_run->state() == State::Finished && m_run->count(Outcome::Done) == m_run->total();
     const bool bar = (resting && !allDone) || m_run->state() == State::Waiting;
     m_text->setText(bar ? QString() : text);
-    m_text->setVisible(!bar);
-    if (allDone)
-        announce(*m_text, text);
+    m_text->setVisible(!bar && !text.isEmpty());
+    if (allDone && isVisible())
+        announce(*m_title, QString(m_title->text() + u' ' + text).trimmed());
     const auto severity = m_run->count(Outcome::Refused) > 0 ? Severity::Critical
                           : m_run->state() == State::Failed  ? severityOf(m_run->error())
                                                              : Severity::Warning;

@@ -33,7 +33,7 @@ QString leftAlone(const BulkRun &run)
     add(Outcome::Gone, BulkText::tr("%1 already deleted or expired"));
     add(Outcome::Occupied, BulkText::tr("%1 skipped (new name already exists)"));
     add(Outcome::Refused, BulkText::tr("%1 rejected by the cluster"));
-    add(Outcome::Unknown, BulkText::tr("%1 unknown (no response)"));
+    add(Outcome::Unknown, BulkText::tr("%1 unconfirmed (no response)"));
     add(Outcome::Pending, BulkText::tr("%1 not done yet"));
     if (run.createdMeanwhile() > 0)
         parts += BulkText::tr("%1 skipped (created since the preview)").arg(keysText(run.createdMeanwhile()));
@@ -41,7 +41,13 @@ QString leftAlone(const BulkRun &run)
                            : BulkText::tr("%1.", "ends a sentence").arg(parts.join(BulkText::tr("; ")));
 }
 
-} // namespace
+QString verifiedText(const BulkRun &run)
+{
+    return run.settledByReading() == 0
+               ? QString()
+               : BulkText::tr("The response for %1 was lost, but the writes were verified.")
+                     .arg(keysText(run.settledByReading()));
+}
 
 QString doneText(const BulkRun &run)
 {
@@ -62,10 +68,14 @@ QString doneText(const BulkRun &run)
         text = BulkText::tr("%1 renamed.").arg(keys);
         break;
     }
-    if (run.settledByReading() > 0)
-        text += QLatin1Char(' ') + BulkText::tr("The response for %1 was lost, but the writes were verified.")
-                                       .arg(keysText(run.settledByReading()));
-    return text;
+    return QString(text + u' ' + verifiedText(run)).trimmed();
+}
+
+} // namespace
+
+bool isAllDone(const BulkRun &run)
+{
+    return run.state() == State::Finished && leftAlone(run).isEmpty();
 }
 
 QString otherRunText(const BulkRunner &runner)
@@ -108,13 +118,11 @@ QString limitText(const SelectedKeys &selection)
 
 QString boundaryText(const SelectedKeys &selection)
 {
-    if (!selection.limit.isEmpty())
-        return limitText(selection);
     if (!selection.only.isDirectory() || selection.only.bytes.size() < 2)
         return {};
     const QByteArray name = selection.only.bytes.chopped(1);
-    return BulkText::tr("Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.")
-        .arg(shortName(selection.only.bytes), shortName(name), shortName(name + "-2"));
+    return BulkText::tr("Keys like “%1” and “%2” are not affected.")
+        .arg(shortName(name), shortName(name + "-2"));
 }
 
 QString unreadText()
@@ -126,16 +134,21 @@ QString unreadText()
 QString runTitle(const BulkRun &run)
 {
     const QString keys = planText(run.plan());
-    const bool under = run.isActive();
+    const auto inTense = [&](const QString &unfinished, const QString &active, const QString &done) {
+        if (run.isActive())
+            return active.arg(keys);
+        return (isAllDone(run) ? done : unfinished).arg(keys);
+    };
     switch (run.kind()) {
     case BulkKind::Delete:
-        return under ? BulkText::tr("Deleting %1").arg(keys) : BulkText::tr("Delete %1").arg(keys);
+        return inTense(BulkText::tr("Delete %1"), BulkText::tr("Deleting %1"), BulkText::tr("Deleted %1"));
     case BulkKind::Duplicate:
-        return under ? BulkText::tr("Duplicating %1").arg(keys) : BulkText::tr("Duplicate %1").arg(keys);
+        return inTense(BulkText::tr("Duplicate %1"), BulkText::tr("Duplicating %1"),
+                       BulkText::tr("Duplicated %1"));
     case BulkKind::Rename:
         break;
     }
-    return under ? BulkText::tr("Renaming %1").arg(keys) : BulkText::tr("Rename %1").arg(keys);
+    return inTense(BulkText::tr("Rename %1"), BulkText::tr("Renaming %1"), BulkText::tr("Renamed %1"));
 }
 
 QString runText(const BulkRun &run)
@@ -146,8 +159,8 @@ QString runText(const BulkRun &run)
     const QString sum = rest.isEmpty() ? doneText(run) : doneText(run) + QLatin1Char(' ') + rest;
     const QString why = run.error() ? errorText(*run.error()) : QString();
     if (run.isOfAnotherHistory() && !run.isActive())
-        return BulkText::tr("Stopped because the cluster's data was replaced, for example by a backup. "
-                            "Select the remaining keys again. Until then: %1")
+        return BulkText::tr("Stopped because the cluster's data was replaced, for example by a backup. %1 "
+                            "Select the remaining keys again.")
             .arg(sum);
     switch (run.state()) {
     case State::Ready:
@@ -168,7 +181,7 @@ QString runText(const BulkRun &run)
                        : BulkText::tr("The remaining writes were canceled. %1").arg(sum);
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);
     case State::Finished:
-        return sum;
+        return isAllDone(run) ? verifiedText(run) : sum;
     }
     return progress;
 }

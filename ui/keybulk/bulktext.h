@@ -15,16 +15,15 @@ namespace etcdscope {
 [[nodiscard]] QString nameOf(const SelectedKeys &selection);
 /// Which keys below the selected rows are left alone because the session does not show them; else empty.
 [[nodiscard]] QString limitText(const SelectedKeys &selection);
-/// What the selection does not include, as far as that could be mistaken.
+/// Which similar names a selected folder does not include; empty for any other selection.
 [[nodiscard]] QString boundaryText(const SelectedKeys &selection);
 /// What a user has to know who deletes a key that he may not read.
 [[nodiscard]] QString unreadText();
 /// What is being done, or was, to how many keys.
 [[nodiscard]] QString runTitle(const BulkRun &run);
-/// How far it is, or how it ended: one sentence or several.
+/// How far it is, or how it ended. For a run that isAllDone(), it has only what runTitle() does not say.
 [[nodiscard]] QString runText(const BulkRun &run);
-/// Its first sentence alone: what was done.
-[[nodiscard]] QString doneText(const BulkRun &run);
+[[nodiscard]] bool isAllDone(const BulkRun &run);
 /// What another operation means for one that is to start; empty when there is none to care about.
 [[nodiscard]] QString otherRunText(const BulkRunner &runner);
 /// Above the keys that were not done for one reason.

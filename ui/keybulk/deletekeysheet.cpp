@@ -84,10 +84,11 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
     m_entry = entry;
     m_stage->setEnabled(entry.has_value());
     m_objection.clear();
-    QStringList facts{entry ? tr("Its value (%2) was written at %1. If it changes first, nothing is deleted.")
-                                  .arg(positionText(m_keys.store().features(), entry->modRevision),
-                                       formatSize(entry->value.size()))
-                            : unreadText()};
+    QStringList facts{
+        entry ? tr("%2, last modified at %1. If the key changes in the meantime, it is not deleted.")
+                    .arg(positionText(m_keys.store().features(), entry->modRevision),
+                         formatSize(entry->value.size()))
+              : unreadText()};
     if (m_keys.drafts().contains(m_key) || hasStagedEdit())
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));

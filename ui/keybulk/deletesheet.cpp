@@ -85,7 +85,7 @@ void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
 {
     m_selection = selection;
     m_query = Query(query);
-    QString boundary = boundaryText(selection);
+    QString boundary = limitText(selection);
     if (const QString meaning = queryMeaning(m_query); !meaning.isEmpty())
         boundary.prepend(tr("Interpreted as: %1.").arg(meaning) + u' ');
     if (!query.isEmpty())
@@ -218,6 +218,10 @@ void DeleteSheet::showPlan()
         rows.append({.text = tr("… and %1 more").arg(keysText(plan->size() - sampleSize)),
                      .gutter = {},
                      .kind = RowKind::Heading});
+    if (plan->size() > sampleSize && m_boundary->text().isEmpty()) { // otherwise the list shows it
+        m_boundary->setText(boundaryText(m_selection));
+        m_boundary->setVisible(!m_boundary->text().isEmpty());
+    }
     showKeySample(*m_sample, rows);
     m_facts->setText(factsText());
     m_undoNote->expect(m_preview->bytesInJournal());
@@ -263,17 +267,12 @@ QString DeleteSheet::factsText() const
         facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
-    else if (!m_query.text().isEmpty())
-        facts +=
-            tr("Preview at %1. Keys changed since then are skipped, and later matches are kept.").arg(at);
-    else if (features.transactions && !plan->isFiltered())
-        facts += tr("Preview at %1. Keys changed or created since then are skipped and listed.").arg(at);
     else
-        facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
+        facts += tr("Keys that change in the meantime are skipped.");
     if (plan->hasUnknownLeases())
-        facts += tr("The number of keys with a lease is not known. The leases are kept.");
+        facts += tr("Some of the keys may have a lease. The leases are not revoked.");
     else if (plan->leasedKeys() > 0)
-        facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
+        facts += tr("%Ln key(s) have a lease, which is not revoked.", nullptr, int(plan->leasedKeys()));
     facts += !m_preview->fitsJournal()
                  ? tr("This cannot be undone or staged: the values are too large to keep.")
              : m_runner.journal().log() ? tr("You can undo this in Changes.")
@@ -285,12 +284,9 @@ QString DeleteSheet::factsText() const
         if (plan->directories() > 0)
             facts += tr("Directories are deleted last. A directory with hidden keys (names starting with "
                         "“_”) or new keys is kept.");
-    } else if (plan->isFiltered())
+    } else if (plan->size() > (plan->isFiltered() ? 1 : BulkDelete::mostInRange)) {
         facts += tr("Keys are deleted in batches. Other clients may see a partial result.");
-    else if (plan->size() > BulkDelete::mostInRange)
-        facts += tr("This takes several steps. Other clients may see a partial result.");
-    else
-        facts += tr("Deleted in one transaction, unless keys change in the meantime.");
+    }
     return facts.join(QLatin1Char('\n'));
 }
 

@@ -360,9 +360,30 @@ void RenameSheet::showSample()
     showKeySample(*m_sample, rows);
 }
 
+QString RenameSheet::duplicatedValueText() const
+{
+    const KeyRanges ranges = m_selection.ranges();
+    const bool isEdited = std::ranges::any_of(
+        m_keys.drafts().keys(), [&ranges](const QByteArray &key) { return ranges.contains(key); });
+    const StagedChanges &staged = m_keys.stage().changes();
+    const bool isStaged = std::ranges::any_of(m_selection.parts, [&staged](const BulkPart &part) {
+        const SharedChange first = staged.value(placeOf(staged, part.range.begin));
+        return first && part.range.contains(first->write.key);
+    });
+    QStringList sentences{m_selection.only.isKey() ? tr("The copy gets the saved value.")
+                                                   : tr("The copies get the saved values.")};
+    if (isEdited)
+        sentences += tr("Your unsaved edits are not included.");
+    if (isStaged)
+        sentences += tr("Your staged changes are not included.");
+    return sentences.join(u' ');
+}
+
 void RenameSheet::showFacts()
 {
     QStringList facts;
+    if (m_kind == BulkKind::Duplicate)
+        facts += duplicatedValueText();
     if (const QString limit = limitText(m_selection); !limit.isEmpty())
         facts += limit;
     if (isReady()) {
@@ -371,9 +392,7 @@ void RenameSheet::showFacts()
         if (plan->size() == 0)
             facts += tr("No keys are left at %1.").arg(at);
         else
-            facts += tr("Preview at %1. Keys changed since then are skipped and listed. Existing keys are "
-                        "never overwritten.")
-                         .arg(at);
+            facts += tr("Keys that change in the meantime are skipped. Existing keys are never overwritten.");
         if (!m_preview->fitsJournal())
             facts += tr("This cannot be undone or staged: the values are too large to keep.");
         if (plan->hasUnknownLeases())

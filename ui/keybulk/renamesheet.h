@@ -74,6 +74,7 @@ private:
     [[nodiscard]] QByteArray typedName(QString *problem) const;
     [[nodiscard]] bool isReady() const;
     [[nodiscard]] QString suggestion() const;
+    [[nodiscard]] QString duplicatedValueText() const;
     [[nodiscard]] QString forOperation(const QString &rename, const QString &duplicate,
                                        const QString &move) const;
 

@@ -214,8 +214,11 @@ void StatusLine::showNote(const QString &text)
 
 void StatusLine::showOffer(const QString &text, QAction *action)
 {
-    if (!action)
+    if (!action) {
+        if (m_noteTimer.intervalAsDuration() == offerTime) // the text belongs to the withdrawn offer
+            m_note->clear();
         return m_offer->hide();
+    }
     const bool hasJustCome =
         m_noteTimer.intervalAsDuration() == noteTime &&
         noteTime - m_noteTimer.remainingTimeAsDuration() < std::chrono::milliseconds(300);

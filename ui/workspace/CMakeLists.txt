@@ -72,6 +72,7 @@ etcdscope_room(
   typedrevision.h
   typedtext.cpp
   typedtext.h
+  undobutton.h
   undonote.cpp
   undonote.h
   workspace.h

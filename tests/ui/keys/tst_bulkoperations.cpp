@@ -109,7 +109,7 @@ void TestBulkOperations::aDirectoryIsDeletedAfterItsPreview()
     f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->store->entry("/app/10"));
     QTRY_VERIFY(!f->keys->bulk().isBusy());
-    QVERIFY(label("bulkRunText").contains(QLatin1String("30")));
+    QVERIFY(label("bulkRunTitle").contains(QLatin1String("Deleted 30")));
     QVERIFY(f->store->entry("/app"));
     QVERIFY(f->store->entry("/apple"));
     QCOMPARE(entriesOf(f->keys->journal()).size(), size_t(30));

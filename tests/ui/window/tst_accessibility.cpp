@@ -85,7 +85,7 @@ private slots:
         ctl("del /app/port");
         QVERIFY(hears("Key deleted"));
         goTo("/app/users/");
-        QVERIFY(trigger("keys.delete") && click("bulkDeleteConfirm") && hears("deleted."));
+        QVERIFY(trigger("keys.delete") && click("bulkDeleteConfirm") && hears("Deleted "));
         m_server->kill();
         QVERIFY(hears("Session: "));
         QVERIFY(m_server->restart() && hears("The session is live again."));

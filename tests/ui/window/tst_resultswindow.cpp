@@ -293,7 +293,7 @@ private slots:
     void aDeletePreviewSaysTheMeaningAndNoOldOutcome()
     {
         show();
-        QVERIFY(run("team = red") && w->click("resultDelete") && tells("bulkDeleteFacts", "Preview at"));
+        QVERIFY(run("team = red") && w->click("resultDelete") && tells("bulkDeleteFacts", "are skipped"));
         QVERIFY(w->says("bulkDeleteBoundary", "Interpreted as: team is “red”."));
         put({{"/svc/100", service("green", 0)}});
         QVERIFY(w->confirm("bulkDelete"));

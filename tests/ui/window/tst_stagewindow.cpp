@@ -33,6 +33,91 @@ private slots:
         QCOMPARE(std::ranges::count_if(w->window.findChildren<QLabel *>(), saysEmpty), 1);
     }
 
+    void thePageOpensOnWhatIsStaged()
+    {
+        ctl("put /a 1");
+        open();
+        QVERIFY(save("/a", "2") && w->trigger("view.changes") && w->select("journalList", "Saved"));
+        w->part("journalList")->setFocus();
+        QVERIFY(w->part("changes.undoButton") && edit("/a", "3") && w->trigger("keys.stage"));
+        for (int visit = 0; visit < 2; ++visit) {
+            QVERIFY(w->trigger("view.changes") && w->part("changes.applyButton") &&
+                    !w->part("changes.undoButton"));
+            w->part("journalList")->setFocus();
+            QVERIFY(w->select("journalList", "Saved") && w->part("changes.undoButton") &&
+                    w->trigger("view.keys"));
+        }
+
+        // A stage that is restored from disk arrives while the page is open.
+        const StagedChanges staged = keys().stage().changes();
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.discard"));
+        ETCDSCOPE_SOON(!w->part("stageList"));
+        QVERIFY(w->select("journalList", "Saved") && w->part("changes.undoButton"));
+        keys().pending().restoreStaged(staged);
+        ETCDSCOPE_SOON(w->part("changes.applyButton") && !w->part("changes.undoButton"));
+    }
+
+    void aRollbackIsReachedFromChangesAndLeavesNoEdit()
+    {
+        for (const char *words : {"put /a 1", "put /b 1", "put /gone 1", "put /a 2", "put /b 2", "del /gone"})
+            ctl(words);
+        open();
+        const auto since = [this](const char *text) {
+            QVERIFY(w->type("sinceRevision", text));
+            QTest::keyClick(w->part("sinceRevision"), Qt::Key_Return);
+        };
+        ETCDSCOPE_SOON(!keys().feed().clock().marks().empty());
+        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton"));
+        since("yesterday");
+        ETCDSCOPE_SOON(w->says("sinceUnknown", "Earlier changes are not listed") &&
+                       w->says("sinceTitle", "revision 7"));
+        since("4");
+        ETCDSCOPE_SOON(w->says("sinceMissingTimes", "not connected yet") &&
+                       w->says("sinceMissingTimes", "Deletions have no time") && !w->part("sinceUnknown"));
+        QVERIFY(w->click("restoreStage") && w->select("stageList", "/a") && w->trigger("changes.drop"));
+        QCOMPARE(keys().drafts().size(), 0);
+        QVERIFY(apply());
+        QCOMPARE(all(), "/a 2 /b 1 /gone 1");
+    }
+
+    void aDeletionOfAKeyThatIsGoneIsDone()
+    {
+        for (const char *words : {"put /a 1", "put /b 1", "put /c 1", "put /d 1"})
+            ctl(words);
+        open();
+        putOnStage(keys(),
+                   {Write::remove(entry("/a")), Write::remove(entry("/b")), Write::save(entry("/c"), "2")});
+        QVERIFY(w->trigger("view.changes"));
+        ctl("del /a");
+        ETCDSCOPE_SOON(w->says("changesMessage", "1 key(s) staged for deletion had already been deleted"));
+        QVERIFY(keys().stage().counts().changes == 2 && keys().stage().counts().conflicts == 0);
+
+        const auto applyAfter = [this](const char *words) {
+            ctl(words); // the window has not seen it when Apply begins
+            keys().apply().start(StageApply::Manner::AtOnce);
+            ETCDSCOPE_SOON(!keys().apply().isActive());
+            QVERIFY(keys().stage().changes().isEmpty() && w->says("changesMessage", "already been deleted"));
+        };
+        applyAfter("del /b");
+        QVERIFY(w->says("changesMessage", "Applied 1 change"));
+        putOnStage(keys(), {Write::remove(entry("/d"))});
+        applyAfter("del /d");
+        QVERIFY(!w->says("changesMessage", "Applied"));
+        QCOMPARE(all(), "/c 2");
+    }
+
+    void duplicateSaysWhichValueItTakes()
+    {
+        ctl("put /a saved");
+        open();
+        QVERIFY(edit("/a", "staged") && w->trigger("keys.stage") && edit("/a", "edited") &&
+                w->trigger("keys.duplicate"));
+        QVERIFY(w->says("renameFacts", "The copy gets the saved value. Your unsaved edits are not included. "
+                                       "Your staged changes are not included."));
+        QVERIFY(w->confirm("rename"));
+        ETCDSCOPE_SOON(all() == "/a saved /a-copy saved");
+    }
+
     void theSwitchChoosesWhoseChangesAreApplied()
     {
         if (!EtcdServer::hasV2())
@@ -95,7 +180,7 @@ private slots:
         QCOMPARE(field("/", "Revision"), revision + 1);
         QCOMPARE(field("/renamed", "Lease"), lease);
         QVERIFY(leaseReport(*server, field("/ttl", "Lease")).contains("TTL(3600s)"));
-        QVERIFY(w->click("status.offer") && apply());
+        QVERIFY(w->click("applyUndo") && apply());
         QCOMPARE(all(), before);
         QCOMPARE(field("/ttl", "Lease"), 0);
     }
@@ -194,7 +279,7 @@ private slots:
                 w->trigger("keys.stage") && apply("Nothing was written"));
         QVERIFY(w->select("stageList", "/other|permission denied") && w->trigger("changes.drop") && apply());
         QCOMPARE(entry("/app/a").value, "2");
-        QVERIFY(w->click("status.offer"));
+        QVERIFY(w->click("applyUndo"));
         ETCDSCOPE_SOON(entry("/app/a").value == "1");
     }
 

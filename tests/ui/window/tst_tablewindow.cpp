@@ -208,7 +208,7 @@ private slots:
         QVERIFY(kept && kept->staged.last()->indexedRows.size() == 1);
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "slot 1 · 300") &&
                 w->trigger("changes.drop"));
-        ETCDSCOPE_SOON(w->says("changesMessage", "only change together"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "unstaged together"));
         QCOMPARE(keys().stage().counts().changes, 3);
         QVERIFY(w->select("stageList", "slot 3 · cy") && w->trigger("changes.drop"));
         QCOMPARE(keys().stage().counts().changes, 0);

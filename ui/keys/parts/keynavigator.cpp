@@ -6,7 +6,6 @@
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "core/tables/slots.h"
-#include "ui/keybulk/bulktext.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
@@ -106,8 +105,8 @@ void KeyNavigator::connectTabs()
     connect(&m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
         goToListedKey(key);
         m_parts.turnToPage();
-        if (focusesValue) // passing a Secret's tab is no request to see its values
-            m_panel.page().focusValue(false);
+        if (focusesValue)
+            m_panel.page().focusValue();
     });
     connect(&m_tabs, &KeyTabs::openKeyRenamed, this, [this](const QByteArray &key) {
         m_history.visit({.kind = Location::Kind::Key, .name = key, .query = listedQuery()},
@@ -146,10 +145,7 @@ void KeyNavigator::connectKeys()
     connect(&m_browser.search(), &SearchBar::changed, this, scheduleUpdate);
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, [this] {
         if (const BulkRun *run = m_keys.bulk().current())
-            connect(run, &Job::finished, this, [this, run] {
-                emit noted(doneText(*run));
-                m_targetUpdate.start();
-            });
+            connect(run, &Job::finished, this, [this] { m_targetUpdate.start(); });
     });
 }
 
@@ -277,7 +273,7 @@ void KeyNavigator::showFromHistory()
     else if (!wasInPanel || m_parts.showsOnlyList())
         focusList();
     else if (location().kind == Location::Kind::Key)
-        m_panel.page().focusValue(false); // passing a Secret is no request to see its values
+        m_panel.page().focusValue();
     else
         m_panel.focusValue();
 }
@@ -341,7 +337,7 @@ void KeyNavigator::onRowClicked()
         return;
     turnToPanel().showKey();
     m_panel.page().setFocus(Qt::MouseFocusReason); // so that Escape works while the value loads
-    m_panel.page().focusValue(false);
+    m_panel.page().focusValue();
 }
 
 void KeyNavigator::onSearchChanged()
@@ -390,7 +386,6 @@ void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
     destination.origin = exactly ? Location::Origin::Other : Location::Origin::TypedName;
     goTo(destination);
     m_parts.turnToPage();
-    m_panel.tabBar().markOpened(key);
     m_panel.focusValue();
 }
 
