@@ -31,6 +31,10 @@ etcdscope_room(
   folderwriter.h
   ignore/ignorerules.cpp
   ignore/ignorerules.h
+  ignore/memberinsertion.cpp
+  ignore/memberinsertion.h
+  ignore/promotion.cpp
+  ignore/promotion.h
   ignore/ruledcomparison.cpp
   ignore/ruledcomparison.h
   ignore/ruledvalue.cpp
@@ -47,6 +51,8 @@ etcdscope_room(
   import/diskfolder.h
   import/diskfolderwindows.cpp
   import/etcdctlreader.cpp
+  import/exactshell.cpp
+  import/exactshell.h
   import/exportreader.cpp
   import/filenames.cpp
   import/filenames.h
@@ -66,6 +72,7 @@ etcdscope_room(
   import/keyreader.h
   import/linereaders.cpp
   import/plainjsonreader.cpp
+  import/putreader.cpp
   import/recognition.cpp
   import/recognition.h
   import/repeatcheck.cpp

@@ -61,7 +61,7 @@ bool readImportChoice(QDataStream &in, ImportChoice &choice)
     choice.removesGuards = removesGuards < 0 ? std::nullopt : std::optional(removesGuards > 0);
     choice.joiner = char(joiner);
     choice.separator = char(separator);
-    return format <= int(ImportFormat::Apisix) && (choice.charset || charset.isEmpty());
+    return format <= int(ImportFormat::EtcdctlPuts) && (choice.charset || charset.isEmpty());
 }
 
 void writeJobQuery(QDataStream &out, const CopyJob &job)

@@ -40,7 +40,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to, Consent consent)
     , m_job(std::move(job))
     , m_to(to)
     , m_consent(std::move(consent))
-    , m_path(jobPath(to))
+    , m_path(m_job.source.import.pasted.isEmpty() ? jobPath(to) : QString()) // pasted text is never stored
     , m_isLeftOver(m_job.run != 0)
     , m_mayFindOwnWrites(m_job.run != 0)
 {

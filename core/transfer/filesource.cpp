@@ -63,7 +63,7 @@ struct FileSource::Reading
 
     void start()
     {
-        isFolder = QFileInfo(choice.file).isDir();
+        isFolder = choice.import.pasted.isEmpty() && QFileInfo(choice.file).isDir();
         facts.stamp = choice.stamp.isEmpty() ? stampNow() : choice.stamp;
         repeats.emplace([this] { return open(); });
         reader = open();

@@ -26,6 +26,7 @@ class TestMutatedTextFiles : public QObject
             if (QFile file(path); !file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size())
                 QTest::qFail("the file cannot be written", __FILE__, __LINE__);
             static_cast<void>(recogniseTextFormat(bytes, path));
+            static_cast<void>(hasEtcdctlCommands(bytes, path));
             const std::unique_ptr<KeyReader> reader = open(path, choice);
             while (const std::optional<ImportedKey> key = reader->next()) {
                 if (key->key.isEmpty() || key->line < 1 || key->line > bytes.size())
@@ -76,6 +77,15 @@ private slots:
                "v = 1.10\n[a.\"b\"]\nc = '''x\ny''' # c\nd = {e = [1, {f = 2}]}\n[[g]]\nh = true\n");
         mutate(iniReader, "; c\na=1\n[b]\nc = \"x\" ; c\nd: y\\\n z\ne\nf=\n  g\n[b]\nh=-1.5");
         mutate(iniReader, "[a]\nb=1\nc=two and three\n[d]\ne=\n", {.splitsNested = false});
+    }
+
+    void putCommands()
+    {
+        mutate(putCommandReader,
+               "export ETCDCTL_API=3 # c\n$ env -u A etcdctl -w json put --lease=1f \\\n -- /a 'x'\\''y'\n"
+               "OK\netcdctl put \"/b\\\"$\" $'\\n\\x41\\101' && etcdctl put /c \"1\n2\"\n");
+        mutate(putCommandReader,
+               "PS C:\\> $env:ETCDCTL_API = 3; etcdctl put `\n 'it''s' \"`$a$([char]0x20ac)\"\n");
     }
 
     void workbench() { mutate(workbenchReader, "2F612F62\n00FF\n2F612F63\n\n2F612F64\n31323334\n"); }

@@ -78,6 +78,7 @@ etcdscope_room(
   objects
   widgets
   ui_text
+  transfer
   ui_workspace
   ui_values
   ui_query

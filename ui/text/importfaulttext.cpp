@@ -188,6 +188,36 @@ QString ImportFaultText::of(const ImportFault &fault)
     case KeyWithoutValue:
         return tr("Line %1 has a key without a value. The file may be truncated.").arg(line);
 
+    case ShellSubstitution:
+        return tr("Line %1 has $(…) or backticks, but an import runs no commands. Write out the value, or "
+                  "put "
+                  "it in single quotes.")
+            .arg(line);
+    case ShellVariable:
+        return tr("Line %1 uses a shell variable, whose value is unknown. Write out the value, or put it in "
+                  "single quotes.")
+            .arg(line);
+    case ShellPipe:
+        return tr("Line %1 has a pipe, but an import runs no commands. Write the value after the key, in "
+                  "single quotes.")
+            .arg(line);
+    case ShellRedirection:
+        return tr("Line %1 has a redirection or a “>” prompt. Remove it, and write the value after the key.")
+            .arg(line);
+    case ShellSpecial:
+        return tr("Line %1 has the character %2, which a shell may interpret. Put the text in plain single "
+                  "quotes (').")
+            .arg(line, fault.detail == u'\\' ? fault.detail : name);
+    case OtherCommand:
+        return tr("Line %1 is not an etcdctl put command. Remove it, or start it with #.").arg(line);
+    case PutArguments:
+        return tr("Line %1 needs exactly one key and one value. Put quotes around text that contains spaces.")
+            .arg(line);
+    case PutOption:
+        return tr("Line %1 has an invalid or unsupported option. Remove it, or put -- before a key or value "
+                  "that starts with a dash.")
+            .arg(line);
+
     case FolderUnreadable:
         return fault.detail.isEmpty() ? tr("The folder cannot be read: %1.").arg(fault.systemReason)
                                       : tr("%1 cannot be read: %2.").arg(name, fault.systemReason);

@@ -1,12 +1,23 @@
 etcdscope_room(
   ui_transfer
   SOURCES
+  checkmark.cpp
+  checkmark.h
   copypage.cpp
   copypage.h
+  copypagepaste.cpp
   copypagerestore.cpp
   copypagerun.cpp
+  differencemodel.cpp
+  differencemodel.h
   differencespage.cpp
   differencespage.h
+  differencetable.cpp
+  differencetable.h
+  differenceview.cpp
+  differenceview.h
+  dropdown.cpp
+  dropdown.h
   exportpage.cpp
   exportpage.h
   exportpagefolder.cpp

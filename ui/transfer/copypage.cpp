@@ -46,6 +46,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_effect(new NoteLine(Glyph::Information, QStringLiteral("copyEffect"), this))
     , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("copyWarning"), this))
     , m_problems(new ProblemList(QStringLiteral("copy"), this))
+    , m_paste(addButton(tr("Paste Text"), "Paste"))
     , m_preview(addButton(tr("Preview"), "Preview"))
     , m_stage(addButton(tr("Stage"), "Stage"))
     , m_copy(addButton(tr("Copy…"), "Start"))
@@ -56,6 +57,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
         new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this),
         session);
     addChoices();
+    enablePasting();
     connect(m_querySide, &NoteLine::linkClicked, this, [this] {
         m_prefersDestination = !m_prefersDestination;
         forgetSurvey();
@@ -143,6 +145,8 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
         m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
     if (!request.file.isEmpty() && m_source->isFile() && isVisible()) // a folder still needs its prefix
         m_source->enter();
+    if (!request.pastedText.isEmpty())
+        importText(request.pastedText);
     m_isPaste = request.pastedAs.has_value();
     m_isMove = request.isMove;
     if (m_isPaste)
@@ -161,6 +165,8 @@ void CopyPage::preview()
 void CopyPage::surveyEnded(const Survey &ended)
 {
     const std::optional<TransferFailure> &failure = ended.failure();
+    if (hasPastedText())
+        m_source->options()->show();
     if (!failure && m_destination->keys())
         followIgnoredChecks(ended);
     if (failure && message().severity() == Severity::Critical)
@@ -251,6 +257,7 @@ void CopyPage::refresh()
     showQuerySide();
     m_querySide->setEnabled(!m_run && !isWorking());
     m_preview->setVisible(!m_run && !isWorking());
+    m_paste->setVisible(!m_run && !isWorking() && taken == 0 && m_source->isFile());
     setButtonRole(*m_preview, taken > 0 ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_preview, problem());
     m_stage->setVisible(taken > 0 && !m_isMove);
@@ -277,14 +284,17 @@ void CopyPage::refresh()
     if (m_run || isWorking() || (isBegun && !found)) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)
-        return m_list->showNothing(tr("Import a file, or copy keys into this cluster"),
+        return m_list->showNothing(tr("Import a file or pasted text, or copy keys into this cluster"),
                                    tr("To copy from another cluster or a snapshot, open it in another tab."));
     setObjection(*m_stage, found->hasAllRows()
                                ? QString()
                                : tr("At most %1 and %2 can be staged.")
                                      .arg(keysText(Survey::mostRows), formatSize(Survey::mostBytes)));
-    m_copy->setText(needsQuestion() ? tr("Copy %Ln Key(s)…", nullptr, int(taken))
-                                    : tr("Copy %Ln Key(s)", nullptr, int(taken)));
+    if (!m_source->place())
+        m_copy->setText(tr("Import %Ln Key(s)…", nullptr, int(taken)));
+    else
+        m_copy->setText(needsQuestion() ? tr("Copy %Ln Key(s)…", nullptr, int(taken))
+                                        : tr("Copy %Ln Key(s)", nullptr, int(taken)));
     if (!found->rows().isEmpty() || !found->hasAllRows())
         m_list->showCopy(found->rows(), choices());
     else
@@ -325,9 +335,11 @@ QString CopyPage::question() const
     const int keys = int(survey()->counts().taken(choices()));
     const std::optional<Place> from = m_source->place();
     const Place to = *m_destination->place();
-    if (from && from->keys == to.keys)
+    if (!from)
+        return tr("Import %Ln key(s) into %1?", nullptr, keys).arg(m_places.nameOf(to));
+    if (from->keys == to.keys)
         return tr("Copy %Ln key(s) within %1?", nullptr, keys).arg(m_places.nameOf(to));
-    if (from && from->workspace == to.workspace)
+    if (from->workspace == to.workspace)
         return (to.keys->store().api() == Api::V2 ? tr("Copy %Ln key(s) from v3 to v2 in %1?", nullptr, keys)
                                                   : tr("Copy %Ln key(s) from v2 to v3 in %1?", nullptr, keys))
             .arg(m_places.nameOf(to.keys->store().api() == Api::V2 ? *from : to));
@@ -374,11 +386,10 @@ void CopyPage::ask()
         sourceText += u' ' + skipped;
     QString text = sourceText + u'\n' + effect();
     if (counts.taken(choices()) > 1)
-        text += u'\n' +
-                (m_destination->keys()->workPath().isEmpty()
-                     ? tr("Large copies use several transactions. You can stop, resume and undo the copy "
-                          "until this tab is closed.")
-                     : tr("Large copies use several transactions. You can stop, resume and undo the copy."));
+        text += u'\n' + (m_destination->keys()->workPath().isEmpty() || hasPastedText()
+                             ? tr("This may take several transactions. You can stop, resume and undo it "
+                                  "until this tab is closed.")
+                             : tr("This may take several transactions. You can stop, resume and undo it."));
     const EffectSheet::Effect said{
         .text = text,
         .danger = overwritten > WriteTarget::mostWithoutTyping
@@ -387,9 +398,10 @@ void CopyPage::ask()
         .warning =
             TransferText::warnings(*survey(), choices(), m_destination->keys()->journal().byteLimit())};
     auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
-    sheet->setWords(question(), tr("Copy"), overwritten > 0);
+    const bool isImport = !m_source->place();
+    sheet->setWords(question(), isImport ? tr("Import") : tr("Copy"), overwritten > 0);
     sheet->expectProblems();
-    sheet->setProblems(survey()->problems(choices()), tr("Copy Anyway"));
+    sheet->setProblems(survey()->problems(choices()), isImport ? tr("Import Anyway") : tr("Copy Anyway"));
     auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
     sheet->addRow({}, "copyingUndo", undoNote);
     undoNote->expect(survey()->journalBytes() /

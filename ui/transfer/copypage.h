@@ -17,8 +17,9 @@ class Session;
 class Sheet;
 struct TransferRequest;
 
-/// Imports a file or a folder, or copies keys of any open session, into this session: preview, then staging
-/// or writing, and a comparison afterwards. It has one copy at a time, and lives as long as its tab.
+/// Imports a file, a folder or pasted text, or copies keys of any open session, into this session: preview,
+/// then staging or writing, and a comparison afterwards. It has one copy at a time, and lives as long as its
+/// tab.
 class CopyPage final : public SurveyPage
 {
     Q_OBJECT
@@ -39,6 +40,9 @@ signals:
     /// See Workspace::snapshotRequested().
     void snapshotRequested(const QString &path);
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void addChoices();
     [[nodiscard]] CopyChoices choices() const;
@@ -55,6 +59,13 @@ private:
     [[nodiscard]] qint64 overwrittenKeys() const;
     [[nodiscard]] bool needsQuestion() const;
     void ask();
+
+    // copypagepaste.cpp
+    void enablePasting();
+    void importClipboard();
+    void importText(const QByteArray &text);
+    [[nodiscard]] bool hasPastedText() const;
+    [[nodiscard]] bool sharesPrefix() const override { return !hasPastedText(); }
 
     // copypagerun.cpp
     [[nodiscard]] CopyJob plannedJob() const;
@@ -84,6 +95,7 @@ private:
     NoteLine *m_effect;
     NoteLine *m_warning;
     ProblemList *m_problems;
+    QPushButton *m_paste;
     QPushButton *m_preview;
     QPushButton *m_stage;
     QPushButton *m_copy;

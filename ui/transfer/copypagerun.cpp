@@ -10,6 +10,7 @@
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/transferrequest.h"
+#include "ui/workspace/undobutton.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -133,8 +134,9 @@ void CopyPage::addUndoButton(const CopyRun &run)
     if (!keys.journal().find(run.job().run))
         return;
     const Destination undo = ToUndo{run.job().run, keys.store().api()};
-    connect(message().addButton(tr("Undo…"), QStringLiteral("copyUndo")), &QPushButton::clicked, this,
-            [this, undo] { Workspace::lead(this, undo); });
+    QPushButton *const button = message().addButton(tr("Undo…"), QStringLiteral("copyUndo"));
+    markAsUndoButton(*button, run.job().run);
+    connect(button, &QPushButton::clicked, this, [this, undo] { Workspace::lead(this, undo); });
 }
 
 /// The source's own tab asks, so that its lock, its confirmation and its undo apply.

@@ -74,8 +74,8 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
         });
     };
     m_format = addField<QComboBox>(line, name + QLatin1String("Format"), tr("Format"));
-    for (const ImportFormat format : {Export, EtcdctlJson, Json, Yaml, Toml, Ini, Csv, Env, Properties,
-                                      V2Dump, Consul, Apisix, Workbench, Dbx, TableCraft})
+    for (const ImportFormat format : {Export, EtcdctlJson, EtcdctlPuts, Json, Yaml, Toml, Ini, Csv, Env,
+                                      Properties, V2Dump, Consul, Apisix, Workbench, Dbx, TableCraft})
         m_format->addItem(ImportText::formatName(format), int(format));
     m_format->setMaxVisibleItems(m_format->count());
     whenChosen(m_format, &QComboBox::currentIndexChanged,
@@ -175,7 +175,7 @@ void ImportOptions::choose(const ImportChoice &choice)
 /// The character set belongs to the file, and all other options to a format.
 void ImportOptions::chooseFormat(ImportFormat format)
 {
-    m_choice = {.format = format, .charset = m_choice.charset};
+    m_choice = {.format = format, .charset = m_choice.charset, .pasted = m_choice.pasted};
     m_facts = {};
 }
 

@@ -42,6 +42,8 @@ QString ImportText::formatName(ImportFormat format)
         return QStringLiteral("INI");
     case ImportFormat::Apisix:
         return QStringLiteral("APISIX 3");
+    case ImportFormat::EtcdctlPuts:
+        return tr("etcdctl put commands");
     case ImportFormat::Folder:
         break;
     }
@@ -76,6 +78,8 @@ QString ImportText::reading(const ImportFacts &facts)
         layers += tr("in a code fence");
     QStringList sentences{layers.isEmpty() ? tr("Read as %1.").arg(format)
                                            : tr("Read as %1 (%2).").arg(format, layers.join(tr(", ")))};
+    if (facts.used.format == ImportFormat::EtcdctlPuts)
+        sentences += tr("They are not run, and their connection options are ignored.");
     if (facts.titleRows > 0)
         sentences += tr("Skipped %Ln title row(s) above the header.", nullptr, int(facts.titleRows));
     if (facts.repeatedKeys > 0)
@@ -90,8 +94,8 @@ QStringList ImportText::warnings(const ImportFacts &facts)
 {
     QStringList sentences;
     if (facts.hasNoValues && !facts.used.emptiesKeys)
-        sentences += tr("The file has keys without values, as from --keys-only. Missing keys are created "
-                        "empty, and existing keys keep their values.");
+        sentences += tr("The file has keys without values, probably because of --keys-only. New keys are "
+                        "created empty, and existing keys keep their values.");
     if (facts.mayBeHalfDecoded)
         sentences += facts.used.format == ImportFormat::Export
                          ? tr("Every value looks like Base64 and is imported as is. If jq decoded only the "
@@ -99,19 +103,20 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                          : tr("The values were decoded from Base64, and some are binary. If jq already "
                               "decoded them, import etcdctl’s own output instead.");
     if (facts.isPartial)
-        sentences += facts.used.format == ImportFormat::Apisix
-                         ? tr("The list has fewer items than its total. Some pages may be missing.")
-                         : tr("etcd had more keys than the file has, as after --limit.");
+        sentences +=
+            facts.used.format == ImportFormat::Apisix
+                ? tr("The list has fewer items than its total. Some pages may be missing.")
+                : tr("The file is incomplete: etcd reported more keys, probably because of --limit.");
     if (facts.guardedCells > 0 && facts.used.removesGuards != true)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));
     if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Csv && !facts.used.unescapes)
-        sentences += tr("Line %1 has \\n, \\t or \\\\, which are imported as they stand. jq and MySQL write "
-                        "them as escapes.")
+        sentences += tr("Line %1 has \\n, \\t or \\\\, which are imported literally. jq and MySQL use them "
+                        "as escapes.")
                          .arg(formatNumber(facts.doubtfulLine));
     if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Env && !facts.used.isLiteral)
-        sentences += tr("In line %1, # begins a comment or a backslash an escape, as for Docker Compose. "
-                        "docker run keeps both in the value.")
+        sentences += tr("In line %1, # starts a comment or a backslash starts an escape, as in Docker "
+                        "Compose. docker run would keep them in the value.")
                          .arg(formatNumber(facts.doubtfulLine));
     if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Ini)
         sentences += tr("In line %1, a comment ends the value or the next line continues it. Programs differ "

@@ -124,10 +124,10 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
     if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
         sentences += tr("The source has no history, so changes made after the preview are copied too.");
     if (counts.of(KeyPair::Standing::Conflicting) > 0)
-        sentences += tr("“Conflicting” means that the destination's key is newer than the source or than an "
-                        "earlier preview.");
+        sentences += tr("A key conflicts if it was modified in the destination after the source was read, or "
+                        "after an earlier preview.");
     if (overwritten > 0 && mayHideConflicts(survey))
-        sentences += tr("It is not known whether they were changed after the source was written.");
+        sentences += tr("Some of them may be newer than the file.");
     if (directories > 0)
         sentences += choices.keepsDirectories
                          ? tr("%Ln empty directories will become keys.", nullptr, int(directories))
@@ -155,13 +155,12 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
             tr("The file was exported with %1, but now has %2. It was filtered, edited or truncated.")
                 .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.notInSource() > 0)
-        sentences +=
-            (survey.isQueryOfDestination()
-                 ? tr("The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.",
-                      nullptr, int(survey.notInSource()))
-                 : tr("The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.",
-                      nullptr, int(survey.notInSource())))
-                .arg(names(survey.firstNotInSource(), survey.notInSource()));
+        sentences += (survey.isQueryOfDestination()
+                          ? tr("%Ln matching key(s) are not in the snapshot and will be kept: %1.", nullptr,
+                               int(survey.notInSource()))
+                          : tr("%Ln selected key(s) are not in the source and will be kept: %1.", nullptr,
+                               int(survey.notInSource())))
+                         .arg(names(survey.firstNotInSource(), survey.notInSource()));
     if (survey.choice().file.isEmpty() && survey.sourceFacts().api == Api::V2)
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
@@ -173,8 +172,8 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences +=
             tr("%Ln expiring key(s) in the destination will become permanent.", nullptr, int(permanent));
     if (survey.suspectValues() > 0)
-        sentences += tr("The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that "
-                        "are not UTF-8, and the original bytes cannot be read.",
+        sentences += tr("%Ln value(s) contain U+FFFD, which the v2 API sends instead of invalid UTF-8. The "
+                        "original bytes cannot be read.",
                         nullptr, int(survey.suspectValues()));
     if (counts.of(Unfit) > 0)
         sentences +=
@@ -259,9 +258,9 @@ QString TransferText::mapping(const Mapping &mapping)
     if (mapping.from == mapping.to)
         return from.isEmpty() ? tr("The keys keep their names.")
                               : tr("The keys keep their prefix “%1”.").arg(from);
-    return from.isEmpty() ? tr("The copies get the prefix “%1”.").arg(to)
-           : to.isEmpty() ? tr("The copies lose the prefix “%1”.").arg(from)
-                          : tr("The copies get the prefix “%2” in place of “%1”.").arg(from, to);
+    return from.isEmpty() ? tr("The prefix “%1” is added.").arg(to)
+           : to.isEmpty() ? tr("The prefix “%1” is removed.").arg(from)
+                          : tr("The prefix “%1” is replaced with “%2”.").arg(from, to);
 }
 
 QString TransferText::outcome(const CopyRun &run)
@@ -270,7 +269,10 @@ QString TransferText::outcome(const CopyRun &run)
     const bool isFinished = run.state() == CopyRun::State::Finished;
     const int written = int(run.written());
     QStringList sentences;
-    if (isFinished) {
+    if (isFinished && !job.source.file.isEmpty()) {
+        sentences += run.knowsAllWrites() ? tr("Imported %Ln key(s).", nullptr, written)
+                                          : tr("Imported at least %Ln key(s).", nullptr, written);
+    } else if (isFinished) {
         sentences += run.knowsAllWrites() ? tr("Copied %Ln key(s).", nullptr, written)
                                           : tr("Copied at least %Ln key(s).", nullptr, written);
     } else {
@@ -278,8 +280,8 @@ QString TransferText::outcome(const CopyRun &run)
         sentences +=
             tr("The copy from %1 is not finished.")
                 .arg(job.source.file.isEmpty() ? job.sourceName : QFileInfo(job.source.file).fileName());
-        sentences += run.knowsAllWrites() ? tr("It has written %Ln key(s).", nullptr, written)
-                                          : tr("It has written at least %Ln key(s).", nullptr, written);
+        sentences += run.knowsAllWrites() ? tr("%Ln key(s) written so far.", nullptr, written)
+                                          : tr("At least %Ln key(s) written so far.", nullptr, written);
     }
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());

@@ -45,6 +45,8 @@ struct TransferRequest
     std::shared_ptr<const CopiedKeys> copied = {}; ///< for DeleteOriginals
     /// For RestoreNamespace: go back from `revision` to before the deletion of the namespace began.
     bool isBeforeDeletion = false;
+    /// For Import: text that takes the place of `file`. The names of settings are put below `prefix`.
+    QByteArray pastedText = {};
 };
 
 } // namespace etcdscope

@@ -60,9 +60,8 @@ private:
     bool begin()
     {
         ImportChoice &used = m_facts.used;
-        m_input.emplace(
-            m_path,
-            TextOptions{.charset = used.charset, .keepsLineEnds = true, .isCancelled = m_isCancelled});
+        openImportedText(m_input, m_path, used,
+                         {.charset = used.charset, .keepsLineEnds = true, .isCancelled = m_isCancelled});
         const CsvLayout layout = csvLayoutOf(m_input->peek(64 * 1024), used.separator, unpackedName(m_path));
         m_facts.text = m_input->facts();
         m_facts.bytes = m_input->size();

@@ -30,7 +30,8 @@ enum class ImportFormat {
     Folder, ///< a file for each key
     Toml,
     Ini,
-    Apisix, ///< a list or an item from the Admin API of APISIX 3
+    Apisix,      ///< a list or an item from the Admin API of APISIX 3
+    EtcdctlPuts, ///< `etcdctl put` commands for a POSIX shell or PowerShell
 };
 
 /// How a file is read. What is not chosen is recognised; ImportFacts::used says as what.
@@ -63,6 +64,10 @@ struct ImportChoice
     /// column may mean something else, such as the TTL of a DNS record.
     bool takesTtl = false;
     bool lastWins = false; ///< a repeated key gets its last value, and is no fault
+
+    /// Text that is read in place of the file, whose path is then only a name. It may have secrets, so it is
+    /// never stored.
+    QByteArray pasted = {};
 
     bool operator==(const ImportChoice &) const = default;
 };
@@ -188,6 +193,16 @@ struct ImportFault
         Undecodable,      ///< TOML or INI; see `decoding`
         NotHex,           ///< the line is not pairs of hex digits
         KeyWithoutValue,  ///< the file ends after the line of a key
+
+        // Commands. Only a shell could tell what the first four give to etcdctl.
+        ShellSubstitution, ///< `$(…)` or backticks
+        ShellVariable,
+        ShellPipe,
+        ShellRedirection,
+        ShellSpecial, ///< the character `detail` is not quoted, and shells treat it differently or expand it
+        OtherCommand, ///< it is not `etcdctl put`
+        PutArguments, ///< the command does not have exactly a key and a value
+        PutOption,    ///< an option is unknown, lacks its value, or cannot be imported
 
         // Folders. `detail` is the path below the folder; empty for the folder itself.
         FolderUnreadable, ///< a file or folder cannot be read; the system's reason is in `systemReason`

@@ -30,6 +30,13 @@ struct ImportedKey
     return seconds.toDouble() > double(ImportedKey::maxTtl) ? ImportFault::Cause::LongTtl : otherwise;
 }
 
+/// Opens ImportChoice::pasted, or else the file.
+inline void openImportedText(std::optional<TextInput> &input, const QString &path, const ImportChoice &choice,
+                             const TextOptions &options)
+{
+    choice.pasted.isEmpty() ? input.emplace(path, options) : input.emplace(choice.pasted, options);
+}
+
 /// Reads the keys of one file or folder, as they stand. It blocks; one worker at a time uses it.
 class KeyReader
 {
@@ -55,6 +62,14 @@ protected:
     {
         m_fault = std::move(fault);
         return std::nullopt;
+    }
+
+    /// All of ImportChoice::pasted, or else of the file, up to `limit` bytes.
+    [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit) const
+    {
+        const ImportChoice &used = m_facts.used;
+        const TextOptions options{.charset = used.charset, .limit = limit, .isCancelled = m_isCancelled};
+        return used.pasted.isEmpty() ? readWholeText(path, options) : wholeTextOf(used.pasted, options);
     }
 
     ImportFacts m_facts;

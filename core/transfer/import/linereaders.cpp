@@ -70,8 +70,7 @@ private:
 
     void begin()
     {
-        WholeText whole = readWholeText(
-            m_path, {.charset = m_facts.used.charset, .limit = maxFileBytes, .isCancelled = m_isCancelled});
+        WholeText whole = readAllText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         if (whole.fault)
@@ -145,8 +144,7 @@ private:
 
     void begin()
     {
-        const WholeText whole = readWholeText(
-            m_path, {.charset = m_facts.used.charset, .limit = maxFileBytes, .isCancelled = m_isCancelled});
+        const WholeText whole = readAllText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         m_text = whole.utf8;
@@ -206,8 +204,8 @@ public:
     std::optional<ImportedKey> next() override
     {
         if (!m_input)
-            m_input.emplace(m_path,
-                            TextOptions{.charset = m_facts.used.charset, .isCancelled = m_isCancelled});
+            openImportedText(m_input, m_path, m_facts.used,
+                             {.charset = m_facts.used.charset, .isCancelled = m_isCancelled});
         ImportedKey key;
         while (key.key.isEmpty()) {
             if (!readBytes(key.key))

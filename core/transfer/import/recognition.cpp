@@ -33,7 +33,9 @@ std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice
                                         const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
     using enum ImportFault::Cause;
-    TextInput input(path, {.charset = choice.charset, .isCancelled = isCancelled});
+    std::optional<TextInput> opened;
+    openImportedText(opened, path, choice, {.charset = choice.charset, .isCancelled = isCancelled});
+    TextInput &input = *opened;
     QByteArray start;
     bool hasEnded = false;
     while (!hasEnded && start.size() < 64 * 1024) {
@@ -69,8 +71,11 @@ std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice
         return tomlReader(path, choice);
     case ImportFormat::Ini:
         return iniReader(path, choice);
+    case ImportFormat::EtcdctlPuts:
+        return putCommandReader(path, choice);
     default:
-        return jsonReader(*format, path, choice);
+        return jsonReader(*format, choice.pasted.isEmpty() ? JsonOrigin(path) : JsonOrigin(choice.pasted),
+                          choice);
     }
 }
 
@@ -80,6 +85,8 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
 {
     const QString name = unpackedName(path);
     const std::optional<JsonRecognition> json = recogniseJson(start);
+    if (!(json && json->isWellFormed) && hasEtcdctlCommands(start, name)) // a prompt may begin with a bracket
+        return ImportFormat::EtcdctlPuts;
     if (!json)
         return recogniseTextFormat(start, name);
     // Faulty JSON gets the message that names its fault, unless the file is something else by its name. YAML
@@ -91,10 +98,17 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
     return json->isWellFormed || !isNamedOtherwise ? json->format : recogniseTextFormat(start, name);
 }
 
+std::optional<ImportFormat> formatOfPastedKeys(const QByteArray &text)
+{
+    using enum ImportFormat;
+    const std::optional<ImportFormat> format = recogniseFormat(TextInput(text).peek(64 * 1024), {});
+    return format == EtcdctlPuts || format == Env || format == Properties ? format : std::nullopt;
+}
+
 std::unique_ptr<KeyReader> openKeyReader(const QString &path, ImportChoice choice,
                                          const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
-    const bool isFolder = QFileInfo(path).isDir();
+    const bool isFolder = choice.pasted.isEmpty() && QFileInfo(path).isDir();
     if (isFolder || choice.format == ImportFormat::Folder)
         choice.format = isFolder ? std::optional(ImportFormat::Folder) : std::nullopt;
     std::unique_ptr<KeyReader> reader =

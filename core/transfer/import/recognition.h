@@ -16,6 +16,10 @@ namespace etcdscope {
 /// The name of the file only decides between formats that the content fits.
 [[nodiscard]] std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QString &path);
 
+/// EtcdctlPuts, Env or Properties if the text of the clipboard is one of these. Any other text is more likely
+/// a value or a path than a list of keys.
+[[nodiscard]] std::optional<ImportFormat> formatOfPastedKeys(const QByteArray &text);
+
 /// The reader for a file or a folder, in the chosen format or else the recognised one. If there is no such
 /// format, the first next() fails with the cause. It blocks, and reads the start of the file.
 [[nodiscard]] std::unique_ptr<KeyReader>

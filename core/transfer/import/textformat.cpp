@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
 #include "core/transfer/import/csvlayout.h"
+#include "core/transfer/import/exactshell.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/formats.h"
@@ -159,6 +160,25 @@ std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional
 }
 
 } // namespace
+
+bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
+{
+    // A command after a pipe or in a loop counts too, so that the reader can say why it is refused.
+    static const QString command = u'(' + ExactShell::promptPattern() +
+                                   uR"()?(((cat|echo|printf|for|export|[{(']) ?.*[|;&] *(do )?)?))"
+                                   uR"(((\w+=("[^"]*"|'[^']*'|[^\s"']*)|env|sudo|-u \w+) +)*)"
+                                   uR"(([\w./\\~-]*[/\\])?etcdctl(\.exe)? )"_s;
+    static const QRegularExpression indented(u"^\\s*"_s + command);
+    static const QRegularExpression unindented(u'^' + command);
+    const bool isOurScript = start.startsWith("#!") && start.contains(yamlHeadStart);
+    if (!start.contains("etcdctl") || formatNamedBy(fileName) || isOurScript)
+        return false;
+    const FirstLines lines(start);
+    static const QRegularExpression put(uR"((^|\s)put\s)"_s);
+    if (lines.count(put) == 0) // other commands describe a connection
+        return false;
+    return lines.begins(indented) || (!lines.begins(linePatterns().yamlEntry) && lines.count(unindented) > 0);
+}
 
 std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName)
 {

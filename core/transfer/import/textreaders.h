@@ -25,7 +25,12 @@ namespace etcdscope {
 [[nodiscard]] std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice);
 /// etcd-workbench's `.ewkv`.
 [[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
+/// Reads `etcdctl put` commands, and runs nothing.
+[[nodiscard]] std::unique_ptr<KeyReader> putCommandReader(const QString &path, const ImportChoice &choice);
 
+/// Whether the text is a list of commands with `etcdctl put` among them. For the arguments, see
+/// recogniseTextFormat().
+[[nodiscard]] bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName);
 /// The format of a file that is not JSON: one of the above, or EtcdctlPlain for etcdctl's `simple` and
 /// `fields` outputs. `start` is its first 64 KiB or so, in UTF-8, with any line ends. `fileName` has no
 /// ending of a packing; it decides only between formats that the content fits.

@@ -74,8 +74,7 @@ private:
 
     void begin()
     {
-        WholeText whole = readWholeText(
-            m_path, {.charset = m_facts.used.charset, .limit = maxFileBytes, .isCancelled = m_isCancelled});
+        WholeText whole = readAllText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         if (whole.fault) {

@@ -174,7 +174,13 @@ protected:
         return w->click("copyStart") && w->confirm("copying", w->part("copyingTyped"));
     }
 
-    [[nodiscard]] bool copy() const { return startCopy() && tells("copyMessage", "Copied"); }
+    [[nodiscard]] bool copy() const
+    {
+        const auto isDone = [this] {
+            return w->says("copyMessage", "Copied") || w->says("copyMessage", "Imported");
+        };
+        return startCopy() && QTest::qWaitFor(isDone, 30'000);
+    }
 
     std::optional<EtcdServer> other;
     std::optional<TcpRelay> otherRelay;

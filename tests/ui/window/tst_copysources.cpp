@@ -74,7 +74,7 @@ private slots:
         writeFile(server->etcdctl({"get", "--prefix", "", "-w", "json"}));
         openOther();
         QVERIFY(previewImport("keys") && startCopy() && w->click("writeConfirm") &&
-                tells("copyMessage", "Copied"));
+                tells("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 

@@ -122,13 +122,12 @@ private slots:
     {
         ctl("put /a/1 x");
         openTransfer();
-        QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
-                standTogether("ignoreFields", "differencesStart"));
-        QVERIFY(w->click("transferCopy") && standTogether("copyExpiring", "copyPreview"));
+        QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
+                standTogether("copyExpiring", "copyPreview"));
         QVERIFY(preview("source", "/a/", "/b/") && standTogether("copyEffect", "copyStart") &&
                 w->click("copyStart"));
         QCOMPARE(w->part<QLabel>("copyingTitle")->text(), u"Copy 1 key(s) within source?"_s);
-        QVERIFY(w->says("copyingEffect", "“/b/” in place of “/a/”") &&
+        QVERIFY(w->says("copyingEffect", "“/a/” is replaced with “/b/”") &&
                 standTogether("copyingEffect", "copyingConfirm"));
     }
 
@@ -305,13 +304,13 @@ private slots:
         QVERIFY(goTo("/b/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->type("leftPrefix", "/a/") && w->choose("rightPlace", "destination") &&
                 w->type("rightPrefix", "/b/") && w->click("differencesStart"));
-        for (const char *count : {"1 same", "1 different", "1 only left", "1 only right"})
-            QVERIFY(tells("differencesStatus", count));
+        QVERIFY(w->compares("1 1 1 1"));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
-        QVERIFY(w->select("differencesRows", "both|") && w->click("differencesToRight") && apply());
+        QVERIFY(w->click("differencesOnlySource") && w->click("differencesStage") && apply());
         QCOMPARE(there(), "/b/both left /b/right 1 /b/same 1");
-        QVERIFY(w->trigger("view.transfer") && tells("differencesStatus", "2 same") &&
-                w->select("differencesRows", "nly right") && w->click("differencesToLeft"));
+        QVERIFY(w->trigger("view.transfer") && w->compares("0 1 1 2") && w->click("differencesOnlySource") &&
+                w->click("differencesSwap") && w->select("differencesRows", "right|new") &&
+                w->click("differencesStage"));
         w->view = left;
         ETCDSCOPE_SOON(!right->isVisible());
         QVERIFY(apply());
@@ -333,9 +332,10 @@ private slots:
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
         addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
                                          opening.services()));
-        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->click("differencesStart") &&
-                tells("differencesStatus", "1 only left"));
-        QVERIFY(w->part("differencesToRight") && !w->part("differencesToLeft"));
+        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->compares("1 1 0 1") &&
+                w->part("differencesStage"));
+        QVERIFY(w->click("differencesSwap") && tells("differencesStatus", "read-only") &&
+                !w->part("differencesStage"));
         QVERIFY(w->click("transferCopy") && tells("copyStatus", "read-only"));
         QVERIFY(goTo("/a/") && w->trigger("keys.copyTo"));
         w->view = live;

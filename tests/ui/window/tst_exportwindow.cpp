@@ -54,7 +54,7 @@ private slots:
         QVERIFY(bytesOf("all").contains(R"({"key":"/v/empty","value":""})"));
         openOther();
         QVERIFY(previewImport("all") && tells("copyEffect", "2 key(s) will get a new lease"));
-        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Copied"));
+        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == expected);
         QCOMPARE(grantedFor(*other, "/leased/a"), 600);
         QCOMPARE(fieldOfKey(*other, "/leased/a", "Lease"), fieldOfKey(*other, "/leased/b", "Lease"));

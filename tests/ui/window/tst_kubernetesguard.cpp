@@ -331,7 +331,7 @@ private slots:
         QVERIFY(previewImport("all") && tells("copyStatus", "1 conflicting") &&
                 w->choose("copyExisting", "Overwrite al") && startCopy());
         QVERIFY(asks("serves the change without validating") && !w->says("writeQuestion", "may be more"));
-        QVERIFY(goOn() && tells("copyMessage", "Copied"));
+        QVERIFY(goOn() && tells("copyMessage", "Imported"));
         QCOMPARE(entry(web).value, service);
     }
 

@@ -10,6 +10,7 @@
 
 #include <QClipboard>
 #include <QDropEvent>
+#include <QRegularExpression>
 #include <QSignalSpy>
 
 using namespace etcdscope;
@@ -90,6 +91,30 @@ class TestPasteWindow : public QObject, TransferFixture
         QVERIFY(w->trigger("keys.paste") && tells("copyEffect", "delete the copied keys from source"));
     }
 
+    /// The texts in view that report a write. Change History is a list, and has none of them.
+    QStringList reports() const
+    {
+        static const QRegularExpression outcome(
+            uR"(^(Applied \d|(Deleted|Renamed|Imported|Copied|Created|Changed|Undid) ))"
+            uR"(|(deleted|renamed)\.$)"_s);
+        QStringList texts;
+        for (const QWidget *const part : w->window.findChildren<QWidget *>()) {
+            if (const QString text = part->property("text").toString();
+                part->isVisible() && text.contains(outcome))
+                texts += text;
+        }
+        return texts;
+    }
+
+    /// The status line reports last, so a second report gets time to appear.
+    void verifyOneReport(const QString &start) const
+    {
+        ETCDSCOPE_SOON(reports().join(u'|').contains(start));
+        QVERIFY2(!QTest::qWaitFor([this] { return reports().size() > 1; }, 1'300),
+                 qPrintable(reports().join(u'|')));
+        QCOMPARE(reports().size(), 1);
+    }
+
     QPointer<SessionView> m_source;
 
 private slots:
@@ -99,6 +124,53 @@ private slots:
         server->etcdctl({"txn"}, "\nput /a/1 one\nput /a/2 two\nput /a/sub/3 three\nput /b/0 zero\n\n\n");
     }
     void cleanup() { end(); }
+
+    void eachOutcomeIsReportedOnce()
+    {
+        openSource();
+        QVERIFY(goTo("/a/") && w->trigger("keys.delete") && tells("bulkDeleteFacts", "undo"));
+        QVERIFY(!w->part("bulkDeleteBoundary") &&
+                w->part<QLabel>("bulkDeleteFacts")->text().count(u'.') == 2);
+        QVERIFY(w->confirm("bulkDelete"));
+        verifyOneReport(u"Deleted 3"_s);
+        QVERIFY(w->click("bulkRunUndo") && tells("changesMessage", "The undo is staged") && apply());
+        verifyOneReport(u"Applied 3"_s);
+        QVERIFY(!w->row("journalList", "Undid the deletion of 3").contains("created"));
+        QVERIFY(goTo("/b/0") && w->trigger("keys.rename") && w->type("renameName", "/b/1") &&
+                w->confirm("rename"));
+        ETCDSCOPE_SOON(w->part("status.offer"));
+        verifyOneReport(u"Renamed /b/0"_s);
+        QGuiApplication::clipboard()->setText(u"A=1\nB=2\n"_s);
+        press(Qt::Key_V, {"/b/"});
+        QVERIFY(copy());
+        verifyOneReport(u"Imported 2"_s);
+    }
+
+    void pastedTextIsImportedAfterAPreview()
+    {
+        openSource();
+        QGuiApplication::clipboard()->setText(u"# settings\r\nHOST=db\r\nPORT=1\r\nPORT=5432\r\n"_s);
+        press(Qt::Key_V, {"/b/0"});
+        QVERIFY(w->click("copyLastWins") && tells("copyEffect", "Read as .env") &&
+                w->select("copyRows", "/b/PORT"));
+        QCOMPARE(all(), initial);
+        QVERIFY(copy());
+        QCOMPARE(ctl("get --prefix /b/").simplified(), "/b/0 zero /b/HOST db /b/PORT 5432");
+
+        QVERIFY(w->trigger("view.keys"));
+        QGuiApplication::clipboard()->setText(u"$ etcdctl put /c/1 'one two'\nOK\n"_s);
+        press(Qt::Key_V, {"/b/"});
+        QVERIFY(tells("copyEffect", "Read as etcdctl put commands") && copy());
+        QCOMPARE(entry("/c/1").value, "one two");
+
+        QGuiApplication::clipboard()->setText(u"etcdctl put /c/2 2\netcdctl put /c/3 \"$(hostname)\""_s);
+        ETCDSCOPE_SOON(w->part("copyPaste"));
+        QTest::keyClick(w->part("fromFile"), Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(tells("copyMessage", "Line 2 has $(") && w->part("fromFormat") && !w->part("copyStart"));
+        QGuiApplication::clipboard()->setText(uR"({"/c/2": "2"})"_s);
+        QVERIFY(w->click("copyPaste") && tells("copyEffect", "Read as JSON") && copy());
+        QCOMPARE(ctl("get --prefix /c/").simplified(), "/c/1 one two /c/2 2");
+    }
 
     void cutAndPasteMovesOnlyTheSelectedRows()
     {

@@ -2,6 +2,7 @@
 #include "ui/keys/clipboard/keypaste.h"
 
 #include "core/edit/keyspace.h"
+#include "core/transfer/import/recognition.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keys/clipboard/keymimedata.h"
 #include "ui/keys/parts/keynavigator.h"
@@ -83,6 +84,22 @@ void KeyPaste::preview() const
                                   .isMove = m_isMove};
     Workspace::lead(&m_navigator.panel(),
                     ToTransfer{std::make_shared<TransferRequest>(request), m_navigator.keys().store().api()});
+}
+
+bool KeyPaste::previewText(const QByteArray &text, KeyNavigator &navigator, const KeyTarget &target)
+{
+    const std::optional<ImportFormat> format = formatOfPastedKeys(text);
+    if (!format)
+        return false;
+    KeySpace &keys = navigator.keys();
+    TransferRequest request{.kind = TransferRequest::Kind::Import, .keys = &keys, .pastedText = text};
+    if (format != ImportFormat::EtcdctlPuts)
+        request.prefix =
+            target.isKey() ? BulkPart::key(target.bytes, keys.index().separator()).parent : target.bytes;
+    navigator.panel().page().flush();
+    Workspace::lead(&navigator.panel(),
+                    ToTransfer{std::make_shared<TransferRequest>(request), keys.store().api()});
+    return true;
 }
 
 void KeyPaste::askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request)

@@ -31,6 +31,10 @@ public:
     /// Opens the preview, or reports the refusal().
     void preview() const;
 
+    /// Opens the import preview for `etcdctl put` commands or .env lines from another program. Commands keep
+    /// their key names, and settings go into or beside `target`. Returns false for any other text.
+    [[nodiscard]] static bool previewText(const QByteArray &text, KeyNavigator &navigator,
+                                          const KeyTarget &target);
     /// Opens the delete sheet for TransferRequest::Kind::DeleteOriginals.
     static void askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
 

@@ -93,8 +93,9 @@ void pasteRows(const KeyContext &context)
 {
     if (const auto *const data = qobject_cast<const KeyMimeData *>(QGuiApplication::clipboard()->mimeData()))
         KeyPaste(*data, context.navigator, context.target, data->isCut).preview();
-    else
-        context.say(KeyCommands::tr("Copy or cut keys in this window first."));
+    else if (!KeyPaste::previewText(QGuiApplication::clipboard()->text().toUtf8(), context.navigator,
+                                    context.target))
+        context.say(KeyCommands::tr("Copy or cut keys first, or copy etcdctl put commands or .env lines."));
 }
 
 QString whyNoLink(const KeyContext &context)

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/exactshell.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isAnyOf(char c, QByteArrayView characters)
+{
+    return characters.contains(c);
+}
+
+/// The quotes U+2018 to U+201E, which word processors write.
+bool startsWithCurlyQuote(QByteArrayView text)
+{
+    return text.size() > 2 && text.startsWith("\xe2\x80") && uchar(text[2]) >= 0x98 && uchar(text[2]) <= 0x9e;
+}
+
+/// One character for each byte, so that a match has the length of its bytes.
+QRegularExpressionMatch matchAt(const QRegularExpression &pattern, const QByteArray &text, qsizetype place,
+                                qsizetype maxLength)
+{
+    return pattern.match(QString::fromLatin1(text.mid(place, maxLength)));
+}
+
+} // namespace
+
+ExactShell::ExactShell(QByteArray text)
+    : m_text(std::move(text))
+{
+}
+
+QString ExactShell::promptPattern()
+{
+    return uR"((?:[$%]|[\w.-]+@[\w.-]+(?::[^\s$#]*| \S+ )?[$#%]|\[[\w.-]+@[^\]\n]+\][$#])"
+           uR"(|(?:ba|z)?sh-[\d.]+[$#]|PS(?: [^>\n]*)?>) )"_s;
+}
+
+char ExactShell::peek(qsizetype ahead) const
+{
+    return m_place + ahead < m_text.size() ? m_text[m_place + ahead] : '\n';
+}
+
+bool ExactShell::isAtWordEnd() const
+{
+    return isAnyOf(peek(), " \t\n;") || (peek() == '&' && peek(1) == '&');
+}
+
+bool ExactShell::skip(QByteArrayView expected)
+{
+    const bool isThere = QByteArrayView(m_text).sliced(std::min(m_place, m_text.size())).startsWith(expected);
+    m_place += isThere ? expected.size() : 0;
+    return isThere;
+}
+
+bool ExactShell::skipContinuation()
+{
+    return skip(m_isPowerShell ? "`\n" : "\\\n");
+}
+
+/// Only called where a command may begin, so it never takes a line out of a value.
+bool ExactShell::skipDecoration()
+{
+    static const QRegularExpression decoration(
+        u"^(?:(?<prompt>"_s + promptPattern() +
+        uR"()|(?:OK|\))[ \t]*(?:\n|\z)|\$env:ETCDCTL_\w+ *= *(?:[\w:/.,-]+|'[^'\n]*'|"[^"$`\n]*"))"
+        uR"(|(?![^\n]*etcdctl )(?:\(\[ -n "\$\{ETCDCTL_PASSWORD-)"
+        uR"(|export ETCDCTL_PASSWORD="\$\{ETCDCTL_PASSWORD:)"
+        uR"(|& \{ \$kept = |\$kept \| |if \(!\$env:ETCDCTL_PASSWORD\) )"
+        uR"(|\} finally \{ Remove-Item )[^\n]*))"_s);
+    static const QRegularExpression ofPowerShell(uR"(^(PS[ >]|\$env:|& \{))"_s);
+    const QRegularExpressionMatch match = matchAt(decoration, m_text, m_place, 400);
+    m_isPowerShell = m_isPowerShell || match.captured().contains(ofPowerShell);
+    m_hasPrompts = m_hasPrompts || match.capturedLength(u"prompt") > 0;
+    m_place += match.capturedLength();
+    return match.hasMatch();
+}
+
+qint64 ExactShell::lineAt(qsizetype place)
+{
+    for (; m_counted < std::min(place, m_text.size()); ++m_counted)
+        m_line += m_text[m_counted] == '\n';
+    return m_line;
+}
+
+/// The fault quotes the `length` bytes at `place`.
+void ExactShell::refuse(ImportFault::Cause cause, qsizetype place, qsizetype length)
+{
+    if (!m_fault)
+        m_fault = ImportFault{cause, lineAt(place), QString::fromUtf8(m_text.mid(place, length))};
+}
+
+QList<ExactShell::Word> ExactShell::next()
+{
+    QList<Word> words;
+    while (isReading()) {
+        if (skip(" ") || skip("\t") || skipContinuation())
+            continue;
+        if (peek() == '#') {
+            while (peek() != '\n')
+                ++m_place;
+        } else if (skip("\n") || skip(";") || skip("&&")) {
+            if (!words.isEmpty())
+                break;
+            if (peek(-1) != '\n' && !m_isPowerShell) // a shell reports a syntax error
+                refuse(ImportFault::Cause::ShellSpecial, m_place - 1, 1);
+        } else if (!words.isEmpty() || !skipDecoration()) {
+            if (words.isEmpty())
+                m_commandLine = lineAt(m_place);
+            words += readWord();
+        }
+    }
+    return m_fault ? QList<Word>() : words;
+}
+
+ExactShell::Word ExactShell::readWord()
+{
+    const qsizetype start = m_place;
+    Word word;
+    while (isReading() && !isAtWordEnd()) {
+        const bool isFirst = m_place == start;
+        if (isAnyOf(peek(), "'\"")) {
+            readQuoted(word.text);
+            if (m_isPowerShell && isFirst && !isAtWordEnd()) // PowerShell would begin another argument
+                refuse(ImportFault::Cause::TextAfterQuote, m_place);
+        } else if (!m_isPowerShell && skip("$'")) {
+            readEscapedString(word.text);
+        } else if (m_isPowerShell || !skipContinuation()) {
+            readUnquoted(word);
+        }
+    }
+    return word;
+}
+
+void ExactShell::readUnquoted(Word &word)
+{
+    using enum ImportFault::Cause;
+    const char c = peek();
+    if (c == '$')
+        return readDollar(word.text, false);
+    if (c == '`')
+        return m_isPowerShell ? refuse(ShellSpecial, m_place, 1) : refuse(ShellSubstitution, m_place);
+    if (isAnyOf(c, "|<>"))
+        return refuse(c == '|' ? ShellPipe : ShellRedirection, m_place);
+    if (startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place)))
+        return refuse(ShellSpecial, m_place, 3);
+    const bool isEscape = c == '\\' && !m_isPowerShell;
+    // A shell would drop the backslash of C:\dir or a\nb, which is never what the author meant.
+    const bool isLostBackslash = isEscape && (std::isalnum(uchar(peek(1))) != 0 || peek(1) == '\n');
+    if (isLostBackslash || isAnyOf(c, QByteArrayView("&()\0", 4)))
+        return refuse(ShellSpecial, m_place, 1);
+    const bool isHome = c == '~' && (word.text.isEmpty() || isAnyOf(word.text.back(), "=:"));
+    if (isHome || isAnyOf(c, m_isPowerShell ? "*?[{}@," : "*?[{"))
+        word.wildcard = c;
+    m_place += isEscape ? 1 : 0;
+    word.text += m_text[m_place++];
+}
+
+void ExactShell::readQuoted(QByteArray &text)
+{
+    const qsizetype start = m_place;
+    const char quote = m_text[m_place++];
+    while (isReading()) {
+        if (peek() == quote) {
+            ++m_place;
+            if (!m_isPowerShell || peek() != quote)
+                return;
+            text += m_text[m_place++];
+        } else if (m_hasPrompts && peek() == '\n' && peek(1) == '>') { // the terminal's prompt, or the value?
+            refuse(ImportFault::Cause::ShellRedirection, m_place + 1);
+        } else if (m_isPowerShell && startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place))) {
+            refuse(ImportFault::Cause::ShellSpecial, m_place, 3); // PowerShell may end the string there
+        } else if (quote == '"') {
+            readInDoubleQuotes(text);
+        } else {
+            text += m_text[m_place++];
+        }
+    }
+    refuse(ImportFault::Cause::OpenQuote, start);
+}
+
+void ExactShell::readInDoubleQuotes(QByteArray &text)
+{
+    const char escape = m_isPowerShell ? '`' : '\\';
+    if (peek() == escape && (peek(1) == escape || isAnyOf(peek(1), "\"$`"))) {
+        text += peek(1);
+        m_place += 2;
+    } else if (peek() == '$') {
+        readDollar(text, true);
+    } else if (peek() == '`') {
+        m_isPowerShell ? refuse(ImportFault::Cause::ShellSpecial, m_place, 1)
+                       : refuse(ImportFault::Cause::ShellSubstitution, m_place);
+    } else if (!skipContinuation()) {
+        text += m_text[m_place++];
+    }
+}
+
+void ExactShell::readDollar(QByteArray &text, bool isQuoted)
+{
+    // Copy As writes these for the characters that a console would drop. Two may be a surrogate pair.
+    static const QRegularExpression character(uR"(^\$\(\[char\]0x([\da-f]{1,4})\))"_s);
+    QString characters;
+    while (m_isPowerShell && isQuoted) {
+        const QRegularExpressionMatch match = matchAt(character, m_text, m_place, 16);
+        if (!match.hasMatch())
+            break;
+        characters += QChar(match.captured(1).toUShort(nullptr, 16));
+        m_place += match.capturedLength();
+    }
+    if (!characters.isEmpty())
+        text += characters.toUtf8();
+    else if (isAnyOf(peek(1), isQuoted ? " \t\n\"'),./|}" : " \t\n"))
+        text += m_text[m_place++];
+    else
+        refuse(peek(1) == '(' ? ImportFault::Cause::ShellSubstitution : ImportFault::Cause::ShellVariable,
+               m_place);
+}
+
+/// The inside of $'…'. The result of `\u` depends on the locale, and a NUL would end the argument.
+void ExactShell::readEscapedString(QByteArray &text)
+{
+    static const QRegularExpression number(uR"(^\\(?:x([\da-fA-F]{1,2})|([0-7]{1,3})))"_s);
+    const qsizetype start = m_place;
+    while (isReading()) {
+        if (skip("'"))
+            return;
+        if (peek() != '\\') {
+            text += m_text[m_place++];
+            continue;
+        }
+        const qsizetype letter = QByteArrayView("abefnrtv\\'\"").indexOf(peek(1));
+        const QRegularExpressionMatch match = matchAt(number, m_text, m_place, 4);
+        const int byte = letter >= 0
+                             ? "\a\b\x1b\f\n\r\t\v\\'\""[letter]
+                             : match.captured(1).toInt(nullptr, 16) + match.captured(2).toInt(nullptr, 8);
+        if (byte == 0 || byte > 0xff)
+            return refuse(ImportFault::Cause::ShellSpecial, m_place, 1);
+        text += char(byte);
+        m_place += letter >= 0 ? 2 : match.capturedLength();
+    }
+    refuse(ImportFault::Cause::OpenQuote, start);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/import/exactshell.h"
+#include "core/transfer/import/textreaders.h"
+#include "core/transfer/keysource.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using ShellWords = QList<ExactShell::Word>;
+
+/// Matches the start of a word, because a value may be megabytes long.
+bool wordMatches(const ExactShell::Word &word, const QRegularExpression &pattern)
+{
+    return pattern.match(QString::fromLatin1(word.text.left(300))).hasMatch();
+}
+
+/// Whether the command only prepares the shell or the connection, as `export ETCDCTL_API=3` does.
+bool isShellSetup(const ShellWords &words)
+{
+    static const QRegularExpression setting(uR"(^(export\z|ETCDCTL_\w+=))"_s);
+    return (words.first().text == "set" && words.value(1).text.startsWith("-e")) ||
+           std::ranges::all_of(words,
+                               [](const ExactShell::Word &word) { return wordMatches(word, setting); });
+}
+
+/// Returns the words after the name of etcdctl; none if the command runs another program.
+ShellWords etcdctlArguments(const ShellWords &words)
+{
+    static const QRegularExpression launcher(uR"(^(\w+=|(env|sudo)\z))"_s);
+    static const QRegularExpression program(uR"((^|[/\\])etcdctl(\.exe)?\z)"_s);
+    qsizetype at = 0;
+    while (at < words.size() && (wordMatches(words[at], launcher) || words[at].text == "-u"))
+        at += words[at].text == "-u" ? 2 : 1;
+    return wordMatches(words.value(at), program) ? words.mid(at + 1) : ShellWords();
+}
+
+/// The arguments of etcdctl, sorted as its flag parser does.
+struct PutArguments
+{
+    explicit PutArguments(const ShellWords &words)
+    {
+        // Apart from --lease, none of these changes what is written.
+        static const QRegularExpression withValue(
+            uR"(^(--(lease|endpoints|cacert|cert|key|user|password|auth-jwt-token)"
+            uR"(|discovery-srv(-name)?|write-out)"
+            uR"(|(dial|command|keepalive)-timeout|keepalive-time|max-(recv|request)-bytes)(=|\z)|-[wd]))"_s);
+        static const QRegularExpression withoutValue(
+            uR"(^--(prev-kv|debug|hex|insecure-(transport|discovery|skip-tls-verify))(=|\z))"_s);
+        for (qsizetype at = 0; at < words.size(); ++at) {
+            const QByteArray &text = words[at].text;
+            if (text == "--") {
+                operands += words.mid(at + 1);
+                break;
+            }
+            if (!text.startsWith('-') || text == "-") {
+                operands += words[at];
+            } else if (wordMatches(words[at], withValue)) {
+                const bool hasValue = text.startsWith("--") ? text.contains('=') : text.size() > 2;
+                const QByteArray value = hasValue ? text.mid(text.indexOf('=') + 1) : words.value(++at).text;
+                bool isValid = at < words.size();
+                if (text.startsWith("--lease"))
+                    lease = value.toLongLong(&isValid, 16);
+                hasBadOption |= !isValid;
+            } else {
+                hasBadOption |= !wordMatches(words[at], withoutValue);
+            }
+        }
+    }
+
+    ShellWords operands; ///< beginning with the subcommand
+    qint64 lease = 0;
+    bool hasBadOption = false;
+};
+
+class PutCommandReader final : public KeyReader
+{
+public:
+    PutCommandReader(QString path, const ImportChoice &choice)
+        : KeyReader(choice)
+        , m_path(std::move(path))
+    {
+        m_facts.used.format = ImportFormat::EtcdctlPuts;
+    }
+
+    std::optional<ImportedKey> next() override
+    {
+        if (!m_shell)
+            begin();
+        while (!m_fault) {
+            const ShellWords words = m_shell->next();
+            m_facts.bytesRead = m_shell->bytesRead();
+            if (words.isEmpty())
+                return m_shell->fault() ? fail(*m_shell->fault()) : std::nullopt;
+            if (!isShellSetup(words))
+                return keyOf(PutArguments(etcdctlArguments(words)), m_shell->line());
+        }
+        return std::nullopt;
+    }
+
+private:
+    static constexpr qint64 maxFileBytes = 64 * 1024 * 1024;
+
+    void begin()
+    {
+        const WholeText whole = readAllText(m_path, maxFileBytes);
+        m_facts.text = whole.facts;
+        m_facts.used.charset = whole.facts.charset;
+        m_facts.bytes = whole.utf8.size();
+        m_shell.emplace(whole.utf8);
+        if (whole.fault)
+            fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
+    }
+
+    std::optional<ImportedKey> keyOf(const PutArguments &put, qint64 line)
+    {
+        using Cause = ImportFault::Cause;
+        if (put.operands.value(0).text != "put")
+            return fail({Cause::OtherCommand, line});
+        if (put.hasBadOption)
+            return fail({Cause::PutOption, line});
+        for (const ExactShell::Word &word : put.operands) {
+            if (word.wildcard != 0)
+                return fail({Cause::ShellSpecial, line, QString(QLatin1Char(word.wildcard))});
+        }
+        if (put.operands.size() != 3 || put.operands[1].text.isEmpty())
+            return fail({Cause::PutArguments, line});
+        m_facts.unknownTtls += put.lease != 0;
+        return ImportedKey{.key = put.operands[1].text,
+                           .value = put.operands[2].text,
+                           .lease = put.lease,
+                           .seconds = put.lease != 0 ? SourcePart::ended : 0,
+                           .line = line};
+    }
+
+    const QString m_path;
+    std::optional<ExactShell> m_shell;
+};
+
+} // namespace
+
+std::unique_ptr<KeyReader> putCommandReader(const QString &path, const ImportChoice &choice)
+{
+    return std::make_unique<PutCommandReader>(path, choice);
+}
+
+} // namespace etcdscope

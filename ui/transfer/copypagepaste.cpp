@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of CopyPage that imports the text of the clipboard.
+#include "core/transfer/import/recognition.h"
+#include "ui/transfer/copypage.h"
+#include "ui/transfer/importoptions.h"
+#include "ui/transfer/placeform.h"
+#include "ui/widgets/messagebar.h"
+
+#include <QClipboard>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QPushButton>
+
+namespace etcdscope {
+
+void CopyPage::enablePasting()
+{
+    m_paste->setToolTip(tr("Import text from the clipboard, such as etcdctl put commands or .env lines"));
+    connect(m_paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
+    installEventFilter(this);
+    m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
+    connect(m_source, &PlaceForm::readingChanged, this, [this] {
+        if (hasPastedText()) // the form shows them only for a file that exists
+            m_source->options()->show();
+    });
+}
+
+/// Paste imports the clipboard, unless a field takes it. The field for the file only takes a path.
+bool CopyPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste))
+        return SurveyPage::eventFilter(watched, event);
+    const QString text = QGuiApplication::clipboard()->text().trimmed();
+    const bool isPath =
+        !text.contains(u'\n') && (!formatOfPastedKeys(text.toUtf8()) || QFileInfo::exists(text));
+    if (watched != this && isPath)
+        return false;
+    importClipboard();
+    return true;
+}
+
+void CopyPage::importClipboard()
+{
+    if (m_run || isWorking())
+        return;
+    const QByteArray text = QGuiApplication::clipboard()->text().toUtf8();
+    if (text.trimmed().isEmpty())
+        return message().showMessage(
+            Severity::Note, tr("The clipboard has no text. Copy etcdctl put commands or .env lines first."));
+    message().dismiss();
+    // A prefix that an earlier source has proposed would move keys that have full names.
+    if (!hasPastedText() || formatOfPastedKeys(text) == ImportFormat::EtcdctlPuts)
+        m_destination->propose({});
+    importText(text);
+}
+
+void CopyPage::importText(const QByteArray &text)
+{
+    const QByteArray prefix = m_destination->prefix();
+    m_source->restore(nullptr, {}, {.file = tr("(pasted text)"), .import = {.pasted = text}});
+    m_destination->propose(prefix);
+    m_source->enter();
+}
+
+bool CopyPage::hasPastedText() const
+{
+    return m_source->isFile() && !m_source->options()->choice().pasted.isEmpty();
+}
+
+} // namespace etcdscope
