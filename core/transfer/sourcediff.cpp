@@ -2,6 +2,7 @@
 #include "core/transfer/sourcediff.h"
 
 #include "core/text/charset.h"
+#include "core/values/otherchanges.h"
 #include "core/values/secret.h"
 
 namespace etcdscope {
@@ -27,15 +28,6 @@ QByteArray unifiedHunks(const Difference &diff, bool isPatch)
         }
     }
     return text;
-}
-
-QByteArray lineEndsOf(const QByteArray &text)
-{
-    const qsizetype pairs = text.count("\r\n");
-    QByteArrayList kinds{text.count('\n') > pairs ? "LF" : "", pairs > 0 ? "CRLF" : "",
-                         text.count('\r') > pairs ? "CR" : ""};
-    kinds.removeAll(QByteArray());
-    return kinds.join('+');
 }
 
 QByteArray byteOrderMarkOf(const QByteArray &text)

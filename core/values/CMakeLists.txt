@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   certificates.cpp
   certificates.h
+  changedfields.cpp
+  changedfields.h
   changedlines.cpp
   changedlines.h
   changeline.cpp
@@ -107,6 +109,8 @@ etcdscope_room(
   nestedjson.h
   notation.cpp
   notation.h
+  otherchanges.cpp
+  otherchanges.h
   proposedencoding.cpp
   proposedencoding.h
   resolution.cpp
@@ -119,6 +123,7 @@ etcdscope_room(
   scalartype.h
   secret.cpp
   secret.h
+  secretfinder.h
   secretrules.cpp
   secretrules.h
   secretscan.cpp
@@ -129,6 +134,8 @@ etcdscope_room(
   syntaxdetection.h
   textconversion.cpp
   textconversion.h
+  textmasks.cpp
+  textmasks.h
   textreader.cpp
   textreader.h
   textsearch.cpp

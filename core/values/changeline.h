@@ -23,8 +23,8 @@ struct ChangeLine
     bool operator==(const ChangeLine &) const = default;
 };
 
-/// A side is empty if the key does not exist there. Secrets are masked, see secret.h. The bookkeeping of
-/// Kubernetes, such as managedFields, only counts if nothing else differs. Call it on a worker.
+/// A side is empty if the key does not exist there. The field is the first of changedFields(). Secrets are
+/// masked, see secret.h. Call it on a worker.
 [[nodiscard]] ChangeLine changeLine(const std::optional<QByteArray> &before,
                                     const std::optional<QByteArray> &after, const Encoding &encoding = {});
 /// Returns the same line if the values are small, and otherwise std::nullopt.

@@ -25,6 +25,7 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
     etcdscope_keys
     etcdscope_edit)
 endforeach()
+target_link_libraries(bench_save PRIVATE Qt6::Widgets etcdscope_ui_keyeditor etcdscope_timeline)
 target_link_libraries(bench_values PRIVATE etcdscope_query)
 etcdscope_bench(bench_rates Qt6::Network etcdscope_net etcdscope_rpc etcdscope_proto etcdscope_v3 etcdscope_usage)
 

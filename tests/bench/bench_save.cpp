@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the write-ahead log adds to one save: saves with a journal on disk, in turn with saves with one in
-// memory.
+// memory. Then how long the review of a save takes to appear.
 #include "core/base/chained.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/keywriter.h"
+#include "core/values/secretrules.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/bench/keptwork.h"
+#include "tests/bench/workspacebench.h"
+#include "ui/keyeditor/savesheet.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QApplication>
+#include <QPushButton>
 
 #include <algorithm>
 #include <array>
@@ -67,12 +74,40 @@ struct Saves
     }
 };
 
+/// From asking for the save sheet until it is painted and can be confirmed. The value is 100 KiB of JSON with
+/// passwords, in which every hundredth port changes.
+void measureReview(const QString &endpoint)
+{
+    QByteArray before = "{\n";
+    for (int i = 0; before.size() < 100 * 1024; ++i) {
+        before += "  \"service" + QByteArray::number(i) +
+                  "\": {\n    \"port\": " + QByteArray::number(8'000 + i) +
+                  ",\n    \"password\": \"hunter2\"\n  },\n";
+    }
+    before += "  \"last\": true\n}\n";
+    const Entry entry{.key = "bench/review.json", .value = before, .modRevision = 1};
+    const Write write = Write::save(entry, before.replace("00,\n", "01,\n"));
+    WorkspaceBench bench({endpoint});
+    WriteTarget target(bench.session);
+    SaveSheet sheet(target, bench.link().keys());
+    sheet.resize(640, 680);
+    const auto *const confirm = sheet.findChild<QPushButton *>(QStringLiteral("saveConfirm"));
+    bench.begin();
+    sheet.show();
+    sheet.present(write, {.key = entry.key, .secrets = std::make_shared<const SecretRules>()}, {});
+    report({{QStringLiteral("bench"), QStringLiteral("save_review")},
+            {QStringLiteral("ms"), bench.waitFor([confirm] { return confirm->isEnabled(); })}});
+}
+
 } // namespace
 
 int main(int argc, char **argv)
 {
-    QCoreApplication application(argc, argv);
+    QApplication application(argc, argv);
     StoreBench bench(application, QStringLiteral("Saves one key, with and without a journal on disk."));
     Saves saves;
-    return bench.run([&](KeyStore &store) { saves.start(store); });
+    const int status = bench.run([&](KeyStore &store) { saves.start(store); });
+    if (status == 0)
+        measureReview(bench.parser().value(QStringLiteral("endpoint")));
+    return status;
 }

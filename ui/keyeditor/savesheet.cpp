@@ -8,28 +8,31 @@
 #include "core/kubernetes/storedobject.h"
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
-#include "core/values/secret.h"
-#include "core/values/valuetext.h"
 #include "ui/keyeditor/targetname.h"
-#include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/diffcopier.h"
+#include "ui/values/diffview.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/secretbutton.h"
-#include "ui/widgets/diffrows.h"
-#include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtextview.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QAction>
+#include <QButtonGroup>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
+#include <QToolButton>
 
 #include <utility>
 
@@ -63,8 +66,9 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("save"), this))
     , m_apiServer(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
-    , m_difference(new DiffView(this))
+    , m_difference(new DiffView(QStringLiteral("diff"), DiffView::Height::Available, this))
     , m_secret(new SecretButton(QStringLiteral("save"), this))
+    , m_layout(new QButtonGroup(this))
 {
     setObjectName(QStringLiteral("saveSheet"));
     setFocusPolicy(Qt::ClickFocus); // while there is nothing to confirm yet
@@ -83,19 +87,37 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     add(m_apiServer);
     m_apiServer->setObjectName(QStringLiteral("saveApiServer"));
     m_apiServer->setClosable(false);
-    auto *const secretRow = new QHBoxLayout;
-    secretRow->addWidget(m_secret, 0, Qt::AlignLeft);
-    add(secretRow);
     m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
-    DiffCopier::offerIn({this, m_difference->rows()}, [this] {
+    m_difference->rows()->setAccessibleDescription(tr("Alt+Down and Alt+Up move between changes."));
+    m_difference->rows()->setPlaceholderText(tr("No difference"));
+    QPushButton *const stage = addStageButton(QStringLiteral("save"));
+    connect(stage, &QPushButton::clicked, this, &SaveSheet::staged);
+    buildHeader();
+    QHBoxLayout &buttons = static_cast<FrameRow *>(confirmButton().parentWidget())->parts();
+    buttons.removeWidget(stage);
+    buttons.insertWidget(buttons.indexOf(&confirmButton()), stage);
+    buttons.insertWidget(0, new FullWidthButton(this));
+    buttons.insertWidget(1, m_secret);
+    orderTabsByLayout(*this);
+    target.showText(this, [this](const QString &) { nameButton(); });
+}
+
+void SaveSheet::buildHeader()
+{
+    addHeader();
+    QHBoxLayout &head = static_cast<FrameRow *>(title().parentWidget())->parts();
+    QToolButton *const copyButton = DiffCopier::newButton(QStringLiteral("save"), this);
+    head.addWidget(copyButton);
+    head.addLayout(newSegments(
+        *m_layout, {{tr("Unified"), "saveUnified"}, {tr("Side by Side"), "saveSideBySide"}}, this));
+    QAction *const copy = DiffCopier::offerIn({this, m_difference, m_difference->rows()}, [this] {
         return ComparedValues::of(m_write.expected ? std::optional(m_write.expected->value) : std::nullopt,
                                   m_write.value, m_encoding);
     });
-    connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
-    addHeader();
-    target.showText(this, [this](const QString &) { nameButton(); });
+    connect(copyButton, &QToolButton::clicked, copy, &QAction::trigger);
+    connect(m_layout, &QButtonGroup::idClicked, this, &SaveSheet::compare);
 }
 
 void SaveSheet::nameButton()
@@ -122,28 +144,23 @@ Consent SaveSheet::consent() const
 {
     Consent seen = Sheet::consent();
     seen.bypassesApiServer = warnsOfApiServer();
+    if (seen.problems)
+        seen.problems->changedSecrets = m_changedSecrets;
     return seen;
 }
 
 void SaveSheet::showWrite(const Write &write, const QString &cause)
 {
-    const StoreFeatures features = m_keys.store().features();
     const Entry base = write.expected.value_or(Entry());
     m_write = write;
     m_overwrites = !cause.isEmpty();
     setKind(m_overwrites ? Kind::Question : Kind::Form);
-    const QString bytes =
-        tr("%1 → %2").arg(formatExactSize(base.value.size()), formatExactSize(write.value.size()));
-    title().setText(tr("Changes: %1").arg(bytes));
-    setAccessibleName(title().text());
-    m_difference->setSides(write.expected ? positionText(features, base.modRevision) : tr("nothing"),
-                           tr("your edit"));
     m_undoNote->expect(Journal::bytesFor(write.key.size(), base.value.size(), write.value.size()));
     QStringList sentences{cause};
     if (m_overwrites)
-        sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving creates it again.");
+        sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving recreates the key.");
     if (write.losesExpiry())
-        sentences += tr("To give it its lease or a TTL, choose Stage.");
+        sentences += tr("To keep its lease or set a TTL, choose Stage instead.");
     if (const QString text = sentences.join(u' ').trimmed(); text.isEmpty())
         m_cause->dismiss();
     else if (m_cause->isHidden() || m_cause->text() != text)
@@ -172,6 +189,8 @@ void SaveSheet::present(const Write &write, const Encoding &encoding, const Sibl
         m_limit->dismiss();
     else
         m_limit->showMessage(Severity::Warning, limit);
+    title().setText(tr("Review changes"));
+    setAccessibleName(title().text());
     m_stack->setCurrentIndex(0);
     setFocus(); // Enter must not go back because it came too soon
     m_encoding = encoding;
@@ -204,32 +223,35 @@ void SaveSheet::compare()
 
 void SaveSheet::compareWith(const AppProblems &apps)
 {
+    const ReviewRows::Source source{.before = m_write.expected.value_or(Entry()).value,
+                                    .after = m_write.value,
+                                    .isSideBySide = m_layout->checkedId() == 1,
+                                    .encoding = m_encoding,
+                                    .showsSecret = m_secret->showsValues()};
     m_comparing = onWorker(
         this,
-        [apps, write = m_write, encoding = m_encoding, siblings = m_siblings,
-         showsSecret = m_secret->showsValues()] {
-            const QByteArray left = write.expected.value_or(Entry()).value;
-            const std::optional<Difference> covered = coveredDifference(left, write.value, encoding);
-            const Difference difference =
-                covered && !showsSecret ? *covered : readableDifference(left, write.value, encoding);
+        [apps, source, write = m_write, siblings = m_siblings] {
             ProblemReport report;
             AppProblems others = apps;
-            judgeWrite(write, encoding, siblings, others, report);
+            judgeWrite(write, source.encoding, siblings, others, report);
             for (const auto &[key, problems] : others)
                 report.add(key, problems);
-            return std::tuple(difference, unifiedRows(difference), report, covered.has_value(),
-                              mendsStoredObject(left, write.value, encoding));
+            return std::tuple(ReviewRows::of(source), report,
+                              mendsStoredObject(source.before, source.after, source.encoding));
         },
-        [this](const auto &compared) {
-            const auto &[difference, rows, report, hasSecret, mends] = compared;
+        [this, source](const auto &compared) {
+            auto [rows, report, mends] = compared;
             if (mends)
                 m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
-            m_secret->setVisible(hasSecret);
+            m_secret->setVisible(rows.hasSecret);
+            m_changedSecrets = std::exchange(report.changedSecrets, 0); // the diff already says so
             showProblems(report, std::ranges::any_of(report.rows, [this](const auto &row) {
                              return row.key != m_encoding.key;
                          }));
             nameButton();
-            m_difference->setDifference(difference, rows);
+            title().setText(m_write.expected ? rows.summary.title : tr("New key"));
+            setAccessibleName(title().text());
+            m_difference->setRows(source, rows);
             constexpr int readingTime = 300; // milliseconds; an earlier click was meant for the former diff
             if (m_unseen.isForever())
                 m_unseen.setRemainingTime(readingTime);
@@ -244,6 +266,15 @@ void SaveSheet::compareWith(const AppProblems &apps)
                      : static_cast<QAbstractButton &>(confirmButton()))
                     .setFocus();
         });
+}
+
+void SaveSheet::keyPressEvent(QKeyEvent *event)
+{
+    auto *const tool = qobject_cast<QToolButton *>(focusWidget());
+    if (tool && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
+        tool->click(); // Enter on Copy Diff must not save
+    else
+        Sheet::keyPressEvent(event);
 }
 
 QString SaveSheet::objection() const

@@ -10,6 +10,7 @@
 
 #include <QDeadlineTimer>
 
+class QButtonGroup;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -52,9 +53,11 @@ signals:
 protected:
     void confirm() override;
     [[nodiscard]] QString objection() const override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     [[nodiscard]] bool warnsOfApiServer() const;
+    void buildHeader();
     void showWrite(const Write &write, const QString &cause);
     void nameButton();
     void compare();
@@ -68,12 +71,14 @@ private:
     QStackedWidget *m_stack;
     DiffView *m_difference;
     SecretButton *m_secret;
+    QButtonGroup *m_layout; // unified or side by side
     Write m_write;
     Encoding m_encoding;
     Siblings m_siblings;
     bool m_overwrites = false;
     QDeadlineTimer m_unseen; // while their newer value cannot have been read
     QString m_problem;       // why the store cannot have the value
+    qint64 m_changedSecrets = 0;
     bool m_compared = false;
     Call<AppProblems> m_checking;
     Call<void> m_comparing;

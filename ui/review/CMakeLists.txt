@@ -14,8 +14,6 @@ etcdscope_room(
   reviewitem.h
   reviewpage.cpp
   reviewpage.h
-  reviewrows.cpp
-  reviewrows.h
   reviewsection.cpp
   reviewsection.h
   USES

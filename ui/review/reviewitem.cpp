@@ -25,4 +25,12 @@ ListCell ReviewItem::title() const
             .isFixed = true};
 }
 
+ComparedValues ReviewItem::values() const
+{
+    ComparedValues compared = ComparedValues::of(before, after, encoding);
+    compared.encodings[0].key = key;
+    compared.encodings[1].key = newName.isEmpty() ? key : newName;
+    return compared;
+}
+
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/values/encoding.h"
+#include "ui/text/unifiedtext.h"
 #include "ui/widgets/listcell.h"
 
 #include <QHash>
@@ -42,6 +43,8 @@ struct ReviewItem
 
     /// The key with the sign of its change: "/shop/promo → campaign" for a renaming.
     [[nodiscard]] ListCell title() const;
+    /// For Copy Diff.
+    [[nodiscard]] ComparedValues values() const;
 };
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "ui/review/reviewsection.h"
 #include "ui/text/format.h"
+#include "ui/values/diffcopier.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
@@ -19,8 +20,10 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QToolButton>
 
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -34,6 +37,8 @@ ReviewPage::ReviewPage(QWidget *parent)
     , m_place(plainLabel({}, this))
     , m_previous(new QPushButton(tr("Previous"), this))
     , m_next(new QPushButton(tr("Next"), this))
+    , m_copy(DiffCopier::newButton(QStringLiteral("review"), this))
+    , m_copier(new DiffCopier(this))
 {
     setObjectName(QStringLiteral("review"));
     m_title->setObjectName(QStringLiteral("reviewTitle"));
@@ -44,6 +49,7 @@ ReviewPage::ReviewPage(QWidget *parent)
     makeBold(m_title);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(m_copy);
     head->parts().addWidget(new FullWidthButton(this));
     head->parts().addLayout(newSegments(
         *m_manner, {{tr("Unified"), "reviewUnified"}, {tr("Side by Side"), "reviewSideBySide"}}, this));
@@ -66,6 +72,7 @@ ReviewPage::ReviewPage(QWidget *parent)
     });
     connect(&m_slicer, &Slicer::finished, this, &ReviewPage::follow);
     connect(m_manner, &QButtonGroup::idClicked, this, &ReviewPage::fill);
+    connect(m_copy, &QToolButton::clicked, this, &ReviewPage::copyDiff);
     connect(m_previous, &QPushButton::clicked, this, [this] { scrollTo(m_first - pageSize); });
     connect(m_next, &QPushButton::clicked, this, [this] { scrollTo(m_first + pageSize); });
     fill();
@@ -109,12 +116,31 @@ void ReviewPage::follow()
         section->setScrolledOut(bar.value() - section->y());
 }
 
+void ReviewPage::copyDiff()
+{
+    m_collector.start([this, items = m_items, count = m_count, keys = std::vector<ComparedValues>(),
+                       remarks = QStringList()]() mutable {
+        if (qsizetype(keys.size()) == count) {
+            m_copier->copy(std::move(keys), DiffCopier::Secrets::Masked, remarks);
+            return false;
+        }
+        const ReviewItem item = items(qsizetype(keys.size()));
+        keys.push_back(item.values());
+        if (item.before == item.after) // a rename or a new TTL has no lines
+            remarks += QString(item.title().text + u' ' + item.note).simplified();
+        return true;
+    });
+}
+
 void ReviewPage::fill()
 {
     m_first = std::min(m_first, (m_count - 1) / pageSize * pageSize);
     const qsizetype shown = std::min(m_count - m_first, pageSize);
     m_scroll->setVisible(m_count > 0);
     m_nothing->setVisible(m_count == 0);
+    m_copy->setVisible(m_count > 0);
+    m_copy->setToolTip(
+        plainToolTip(tr("Copies the diff of %Ln key(s), with secrets masked.", nullptr, int(m_count))));
     m_pager->setVisible(m_count > pageSize);
     m_place->setText(
         tr("Keys %1–%2 of %3")

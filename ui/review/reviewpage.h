@@ -13,15 +13,18 @@ class QButtonGroup;
 class QLabel;
 class QPushButton;
 class QScrollArea;
+class QToolButton;
 
 namespace etcdscope {
 
 class CutLabel;
+class DiffCopier;
 class EmptyView;
 class FrameRow;
 class ReviewSection;
 
-/// The differences of any number of keys, one below the other. It shows a page of them at a time.
+/// The differences of any number of keys, one below the other. It shows a page of them at a time, and
+/// its Copy Diff button copies all of them.
 class ReviewPage final : public QWidget
 {
     Q_OBJECT
@@ -47,6 +50,7 @@ public:
 private:
     void fill();
     void follow();
+    void copyDiff();
 
     CutLabel *m_title;
     QButtonGroup *m_manner;
@@ -56,7 +60,10 @@ private:
     QLabel *m_place;
     QPushButton *m_previous;
     QPushButton *m_next;
+    QToolButton *m_copy;
+    DiffCopier *m_copier;
     QList<ReviewSection *> m_sections;
+    Slicer m_collector; // of the items for Copy Diff
     Slicer m_slicer;
     Items m_items;
     qsizetype m_count = 0;

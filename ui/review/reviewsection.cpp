@@ -1,28 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/reviewsection.h"
 
-#include "core/base/onworker.h"
 #include "ui/values/diffcopier.h"
+#include "ui/values/diffview.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 
 #include <QEvent>
-#include <QFontMetricsF>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPalette>
 #include <QPushButton>
 #include <QResizeEvent>
-#include <QScrollBar>
 #include <QStyleOptionViewItem>
 #include <QVBoxLayout>
-#include <QtMath>
 
 #include <algorithm>
 #include <functional>
@@ -37,7 +33,7 @@ ReviewSection::ReviewSection(QWidget *parent)
     , m_note(plainLabel({}, this))
     , m_secret(new SecretButton(QStringLiteral("review"), this))
     , m_act(new QPushButton(this))
-    , m_sides(new QHBoxLayout)
+    , m_diff(new DiffView(QStringLiteral("review"), DiffView::Height::OfContent, this))
 {
     m_title->installEventFilter(this);
     m_note->setObjectName(QStringLiteral("reviewNote"));
@@ -51,12 +47,19 @@ ReviewSection::ReviewSection(QWidget *parent)
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, m_head->minimumHeight(), 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(m_sides);
+    layout->addWidget(m_diff);
     layout->addWidget(newLine(this));
     connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
     m_act->installEventFilter(this);
     m_secret->follow(m_source.encoding);
     connect(m_secret, &SecretButton::switched, this, [this] { compare(false); });
+    connect(m_diff, &DiffView::compared, this, &ReviewSection::onCompared);
+    DiffCopier::offerIn({m_diff, m_diff->rows()}, [this] {
+        ReviewItem shown = m_item;
+        shown.encoding = m_source.encoding; // it has the present rules for secrets
+        return shown.values();
+    });
+    m_head->raise();
 }
 
 void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
@@ -72,12 +75,14 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
     m_act->setText(item.headAct.text);
     m_act->setObjectName(QLatin1String(item.headAct.name));
     m_act->setVisible(!item.headAct.text.isEmpty());
-    const ReviewRows::Source source{item.before.value_or(QByteArray()),
-                                    item.after.value_or(QByteArray()),
-                                    item.theirs,
-                                    isSideBySide,
-                                    item.encoding,
-                                    m_secret->showsValues()};
+    const ReviewRows::Source source{.before = item.before.value_or(QByteArray()),
+                                    .after = item.after.value_or(QByteArray()),
+                                    .theirs = item.theirs,
+                                    .isSideBySide = isSideBySide,
+                                    .encoding = item.encoding,
+                                    .showsSecret = m_secret->showsValues(),
+                                    .lines = {.notes = item.lineNotes},
+                                    .maxRows = 1'000};
     const bool hasSameMasks = !isOtherKey && m_source.encoding.secrets == source.encoding.secrets;
     std::exchange(m_source, source) == source &&hasSameMasks ? showAlert() : compare(isOtherKey);
 }
@@ -91,60 +96,25 @@ void ReviewSection::cover()
 void ReviewSection::compare(bool isOtherKey)
 {
     m_source.showsSecret = m_secret->showsValues();
-    const ReviewRows::Source source = m_source;
-    m_comparing.cancel();
-
     constexpr qsizetype mostComparedAtOnce = 4'096; // bytes; small values do not flicker then
-    if (source.before.size() + source.after.size() + source.theirs.value_or(QByteArray()).size() <
-            mostComparedAtOnce &&
-        source.encoding.schemaFile.isEmpty())
-        return showRows(ReviewRows::of(source));
+    const qsizetype size =
+        m_source.before.size() + m_source.after.size() + m_source.theirs.value_or(QByteArray()).size();
+    if (size < mostComparedAtOnce && m_source.encoding.schemaFile.isEmpty()) {
+        const ReviewRows rows = ReviewRows::of(m_source);
+        m_diff->setRows(m_source, rows);
+        return onCompared(rows);
+    }
     m_merged.reset();
-    isOtherKey ? showRows({}) : showAlert();
-    m_comparing = onWorker(
-        this, [source] { return ReviewRows::of(source); },
-        [this](const ReviewRows &rows) { showRows(rows); });
+    if (isOtherKey) {
+        m_diff->clear();
+        m_secret->hide();
+    }
+    showAlert();
+    m_diff->compare(m_source);
 }
 
-RowTextView *ReviewSection::addSide()
+void ReviewSection::onCompared(const ReviewRows &rows)
 {
-    auto *const side = new RowTextView(this);
-    side->setObjectName(QStringLiteral("reviewRows"));
-    side->setAccessibleName(tr("Diff"));
-    DiffCopier::offerIn({side}, [this] {
-        ComparedValues shown = ComparedValues::of(m_item.before, m_item.after, m_source.encoding);
-        shown.encodings[0].key = m_item.key;
-        shown.encodings[1].key = m_item.newName.isEmpty() ? m_item.key : m_item.newName;
-        return shown;
-    });
-    m_sides->addWidget(side, 1);
-    m_head->raise();
-    return side;
-}
-
-void ReviewSection::showRows(const ReviewRows &rows)
-{
-    constexpr qsizetype mostVisible = 30;
-    if (!m_left)
-        m_left = addSide();
-    if (!m_right && !rows.right.isEmpty()) {
-        m_right = addSide();
-        connect(m_left->verticalScrollBar(), &QScrollBar::valueChanged, m_right->verticalScrollBar(),
-                &QScrollBar::setValue);
-        connect(m_right->verticalScrollBar(), &QScrollBar::valueChanged, m_left->verticalScrollBar(),
-                &QScrollBar::setValue);
-    }
-    const bool mayScrollSideways =
-        std::ranges::any_of(rows.left + rows.right, [](const TextRow &row) { return row.text.size() > 24; });
-    for (const auto &[side, lines] : {std::pair{m_left, rows.left}, {m_right, rows.right}}) {
-        if (!side)
-            continue;
-        side->setRows(lines);
-        side->setVisible(!lines.isEmpty());
-        side->setFixedHeight(int(std::min(lines.size(), mostVisible)) * textLineHeight(side->fontMetrics()) +
-                             2 * qCeil(side->document()->documentMargin()) + 2 +
-                             (mayScrollSideways ? side->horizontalScrollBar()->sizeHint().height() : 0));
-    }
     m_merged = rows.merged;
     m_secret->setVisible(rows.hasSecret);
     showAlert();

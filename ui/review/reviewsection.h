@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
 #include "ui/review/reviewitem.h"
-#include "ui/review/reviewrows.h"
+#include "ui/values/reviewrows.h"
 
 #include <QObject>
 #include <QWidget>
@@ -11,13 +10,13 @@
 #include <optional>
 
 class QEvent;
-class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QResizeEvent;
 
 namespace etcdscope {
 
+class DiffView;
 class FrameRow;
 class MessageBar;
 class SecretButton;
@@ -44,25 +43,21 @@ protected:
 
 private:
     void compare(bool isOtherKey);
-    void showRows(const ReviewRows &rows);
+    void onCompared(const ReviewRows &rows);
     void showAlert();
     void showRemedies(bool canMerge);
-    [[nodiscard]] RowTextView *addSide();
 
     ReviewItem m_item;
     ReviewRows::Source m_source;
-    Call<void> m_comparing;
     std::optional<QByteArray> m_merged;
     FrameRow *m_head;
     QWidget *m_title;
     QLabel *m_note;
     SecretButton *m_secret;
     QPushButton *m_act;
-    QHBoxLayout *m_sides;
+    DiffView *m_diff;
     MessageBar *m_alert = nullptr; // these are made when they are needed
     FrameRow *m_remedies = nullptr;
-    RowTextView *m_left = nullptr;
-    RowTextView *m_right = nullptr;
 };
 
 } // namespace etcdscope

@@ -15,11 +15,31 @@ struct UnifiedText
 {
     Q_DECLARE_TR_FUNCTIONS(Diff)
 };
+
+/// `patch` ends a name at its first space, unless a tab follows it or it is in quotes.
+QString nameForPatch(const QByteArray &key)
+{
+    const QString name = printable(key);
+    if (name.toUtf8() == key && !key.startsWith('"'))
+        return key.contains(' ') ? QString(name + u'\t') : name;
+    QString quoted;
+    for (const uchar byte : key) {
+        const bool isPlain = byte >= ' ' && byte < 0x7f && byte != '"' && byte != '\\';
+        quoted +=
+            isPlain ? QString(QLatin1Char(char(byte))) : u"\\%1"_s.arg(uint(byte), 3, 8, QLatin1Char('0'));
+    }
+    return u'"' + quoted + u'"';
+}
 } // namespace
 
-QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey, const QByteArray &newKey)
+QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey, const QByteArray &newKey,
+                       KeyNames names)
 {
-    const auto name = [](const QByteArray &key) { return key.isEmpty() ? u"/dev/null"_s : printable(key); };
+    const auto name = [names](const QByteArray &key) {
+        return key.isEmpty()                 ? u"/dev/null"_s
+               : names == KeyNames::ForPatch ? nameForPatch(key)
+                                             : printable(key);
+    };
     QString head = u"--- %1\n+++ %2\n"_s.arg(name(oldKey), name(newKey));
     if (diff.isSameText || diff.isBinary)
         head += (diff.isBinary ? UnifiedText::tr("Binary values differ.")

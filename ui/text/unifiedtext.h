@@ -23,9 +23,14 @@ struct ComparedValues
     }
 };
 
+enum class KeyNames {
+    Printable, ///< see printable()
+    ForPatch   ///< as `git diff` writes the names of files, so that `patch` finds them
+};
+
 /// Returns two lines with the keys, the hunks, and notes on what the hunks do not show, in UTF-8. Pass an
 /// empty key for a side that does not exist.
 [[nodiscard]] QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey,
-                                     const QByteArray &newKey);
+                                     const QByteArray &newKey, KeyNames names = KeyNames::Printable);
 
 } // namespace etcdscope

@@ -1,12 +1,18 @@
 etcdscope_room(
   ui_values
   SOURCES
+  changesummary.cpp
+  changesummary.h
+  changesummarylabel.cpp
+  changesummarylabel.h
   credentialtext.cpp
   credentialtext.h
   credentialview.cpp
   credentialview.h
   diffcopier.cpp
   diffcopier.h
+  diffview.cpp
+  diffview.h
   encryptionchooser.cpp
   encryptionchooser.h
   exittext.cpp
@@ -27,6 +33,8 @@ etcdscope_room(
   linetext.h
   objecttext.cpp
   objecttext.h
+  reviewrows.cpp
+  reviewrows.h
   secretbutton.cpp
   secretbutton.h
   secretcover.cpp
@@ -43,6 +51,7 @@ etcdscope_room(
   valueeditorformats.cpp
   valueeditorinput.cpp
   valueeditorproblems.cpp
+  valueeditorsecrets.cpp
   valuefiles.cpp
   valuefiles.h
   valuefinder.cpp

@@ -5,10 +5,12 @@
 #include "core/transfer/sourcediff.h"
 #include "core/values/secretrules.h"
 #include "ui/values/exittext.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/workspace/commandoffer.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
+#include <QToolButton>
 
 namespace etcdscope {
 
@@ -35,8 +37,9 @@ CopiedDiff copiedDiffOf(const std::vector<ComparedValues> &keys, bool reveals)
         for (size_t side = 0; reveals && side < values.size(); ++side)
             copied.exit.passExact(pair.values[side], pair.encodings[side]);
         const UnifiedDiff diff = UnifiedDiff::patchOf(pair, values[0] && values[1]);
-        copied.text += QString::fromUtf8(unifiedText(diff, values[0] ? encodings[0].key : QByteArray(),
-                                                     values[1] ? encodings[1].key : QByteArray()));
+        copied.text +=
+            QString::fromUtf8(unifiedText(diff, values[0] ? encodings[0].key : QByteArray(),
+                                          values[1] ? encodings[1].key : QByteArray(), KeyNames::ForPatch));
         copied.isMasked = copied.isMasked || diff.isMasked;
         ++copied.keys;
     }
@@ -50,7 +53,7 @@ DiffCopier::DiffCopier(QWidget *parent)
 {
 }
 
-void DiffCopier::offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown)
+QAction *DiffCopier::offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown)
 {
     auto *const copier = new DiffCopier(widgets.first());
     const auto add = [&](const QString &text, const char *name, Secrets secrets, const QKeySequence &keys) {
@@ -68,6 +71,19 @@ void DiffCopier::offerIn(const QWidgetList &widgets, const std::function<Compare
     add(tr("Copy Diff with &Secrets"), "copyDiffWithSecrets", Secrets::Clear, {});
     for (QWidget *const widget : widgets)
         offerCommand({SharedCommand::CopyDiff, widget, masked});
+    return masked;
+}
+
+QToolButton *DiffCopier::newButton(const QString &name, QWidget *parent)
+{
+    auto *const button = new QToolButton(parent);
+    button->setObjectName(name + QLatin1String("CopyDiff"));
+    button->setText(tr("Copy Diff"));
+    button->setToolTip(tr("Copies a unified diff, with secrets masked."));
+    button->setIcon(glyphIcon(Glyph::Copy));
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setAutoRaise(true);
+    return button;
 }
 
 void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets, const QStringList &remarks)

@@ -9,6 +9,9 @@
 #include <functional>
 #include <vector>
 
+class QAction;
+class QToolButton;
+
 namespace etcdscope {
 
 /// Copy Diff: puts a unified diff on the clipboard, and says so in the status line of its parent's page.
@@ -23,8 +26,11 @@ public:
     explicit DiffCopier(QWidget *parent);
 
     /// Adds the commands to `widgets`, of which the first owns them. The shortcut works in each widget and
-    /// its children, and a RowTextView lists them in its context menu.
-    static void offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown);
+    /// its children, and a RowTextView lists them in its context menu. Returns the command that masks.
+    static QAction *offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown);
+    /// Makes the Copy Diff button of a review, for the caller to connect. Its object name is `name` +
+    /// "CopyDiff".
+    [[nodiscard]] static QToolButton *newButton(const QString &name, QWidget *parent);
 
     /// Compares on a worker, and leaves out equal values. What is revealed on screen does not matter.
     /// `remarks` become comment lines before the diff, for what it cannot show.

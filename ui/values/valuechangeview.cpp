@@ -3,13 +3,12 @@
 
 #include "core/base/onworker.h"
 #include "core/values/secret.h"
-#include "core/values/valuetext.h"
 #include "ui/values/diffcopier.h"
+#include "ui/values/diffview.h"
 #include "ui/values/secretbutton.h"
 #include "ui/values/secretcover.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/diffrows.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/pagestack.h"
@@ -17,11 +16,13 @@
 #include "ui/workspace/pageframe.h"
 
 #include <QAbstractButton>
+#include <QAction>
 #include <QButtonGroup>
 #include <QHBoxLayout>
 #include <QList>
 #include <QSizePolicy>
 #include <QStackedWidget>
+#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
@@ -37,18 +38,18 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     , m_manner(new QButtonGroup(this))
     , m_stack(new PageStack(this))
     , m_nothing(new EmptyView(this))
-    , m_rows(new RowTextView(this))
+    , m_diff(new DiffView(name, DiffView::Height::Available, this))
+    , m_copy(DiffCopier::newButton(name, this))
 {
     m_title->setObjectName(name + QStringLiteral("Title"));
     m_nothing->setObjectName(name + QStringLiteral("Nothing"));
-    m_rows->setObjectName(name + QStringLiteral("Rows"));
-    m_rows->setAccessibleName(tr("Diff"));
     m_tools->parts().addWidget(m_title, 1);
     m_tools->parts().addWidget(m_secret);
+    m_tools->parts().addWidget(m_copy);
     m_tools->parts().addLayout(
         newSegments(*m_manner, {{tr("Diff"), "showDifference"}, {tr("Value"), "showValue"}}, this));
     m_stack->addWidget(m_nothing);
-    m_stack->addWidget(m_rows);
+    m_stack->addWidget(m_diff);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_stack->setMinimumHeight(3 * fontMetrics().height());
     framePage(*this, {.header = m_tools, .content = m_stack});
@@ -58,14 +59,19 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     });
     m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &ValueChangeView::arrange);
-    connect(m_rows, &RowTextView::changeRequested, this, [this](bool forward) {
-        if (const int row = m_rows->nextChange(forward); row >= 0)
-            m_rows->goToRow(row);
+    connect(m_diff, &DiffView::compared, this, [this](const ReviewRows &rows) {
+        // In a low view, the lines before the first change would be all that is seen.
+        const auto change =
+            std::ranges::find_if(rows.left, [](const TextRow &row) { return row.kind > RowKind::Heading; });
+        if (change != rows.left.end())
+            m_diff->rows()->goToRow(int(change - rows.left.begin()));
+        m_secret->setVisible(rows.hasSecret);
     });
-    DiffCopier::offerIn({this, m_rows}, [this] {
+    QAction *const copy = DiffCopier::offerIn({this, m_diff->rows()}, [this] {
         return ComparedValues::of(m_isReversed ? m_after : m_before, m_isReversed ? m_before : m_after,
                                   m_encoding);
     });
+    connect(m_copy, &QToolButton::clicked, copy, &QAction::trigger);
     arrange();
 }
 
@@ -114,7 +120,9 @@ void ValueChangeView::arrange()
     m_manner->button(0)->setEnabled(before != after);
     m_manner->button(1)->setEnabled(m_before || m_after);
     m_manner->button(showsValue)->setChecked(true);
+    m_copy->setVisible(before != after);
     m_comparing.cancel();
+    m_diff->clear();
     if (m_before || m_after)
         return showsValue ? showValue() : showDifference();
     m_secret->hide();
@@ -139,42 +147,23 @@ void ValueChangeView::showValue()
         m_secret->setVisible(m_secret->showsValues());
         return openEditor();
     }
-    m_rows->setRows({});
-    m_stack->setCurrentWidget(m_rows);
+    m_stack->setCurrentWidget(m_diff);
     m_comparing = onWorker(
         this, [value, encoding = m_encoding] { return coveredRows(value, encoding); },
         [this](const QList<TextRow> &rows) {
             m_secret->setVisible(!rows.isEmpty());
-            rows.isEmpty() ? openEditor() : m_rows->setRows(rows);
+            rows.isEmpty() ? openEditor() : m_diff->rows()->setRows(rows);
         });
 }
 
 void ValueChangeView::showDifference()
 {
-    m_rows->setRows({});
-    m_stack->setCurrentWidget(m_rows);
-    m_comparing = onWorker(
-        this,
-        [before = (m_isReversed ? m_after : m_before).value_or(QByteArray()),
-         after = (m_isReversed ? m_before : m_after).value_or(QByteArray()), encoding = m_encoding,
-         showsSecret = m_secret->showsValues()] {
-            const std::optional<Difference> covered = coveredDifference(before, after, encoding);
-            const Difference difference =
-                covered && !showsSecret ? *covered : readableDifference(before, after, encoding);
-            // The title stands for the first heading, unless that names a format.
-            const qsizetype first = difference.binary || !difference.decodedAs.isEmpty() ? 0 : 1;
-            return std::pair(unifiedRows(difference, 8).mid(first), covered.has_value());
-        },
-        [this](const std::pair<QList<TextRow>, bool> &compared) {
-            const QList<TextRow> &rows = compared.first;
-            m_rows->setRows(rows);
-            // In a low view, the lines before the first change would be all that is seen.
-            const auto change =
-                std::ranges::find_if(rows, [](const TextRow &row) { return row.kind > RowKind::Heading; });
-            if (change != rows.end())
-                m_rows->goToRow(int(change - rows.begin()));
-            m_secret->setVisible(compared.second);
-        });
+    m_stack->setCurrentWidget(m_diff);
+    m_diff->compare({.before = (m_isReversed ? m_after : m_before).value_or(QByteArray()),
+                     .after = (m_isReversed ? m_before : m_after).value_or(QByteArray()),
+                     .encoding = m_encoding,
+                     .showsSecret = m_secret->showsValues(),
+                     .context = 8});
 }
 
 } // namespace etcdscope

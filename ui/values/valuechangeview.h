@@ -11,13 +11,14 @@
 class QBoxLayout;
 class QButtonGroup;
 class QStackedWidget;
+class QToolButton;
 
 namespace etcdscope {
 
 class CutLabel;
+class DiffView;
 class EmptyView;
 class FrameRow;
-class RowTextView;
 class SecretButton;
 class ValueEditor;
 
@@ -29,8 +30,8 @@ class ValueChangeView final : public QWidget
     Q_DISABLE_COPY_MOVE(ValueChangeView)
 
 public:
-    /// The object names of its parts are `name` + "Title", "Rows", "Nothing" and "ShowValues", and those of a
-    /// ValueEditor.
+    /// The object names of its parts are `name` + "Title", "Nothing", "CopyDiff" and "ShowValues", and those
+    /// of a DiffView and a ValueEditor.
     ValueChangeView(const QString &name, QWidget *parent);
 
     /// A side is empty if the key did not exist. "Value" shows `after`, or else `before`. So do equal sides.
@@ -58,7 +59,8 @@ private:
     QButtonGroup *m_manner;
     QStackedWidget *m_stack;
     EmptyView *m_nothing;
-    RowTextView *m_rows;
+    DiffView *m_diff;
+    QToolButton *m_copy;
     ValueEditor *m_value = nullptr; // made when it is needed
     std::optional<QByteArray> m_before;
     std::optional<QByteArray> m_after;

@@ -29,10 +29,10 @@ etcdscope_room(
   cutlabel.h
   diffrows.cpp
   diffrows.h
-  diffview.cpp
-  diffview.h
   editorcommand.cpp
   editorcommand.h
+  editormasks.cpp
+  editormasks.h
   editoroptions.cpp
   editoroptions.h
   emptyview.cpp
@@ -100,6 +100,8 @@ etcdscope_room(
   listhabits.h
   maskcopier.cpp
   maskcopier.h
+  maskview.cpp
+  maskview.h
   menubutton.cpp
   menubutton.h
   messagebar.cpp
@@ -135,6 +137,8 @@ etcdscope_room(
   textdirection.h
   valueclipboard.cpp
   valueclipboard.h
+  viewhint.cpp
+  viewhint.h
   wrappingrow.cpp
   wrappingrow.h
   USES

@@ -46,6 +46,7 @@ protected:
     bool event(QEvent *event) override
     {
         if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize) {
+            fitTopMargin();
             if (const int height = sizeHint().height(); std::exchange(m_asked, height) != height)
                 updateGeometry();
             // A scroll bar makes the content narrower and so higher, and would then stay for its own sake.
@@ -56,6 +57,18 @@ protected:
     }
 
 private:
+    /// A wide part begins at the very top while nothing is shown above it. The other parts are layouts.
+    void fitTopMargin()
+    {
+        QLayout &parts = *widget()->layout();
+        int first = 0;
+        while (first < parts.count() && parts.itemAt(first)->isEmpty())
+            ++first;
+        QMargins margins = parts.contentsMargins();
+        margins.setTop(first < parts.count() && parts.itemAt(first)->widget() ? 0 : cardEdge);
+        parts.setContentsMargins(margins);
+    }
+
     int m_asked = 0;
 };
 

@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <vector>
 
 namespace etcdscope {
 
@@ -18,33 +19,6 @@ struct DiffRows
 {
     Q_DECLARE_TR_FUNCTIONS(DiffRows)
 };
-
-QString numbers(qsizetype left, qsizetype right, qsizetype width)
-{
-    const auto number = [width](qsizetype index) {
-        return index < 0 ? QString(width, u' ') : QString::number(index + 1).rightJustified(width);
-    };
-    return number(left) + u' ' + number(right);
-}
-
-QString lineNumbers(const LineRange &range)
-{
-    if (range.count == 1)
-        return formatNumber(range.first + 1);
-    return DiffRows::tr("%1–%2").arg(formatNumber(range.first + 1), formatNumber(range.end()));
-}
-
-QString hunkHeading(const DifferenceHunk &hunk)
-{
-    if (hunk.left.count == 0)
-        return (hunk.right.count == 1 ? DiffRows::tr("new line %1") : DiffRows::tr("new lines %1"))
-            .arg(lineNumbers(hunk.right));
-    if (hunk.right.count == 0)
-        return (hunk.left.count == 1 ? DiffRows::tr("removed line %1") : DiffRows::tr("removed lines %1"))
-            .arg(lineNumbers(hunk.left));
-    return DiffRows::tr("lines %1 → %2", "line numbers before and after")
-        .arg(lineNumbers(hunk.left), lineNumbers(hunk.right));
-}
 
 /// The part in which two lines differ, or nothing when they have too little in common for it to say anything.
 CommonEnds commonOf(QByteArrayView left, QByteArrayView right)
@@ -58,55 +32,100 @@ CommonEnds commonOf(QByteArrayView left, QByteArrayView right)
     return little ? CommonEnds{} : common;
 }
 
-void addChangedRows(QList<TextRow> &rows, const Difference &difference, const QList<DifferenceLine> &lines,
-                    qsizetype width, qsizetype mostRows)
+/// Makes the rows of a difference of two texts.
+class LineRows
 {
-    // Where as many lines came as went, they are taken for pairs.
-    const auto removed = std::count_if(lines.begin(), lines.end(),
-                                       [](const auto &line) { return line.kind == DifferenceKind::Removed; });
-    const bool pairs = removed * 2 == lines.size();
-    const bool saysEnding = difference.left.endsWith('\n') != difference.right.endsWith('\n');
-    for (qsizetype i = 0; i < lines.size() && rows.size() <= mostRows; ++i) {
-        const DifferenceLine &line = lines[i];
-        const QByteArrayView bytes = lineBytes(difference, line);
-        const bool isRemoved = line.kind == DifferenceKind::Removed;
-        qsizetype from = 0;
-        qsizetype changed = 0;
-        if (pairs) {
-            const QByteArrayView partner =
-                lineBytes(difference, lines[isRemoved ? i + removed : i - removed]);
-            const CommonEnds common = isRemoved ? commonOf(bytes, partner) : commonOf(partner, bytes);
-            from = common.start;
-            changed = common.start + common.tail > 0 ? bytes.size() - common.start - common.tail : 0;
+public:
+    LineRows(const Difference &difference, qsizetype context, qsizetype maxRows, const ShownLines *shown)
+        : m_difference(difference)
+        , m_shown(shown)
+        , m_maxRows(maxRows)
+        , m_minFolded(context > 0 ? 2 : 1)
+        , m_isKept(size_t(difference.rightLines.size()))
+    {
+        constexpr qsizetype noteContext = 2;
+        for (const DifferenceBlock &block : difference.blocks) {
+            if (!block.equal)
+                keep(block.right.first - context, block.right.end() + context);
         }
-        TextRow row = lineRow(bytes, isRemoved ? u'-' : u'+', isRemoved ? RowKind::Removed : RowKind::Added,
-                              from, changed);
-        row.gutter = numbers(line.left, line.right, width);
-        rows.append(row);
-        if (saysEnding && !bytes.endsWith('\n'))
-            rows.append(headingRow(DiffRows::tr("no newline at end")));
+        for (const qsizetype line : shown ? shown->notes.keys() : QList<qsizetype>())
+            keep(line - noteContext, line + 1 + noteContext);
     }
-}
 
-void addHunk(QList<TextRow> &rows, const Difference &difference, const DifferenceHunk &hunk, qsizetype width,
-             qsizetype mostRows)
-{
-    rows.append(headingRow(hunkHeading(hunk)));
-    for (qsizetype i = 0; i < hunk.lines.size() && rows.size() <= mostRows;) {
-        if (hunk.lines[i].kind == DifferenceKind::Equal) {
-            TextRow row = lineRow(lineBytes(difference, hunk.lines[i]), u' ', RowKind::Plain);
-            row.gutter = numbers(hunk.lines[i].left, hunk.lines[i].right, width);
-            rows.append(row);
-            ++i;
-            continue;
-        }
-        qsizetype end = i;
-        while (end < hunk.lines.size() && hunk.lines[end].kind != DifferenceKind::Equal)
-            ++end;
-        addChangedRows(rows, difference, hunk.lines.sliced(i, end - i), width, mostRows);
-        i = end;
+    [[nodiscard]] QList<TextRow> make()
+    {
+        for (const DifferenceBlock &block : m_difference.blocks)
+            block.equal ? addEqual(block) : addChanged(block);
+        return m_rows;
     }
-}
+
+private:
+    void keep(qsizetype from, qsizetype to)
+    {
+        for (qsizetype i = std::max<qsizetype>(from, 0); i < std::min(to, qsizetype(m_isKept.size())); ++i)
+            m_isKept[size_t(i)] = true;
+    }
+
+    void add(TextRow row, const DifferenceLine &line)
+    {
+        row.gutter = QString::number((line.right >= 0 ? line.right : line.left) + 1);
+        row.oldGutter = line.left >= 0 ? QString::number(line.left + 1) : QString();
+        row.note = m_shown && line.right >= 0 ? m_shown->notes.value(line.right) : QString();
+        m_rows += row;
+    }
+
+    void addEqual(const DifferenceBlock &block)
+    {
+        constexpr qsizetype maxUnfolded = 100; // at a time
+        for (qsizetype at = block.right.first; at < block.right.end() && m_rows.size() <= m_maxRows;) {
+            qsizetype end = at;
+            while (end < block.right.end() && !m_isKept[size_t(end)])
+                ++end;
+            if (end - at >= m_minFolded && !(m_shown && m_shown->unfolded.contains(at))) {
+                m_rows += headingRow(DiffRows::tr("%Ln unchanged line(s)", nullptr, int(end - at)));
+                m_rows.last().foldedLine = m_shown ? at : -1;
+                at = end;
+                continue;
+            }
+            for (end = std::clamp(end, at + 1, at + maxUnfolded); at < end; ++at) {
+                const DifferenceLine line{DifferenceKind::Equal, block.left.first + at - block.right.first,
+                                          at};
+                add(lineRow(lineBytes(m_difference, line), u' ', RowKind::Plain), line);
+            }
+        }
+    }
+
+    void addChanged(const DifferenceBlock &block)
+    {
+        // Where as many lines came as went, they are taken for pairs.
+        const bool pairs = block.left.count == block.right.count;
+        const bool saysEnding = m_difference.left.endsWith('\n') != m_difference.right.endsWith('\n');
+        for (qsizetype i = 0; i < block.left.count + block.right.count && m_rows.size() <= m_maxRows; ++i) {
+            const bool isRemoved = i < block.left.count;
+            const qsizetype place = isRemoved ? i : i - block.left.count;
+            const DifferenceLine removed{DifferenceKind::Removed, block.left.first + place, -1};
+            const DifferenceLine added{DifferenceKind::Added, -1, block.right.first + place};
+            const DifferenceLine &line = isRemoved ? removed : added;
+            const QByteArrayView bytes = lineBytes(m_difference, line);
+            const CommonEnds common =
+                pairs ? commonOf(lineBytes(m_difference, removed), lineBytes(m_difference, added))
+                      : CommonEnds();
+            const qsizetype same = common.start + common.tail;
+            add(lineRow(bytes, isRemoved ? u'-' : u'+', isRemoved ? RowKind::Removed : RowKind::Added,
+                        common.start, same > 0 ? bytes.size() - same : 0),
+                line);
+            if (saysEnding && !bytes.endsWith('\n'))
+                m_rows += headingRow(DiffRows::tr("no newline at end"));
+        }
+    }
+
+    const Difference &m_difference;
+    const ShownLines *m_shown;
+    const qsizetype m_maxRows;
+    const qsizetype m_minFolded;
+    std::vector<bool> m_isKept; // by the lines of the right side
+    QList<TextRow> m_rows;
+};
 
 constexpr qsizetype dumpWidth = 16;
 constexpr qsizetype mostDumpRows = 256;
@@ -155,26 +174,15 @@ QList<TextRow> binaryRows(const Difference &difference)
 
 } // namespace
 
-QList<TextRow> unifiedRows(const Difference &difference, qsizetype context, qsizetype mostRows)
+QList<TextRow> unifiedRows(const Difference &difference, qsizetype context, qsizetype mostRows,
+                           const ShownLines *shown)
 {
-    if (difference.isEmpty())
+    if (difference.isEmpty() && (!shown || shown->notes.isEmpty()))
         return {};
-    QList<TextRow> rows;
-    if (difference.binary) {
-        rows = binaryRows(difference);
-    } else {
-        const qsizetype most = std::max(difference.leftLines.size(), difference.rightLines.size());
-        const qsizetype width = QString::number(most).size();
-        const QList<DifferenceHunk> hunks = hunksOf(difference, context);
-        for (const DifferenceHunk &hunk : hunks) {
-            addHunk(rows, difference, hunk, width, mostRows);
-            if (rows.size() > mostRows)
-                break;
-        }
-    }
+    QList<TextRow> rows =
+        difference.binary ? binaryRows(difference) : LineRows(difference, context, mostRows, shown).make();
     if (!difference.decodedAs.isEmpty())
-        rows.first().text =
-            DiffRows::tr("%1 (formatted from %2)").arg(rows.first().text, formatName(difference.decodedAs));
+        rows.prepend(headingRow(DiffRows::tr("formatted from %1").arg(formatName(difference.decodedAs))));
     qsizetype fitting = 0;
     for (qsizetype text = 0; fitting < std::min(rows.size(), mostRows) && text < mostShownText; ++fitting)
         text += rows[fitting].text.size();

@@ -2,13 +2,16 @@
 #include "ui/widgets/rowtextview.h"
 
 #include "core/values/textconversion.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/maskcopier.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
 
+#include <QGuiApplication>
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -21,6 +24,15 @@
 namespace etcdscope {
 
 namespace {
+
+constexpr int noteGap = 8;
+
+QFont noteFont()
+{
+    QFont font = QGuiApplication::font();
+    font.setItalic(true);
+    return font;
+}
 
 std::optional<Tone> toneOf(RowKind kind)
 {
@@ -55,7 +67,9 @@ void paintBackground(QPainter &painter, const QPalette &palette, RowKind kind, c
 RowTextView::RowTextView(QWidget *parent)
     : SpacedTextEdit(parent)
     , m_gutter(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintGutter(painter, area); }))
+    , m_notes(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintNotes(painter, area); }))
 {
+    m_notes->resize(0, 0);
     setFrameShape(QFrame::NoFrame);
     setReadOnly(true);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -70,11 +84,14 @@ RowTextView::RowTextView(QWidget *parent)
         return hidden;
     });
     connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect &area, int dy) {
-        if (dy != 0)
-            m_gutter->scroll(0, dy);
-        else
-            m_gutter->update(0, area.y(), m_gutter->width(), area.height());
+        for (Gutter *const strip : {m_gutter, m_notes}) {
+            if (dy != 0)
+                strip->scroll(0, dy);
+            else
+                strip->update(0, area.y(), strip->width(), area.height());
+        }
     });
+    connect(m_gutter, &Gutter::clicked, this, &RowTextView::unfoldAt);
     setTabStopDistance(4 * fontMetrics().horizontalAdvance(u' '));
 }
 
@@ -155,8 +172,25 @@ void RowTextView::keyPressEvent(QKeyEvent *event)
     const bool vertical = event->key() == Qt::Key_Down || event->key() == Qt::Key_Up;
     if (vertical && event->modifiers() == Qt::AltModifier)
         emit changeRequested(event->key() == Qt::Key_Down);
+    else if (event->key() == Qt::Key_Space && m_rows.value(currentRow()).foldedLine >= 0)
+        emit unfoldRequested(m_rows.at(currentRow()).foldedLine);
     else
         QPlainTextEdit::keyPressEvent(event);
+}
+
+void RowTextView::mouseReleaseEvent(QMouseEvent *event)
+{
+    SpacedTextEdit::mouseReleaseEvent(event);
+    if (event->button() == Qt::LeftButton && !textCursor().hasSelection())
+        unfoldAt(event->pos().y());
+}
+
+void RowTextView::unfoldAt(int y)
+{
+    const QTextBlock block = cursorForPosition({0, y}).block();
+    const qsizetype line = m_rows.value(block.blockNumber()).foldedLine;
+    if (line >= 0 && y <= linesRect(block).bottom())
+        emit unfoldRequested(line);
 }
 
 QMimeData *RowTextView::createMimeDataFromSelection() const
@@ -238,14 +272,25 @@ void RowTextView::changeEvent(QEvent *event)
         updateGutter();
     } else if (event->type() == QEvent::PaletteChange) {
         m_gutter->update();
+        m_notes->update();
     }
 }
 
 void RowTextView::updateGutter()
 {
     qsizetype longest = 0;
-    for (const TextRow &row : std::as_const(m_rows))
+    m_notesWidth = 0;
+    QStringList spoken;
+    for (const TextRow &row : std::as_const(m_rows)) {
         longest = std::max(longest, row.gutter.size());
+        if (row.note.isEmpty())
+            continue;
+        m_notesWidth =
+            std::max(m_notesWidth, QFontMetrics(noteFont()).horizontalAdvance(row.note) + 3 * noteGap);
+        spoken += tr("Line %1: %2").arg(row.gutter, row.note);
+    }
+    if (!spoken.isEmpty() || m_notes->width() > 0)
+        setAccessibleDescription(spoken.join(u'\n'));
     m_hasSigns = longest > 0;
     setViewportMargins(
         m_hasSigns ? int(longest) * fontMetrics().horizontalAdvance(u'0') + 20 + gutterGap : 12, 0, 0, 0);
@@ -255,6 +300,11 @@ void RowTextView::updateGutter()
 void RowTextView::placeGutter()
 {
     const QRect inside = contentsRect();
+    const int notesWidth = std::min(m_notesWidth, inside.width() / 3);
+    if (viewportMargins().right() != notesWidth)
+        setViewportMargins(viewportMargins().left(), 0, notesWidth, 0);
+    m_notes->setGeometry(viewport()->geometry().right() + 1, inside.top(), notesWidth, viewport()->height());
+    m_notes->update();
     m_gutter->setGeometry(inside.left(), inside.top(), viewportMargins().left(), viewport()->height());
     m_gutter->update();
 }
@@ -276,8 +326,26 @@ void RowTextView::paintGutter(QPainter &painter, const QRect &area)
         painter.setPen(tone ? palette().color(QPalette::Text) : toneText(palette(), Tone::Muted));
         painter.drawText(line.adjusted(4, 0, -8 - gutterGap, -1), Qt::AlignRight | Qt::AlignVCenter,
                          row.gutter);
+        if (row.foldedLine >= 0)
+            paintGlyph(painter, line.adjusted(0, 2, 0, -2), Glyph::More, toneText(palette(), Tone::Muted));
         block = block.next();
         place = linesRect(block);
+    }
+}
+
+void RowTextView::paintNotes(QPainter &painter, const QRect &area)
+{
+    painter.fillRect(area, palette().color(QPalette::Base));
+    painter.setFont(noteFont());
+    painter.setPen(toneText(palette(), Tone::Muted));
+    for (QTextBlock block = firstVisibleBlock(); block.isValid() && linesRect(block).top() <= area.bottom();
+         block = block.next()) {
+        const TextRow row = m_rows.value(block.blockNumber());
+        const QRectF line(0, linesRect(block).top(), m_notes->width(), linesRect(block).height());
+        paintBackground(painter, palette(), row.kind, line);
+        painter.drawText(
+            line.adjusted(noteGap, 0, 0, 0), Qt::AlignVCenter,
+            painter.fontMetrics().elidedText(row.note, Qt::ElideRight, m_notes->width() - noteGap));
     }
 }
 

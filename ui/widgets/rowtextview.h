@@ -23,6 +23,10 @@ struct TextRow
     int emphasisLength = 0;
     QList<int> marks = {}; ///< where "␣" and "⇥" stand for a space and a tab, which are copied instead
     QByteArrayList hidden = {}; ///< what its masks stand for, where that may be copied
+    QString note = {};          ///< a short remark at the right of the row
+    QString oldGutter = {};     ///< replaces `gutter` on the old side of a side-by-side diff
+    qsizetype foldedLine =
+        -1; ///< the first of the lines that this row stands for; -1 = it cannot be unfolded
 };
 
 /// Read-only text in rows, each with a gutter and a colour. The user can move through the rows with the
@@ -54,10 +58,13 @@ public:
 signals:
     /// The user pressed Alt+Down or Alt+Up: the owner should go to the next or previous change.
     void changeRequested(bool forward);
+    /// The user clicked a row with a TextRow::foldedLine, or pressed Space in it.
+    void unfoldRequested(qsizetype line);
 
 protected:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -67,11 +74,15 @@ private:
     void updateGutter();
     void placeGutter();
     void paintGutter(QPainter &painter, const QRect &area);
+    void paintNotes(QPainter &painter, const QRect &area);
+    void unfoldAt(int y);
     void paintEmphasis(QPainter &painter, const TextRow &row, const QTextBlock &block, const QPointF &at);
     [[nodiscard]] bool isChange(int row) const;
 
     QList<TextRow> m_rows;
     Gutter *m_gutter;
+    Gutter *m_notes;
+    int m_notesWidth = 0; // that all of them need
     int m_markFirst = 0;
     int m_markEnd = 0;
     bool m_hasSigns = false; // in the gutter, such as line numbers

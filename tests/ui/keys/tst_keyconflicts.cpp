@@ -3,9 +3,9 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
-#include "ui/widgets/diffview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/rowtextview.h"
 
 #include <QApplication>
 #include <QLabel>
@@ -139,7 +139,7 @@ void TestKeyConflicts::aResolvedEditComparesWithTheirs()
     f->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY(f->find<QPushButton>("saveConfirm")->isEnabled());
     // The difference is to theirs: its two lines go.
-    QVERIFY(f->window().findChild<DiffView *>()->summary().contains(QLatin1Char('2')));
+    QCOMPARE(f->find<RowTextView>("diffRows")->toPlainText().count(QLatin1String("- ")), 2);
     f->press(Qt::Key_Return);
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("both"));
     QCOMPARE(f->store->commits().back().conditions.front().number, theirs);

@@ -10,6 +10,8 @@ etcdscope_tests(
   session
   playground
   widgets
+  ui_values
+  ui_review
   ui_keys
   ui_leases
   ui_changes
@@ -23,4 +25,5 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_review CLASSES resolving promoting takingacross LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_review CLASSES writepaths appwrites LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES writepaths appwrites reviewing LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES maskedsaving LABELS ui integration TIMEOUT 400)

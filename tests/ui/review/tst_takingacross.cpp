@@ -58,9 +58,8 @@ private slots:
     void aFolderIsPromotedWithItsDeletions()
     {
         compareFolders();
-        QTest::keyClick(w->part("differencesRows"), Qt::Key_A, Qt::ControlModifier);
-        QVERIFY(w->says("differencesToRight", "Stage in destination"));
-        QVERIFY(w->click("differencesDelete") && w->click("differencesToRight") && apply());
+        QVERIFY(w->says("differencesStage", "Stage 2 in destination"));
+        QVERIFY(w->click("differencesAll") && w->click("differencesStage") && apply());
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 
@@ -86,7 +85,7 @@ private slots:
                 w->part("keyTree"));
         QVERIFY(edit("/a", "newer") && w->trigger("keys.save") && w->click("fullWidth") &&
                 !w->part("keyTree"));
-        QVERIFY(textOf("diffRows").contains("- new\n+ newer"));
+        ETCDSCOPE_SOON(textOf("diffRows").contains("- new\n+ newer"));
         QVERIFY(w->click("saveStage") && w->part("keyTree") && w->trigger("view.changes"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("- new\n+ newer"));
         QVERIFY(w->click("fullWidth") && !w->part("stageList"));

@@ -142,7 +142,7 @@ private:
             return (void)press("saveCancel");
         if (chance(15))
             return (void)press("saveStage");
-        if (rowsOf("diffRows").contains("‹changed›") && !says("saveProblems", "secret"))
+        if (rowsOf("diffRows").contains("‹changed›") && !says("diffChangedFields", "secret"))
             fail("a changed secret is not counted", key);
         if (isBroken(value) && stored.contains(key) && !isBroken(stored[key].value) &&
             !says("saveProblems", "Not valid JSON"))
@@ -165,8 +165,6 @@ private:
             forgivePending(key);
             return (void)press("resolveDiscard");
         }
-        if (!shows("resolveResult"))
-            press("resolveShowValues");
         for (int turn = 0; turn < 5 && !says("resolveStatus", "No unresolved") && shows("resolveResult");
              ++turn)
             resolveOne();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "ui/widgets/diffrows.h"
-#include "ui/widgets/diffview.h"
 #include "ui/widgets/linerow.h"
 #include "ui/widgets/rowtextview.h"
 
@@ -29,11 +28,6 @@ QByteArray numberedLines(int count)
     return lines;
 }
 
-void show(DiffView &view, const Difference &difference)
-{
-    view.setDifference(difference, unifiedRows(difference));
-}
-
 } // namespace
 
 class TestDifferenceViews final : public QObject
@@ -44,24 +38,25 @@ private slots:
     void linesCarryTheirSign()
     {
         const QList<TextRow> rows = unifiedRows(differenceOf("a\nb\nc\n", "a\nB\nc\nd\n"), 1);
-        QCOMPARE(texts(rows).mid(1),
+        QCOMPARE(texts(rows),
                  (QStringList{QStringLiteral("  a"), QStringLiteral("- b"), QStringLiteral("+ B"),
                               QStringLiteral("  c"), QStringLiteral("+ d")}));
-        QCOMPARE(rows[0].kind, RowKind::Heading);
-        QCOMPARE(rows[2].kind, RowKind::Removed);
-        QCOMPARE(rows[3].kind, RowKind::Added);
-        QCOMPARE(rows[2].gutter, QStringLiteral("2  "));
-        QCOMPARE(rows[3].gutter, QStringLiteral("  2"));
-        QCOMPARE(rows[4].gutter, QStringLiteral("3 3"));
+        QCOMPARE(rows[1].kind, RowKind::Removed);
+        QCOMPARE(rows[2].kind, RowKind::Added);
+        QCOMPARE(rows[1].gutter, QStringLiteral("2"));
+        QCOMPARE(rows[4].gutter, QStringLiteral("4"));
+        const TextRow moved = unifiedRows(differenceOf("a\n", "new\na\n")).last();
+        QCOMPARE(moved.oldGutter, QStringLiteral("1"));
+        QCOMPARE(moved.gutter, QStringLiteral("2"));
     }
 
     void theChangedPartOfALineIsMarked()
     {
         const QList<TextRow> rows = unifiedRows(differenceOf("\"limit\": 10é,\n", "\"limit\": 10è5,\n"));
-        QCOMPARE(rows[1].text.mid(rows[1].emphasisStart, rows[1].emphasisLength), QStringLiteral("é"));
-        QCOMPARE(rows[2].text.mid(rows[2].emphasisStart, rows[2].emphasisLength), QStringLiteral("è5"));
+        QCOMPARE(rows[0].text.mid(rows[0].emphasisStart, rows[0].emphasisLength), QStringLiteral("é"));
+        QCOMPARE(rows[1].text.mid(rows[1].emphasisStart, rows[1].emphasisLength), QStringLiteral("è5"));
         const QList<TextRow> unlike = unifiedRows(differenceOf("abcdefgh\n", "12345678\n"));
-        QCOMPARE(unlike[1].emphasisLength, 0);
+        QCOMPARE(unlike[0].emphasisLength, 0);
     }
 
     void whatCannotBeSeenIsSaid()
@@ -72,8 +67,8 @@ private slots:
                              "b"),
                  QStringLiteral("a‹2029›b"));
         const QList<TextRow> rows = unifiedRows(differenceOf("a", "a\n"));
-        QCOMPARE(rows.size(), 4);
-        QCOMPARE(rows[2].kind, RowKind::Heading); // the line before it has no ending
+        QCOMPARE(rows.size(), 3);
+        QCOMPARE(rows[1].kind, RowKind::Heading); // the line before it has no ending
     }
 
     void aVeryLongLineIsCutAroundTheChange()
@@ -84,7 +79,7 @@ private slots:
         const QList<TextRow> rows = unifiedRows(differenceOf(left, right));
         for (const TextRow &row : rows)
             QVERIFY(row.text.size() < 3000);
-        QCOMPARE(rows[2].text.mid(rows[2].emphasisStart, rows[2].emphasisLength), QStringLiteral("HERE"));
+        QCOMPARE(rows[1].text.mid(rows[1].emphasisStart, rows[1].emphasisLength), QStringLiteral("HERE"));
     }
 
     void aLongDifferenceSaysThatItGoesOn()
@@ -102,26 +97,28 @@ private slots:
         QVERIFY(rows.filter(QStringLiteral("+ 0002  58")).size() == 1);
     }
 
-    void countsAreAboveTheLines()
+    void unchangedLinesAreFolded()
     {
-        DiffView view;
-        view.setSides(QStringLiteral("revision 812"), QStringLiteral("your edit"));
-        show(view, differenceOf("a\nb\n", "a\nB\nc\n"));
-        QCOMPARE(view.summary(), QStringLiteral("Lines: −1 (revision 812), +2 (your edit)"));
-        show(view, differenceOf("a", "a"));
-        QCOMPARE(view.summary(), QStringLiteral("revision 812 and your edit are identical."));
-        QVERIFY(view.rows()->rows().isEmpty());
+        const Difference difference =
+            differenceOf(numberedLines(300), numberedLines(300).replace("line 3\n", "three\n"));
+        const QList<TextRow> rows = unifiedRows(difference, 1);
+        QCOMPARE(texts(rows).join(u'|'),
+                 QStringLiteral("  line 1|  line 2|- line 3|+ three|  line 4|296 unchanged line(s)"));
+        const ShownLines shown{.unfolded = {4}};
+        const TextRow rest = unifiedRows(difference, 1, 5000, &shown).last();
+        QCOMPARE(rest.text, QStringLiteral("196 unchanged line(s)"));
+        QCOMPARE(rest.foldedLine, 104);
     }
 
     void copyGivesTheLinesWithTheirSigns()
     {
-        DiffView view;
-        show(view, differenceOf("a\n", "b\xc2\xa0\n"));
-        view.rows()->selectAll();
-        QTest::keyClick(view.rows(), Qt::Key_C, Qt::ControlModifier);
+        RowTextView view;
+        view.setRows(unifiedRows(differenceOf("a\n", "b\xc2\xa0\n")));
+        view.selectAll();
+        QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
         QVERIFY(QApplication::clipboard()->text().endsWith(QStringLiteral("- a\n+ b\u00a0")));
-        QTest::keyClick(view.rows(), Qt::Key_X);
-        QVERIFY(view.rows()->toPlainText().contains(QStringLiteral("- a")));
+        QTest::keyClick(&view, Qt::Key_X);
+        QVERIFY(view.toPlainText().contains(QStringLiteral("- a")));
     }
 
     void aMaskAloneCopiesItsSecret()
@@ -142,24 +139,6 @@ private slots:
             QCOMPARE(QApplication::clipboard()->text(), QLatin1String(word));
             QVERIFY(!view.toPlainText().contains(QLatin1String(word)));
         }
-    }
-
-    void keysGoFromChangeToChange()
-    {
-        QByteArray right = numberedLines(100);
-        right.replace("line 20\n", "twenty\n");
-        right.replace("line 80\n", "eighty\n");
-        DiffView view;
-        show(view, differenceOf(numberedLines(100), right));
-        const auto current = [&] { return view.rows()->rows()[view.rows()->currentRow()].text; };
-        QTest::keyClick(view.rows(), Qt::Key_Down, Qt::AltModifier);
-        QCOMPARE(current(), QStringLiteral("- line 20"));
-        QTest::keyClick(view.rows(), Qt::Key_Down, Qt::AltModifier);
-        QCOMPARE(current(), QStringLiteral("- line 80"));
-        QTest::keyClick(view.rows(), Qt::Key_Down, Qt::AltModifier);
-        QCOMPARE(current(), QStringLiteral("- line 80"));
-        QTest::keyClick(view.rows(), Qt::Key_Up, Qt::AltModifier);
-        QCOMPARE(current(), QStringLiteral("- line 20"));
     }
 };
 

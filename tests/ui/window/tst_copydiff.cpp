@@ -89,6 +89,11 @@ private slots:
             QSKIP("no patch on PATH");
         const QByteArrayList lines{"a\n",           "b: 1\n", "\n",    "ü \n", "-- x\n",
                                    "@@ -1 +1 @@\n", "\\ y\n", "c\r\n", "\td\n"};
+#ifdef Q_OS_WIN
+        const QByteArrayList endings{"", " with spaces", " ü"};
+#else
+        const QByteArrayList endings{"", " with spaces", " ü", " ", "\t\"a\\b\"", "\\ b", "\n"};
+#endif
         const QTemporaryDir folder;
         std::vector<ComparedValues> keys;
         for (int seed = 0; seed < 200 * std::max(1, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
@@ -105,10 +110,11 @@ private slots:
             }
             for (QByteArray &value : values)
                 value += QByteArray(isJson ? "  \"z\": 1\n}" : "last") + (random.bounded(2) ? "\n" : "");
-            keys.push_back(ComparedValues::of(values[0], values[1], {.key = '/' + QByteArray::number(seed)}));
+            const QByteArray name = QByteArray::number(seed) + endings[seed % endings.size()];
+            keys.push_back(ComparedValues::of(values[0], values[1], {.key = '/' + name}));
             if (seed % 10 == 1)
                 keys.back().values[random.bounded(2)].reset();
-            QFile file(folder.filePath(QString::number(seed)));
+            QFile file(folder.filePath(QString::fromUtf8(name)));
             if (keys.back().values[0])
                 QVERIFY(file.open(QIODevice::WriteOnly) && file.write(values[0]) > 0);
         }
@@ -163,7 +169,7 @@ private slots:
         QVERIFY(w->click("compareClose"));
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->type("rightPrefix", "/b/") &&
                 w->click("differencesStart") && w->select("differencesRows", "db|"));
-        QCOMPARE(byKeyboard("differencesValueRows"), diffOf(2, 9));
+        QCOMPARE(byKeyboard("reviewRows"), diffOf(9, 2).replace("/a/db", "/b/db"));
 
         putOnStage(keys(), {Write::save(entry("/a/db"), config(3))});
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "port: 2 → 3"));
@@ -194,7 +200,10 @@ private slots:
     }
 
 private:
-    void put(const QByteArray &key, const QByteArray &value) const { server->etcdctl({"put", key}, value); }
+    void put(const QByteArray &key, const QByteArray &value) const
+    {
+        server->etcdctl({"put", key}, value);
+    }
 };
 
 ETCDSCOPE_TEST_MAIN(TestCopyDiff, QApplication)

@@ -4,6 +4,7 @@ target_include_directories(test_values PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 etcdscope_test_classes(
   values
   CLASSES
+  changedfields
   charsetvalues
   difference
   earlylayout

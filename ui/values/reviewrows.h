@@ -2,15 +2,18 @@
 #pragma once
 
 #include "core/values/encoding.h"
+#include "ui/values/changesummary.h"
+#include "ui/widgets/diffrows.h"
 #include "ui/widgets/rowtextview.h"
 
+#include <QCoreApplication>
 #include <QList>
 
 #include <optional>
 
 namespace etcdscope {
 
-/// The difference of one key, ready to be shown.
+/// The difference of one key, ready to be shown in a DiffView.
 struct ReviewRows
 {
     Q_DECLARE_TR_FUNCTIONS(ReviewRows)
@@ -24,10 +27,14 @@ public:
         bool isSideBySide = false;
         Encoding encoding = {};
         bool showsSecret = false;
+        ShownLines lines = {}; ///< its notes count the lines of `after`
+        qsizetype context = 3;
+        qsizetype maxRows = 5'000;
 
         bool operator==(const Source &) const = default;
     };
 
+    ChangeSummary summary;
     QList<TextRow> left;
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
     std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines or members
@@ -37,6 +44,9 @@ public:
     [[nodiscard]] static ReviewRows of(const Source &source);
     /// Spreads the unified rows in `left` over both sides.
     void splitSides();
+
+private:
+    void addTheirs(const Source &source, const QByteArray &theirs);
 };
 
 } // namespace etcdscope

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/changedfields.h"
+
+#include "core/values/configfields.h"
+#include "core/values/configline.h"
+#include "core/values/notation.h"
+#include "core/values/secret.h"
+#include "core/values/secretrules.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool isSameBehindMasks(const Datum &one, const Datum &other)
+{
+    return one.kind == other.kind && one.text == other.text && !masksDiffer(one, other) &&
+           std::ranges::equal(one.items, other.items, isSameBehindMasks);
+}
+
+bool containsMask(const Datum &datum)
+{
+    return datum.text.find(secretMask) != std::string::npos || std::ranges::any_of(datum.items, containsMask);
+}
+
+/// Both sides are masked, and differ behind their masks.
+SecretChange secretChangeOf(const std::optional<Datum> &before, const std::optional<Datum> &after)
+{
+    const bool hadSecret = before && containsMask(*before);
+    const bool hasSecret = after && containsMask(*after);
+    if (hadSecret != hasSecret)
+        return hasSecret ? SecretChange::Added : SecretChange::Deleted;
+    return hasSecret && before == after ? SecretChange::Changed : SecretChange::None;
+}
+
+bool isConfigFormat(const DecodedValue &value)
+{
+    return isConfigSyntax(decoderOf(value.encoding.format).syntax);
+}
+
+/// The secrets in the text of a configuration file. The name of a field does not always reveal them, as in
+/// `<entry key="password">x</entry>`.
+class ConfigSecrets
+{
+public:
+    ConfigSecrets(const DecodedValue &value, const Encoding &encoding)
+    {
+        if (const SecretRules *const rules = maskingRules(encoding); rules && isConfigFormat(value))
+            m_spans = rules->secretsIn(encoding.key, {}, value.layers.last());
+    }
+
+    void mask(Datum &datum) const
+    {
+        if (datum.isScalar() && overlaps(datum))
+            datum = Datum::ofText(secretMask);
+        for (Datum &item : datum.items)
+            mask(item);
+    }
+
+    /// The lines of a private key can pass for the names of properties.
+    [[nodiscard]] bool includeName(const Datum &datum) const
+    {
+        for (size_t i = 0; i < datum.items.size() && !m_spans.empty(); ++i) {
+            const bool isName = datum.kind == Datum::Kind::Map && i % 2 == 0;
+            if (isName ? overlaps(datum.items[i]) : includeName(datum.items[i]))
+                return true;
+        }
+        return false;
+    }
+
+private:
+    [[nodiscard]] bool overlaps(const Datum &datum) const
+    {
+        const auto span = std::ranges::upper_bound(m_spans, qsizetype(datum.begin), {}, &SecretSpan::end);
+        return span != m_spans.end() && span->begin < qsizetype(datum.end);
+    }
+
+    std::vector<SecretSpan> m_spans;
+};
+
+/// Compares the two trees of a ChangedFields, and fills in the rest of it.
+class FieldComparer
+{
+public:
+    FieldComparer(ChangedFields &result, Encoding encoding)
+        : m_result(result)
+        , m_encoding(std::move(encoding))
+        , m_secrets{ConfigSecrets(result.sides[0], m_encoding), ConfigSecrets(result.sides[1], m_encoding)}
+        , m_isKubernetes(result.sides[1].datum.kind == Datum::Kind::Map &&
+                         result.sides[1].datum.find("apiVersion") != nullptr)
+    {
+    }
+
+    void run(int maxListed)
+    {
+        const Datum &before = m_result.sides[0].datum;
+        const Datum &after = m_result.sides[1].datum;
+        if (after.isScalar() || m_secrets[0].includeName(before) || m_secrets[1].includeName(after))
+            return;
+        compare(&before, &after, {});
+        const std::vector<Found> &found = m_fields.empty() ? m_bookkeeping : m_fields;
+        if (!found.empty() && found.front().path.empty()) // the values differ as a whole
+            return;
+        m_result.hasFields = true;
+        m_result.count = int(found.size());
+        m_result.omitsBookkeeping = !m_fields.empty() && !m_bookkeeping.empty();
+        for (int i = 0; i < std::min(m_result.count, maxListed); ++i)
+            m_result.first += describe(found[size_t(i)]);
+    }
+
+private:
+    struct Found
+    {
+        std::string path;
+        std::array<const Datum *, 2> sides;
+        std::string secretPath;
+    };
+
+    [[nodiscard]] FieldChange describe(const Found &found) const
+    {
+        const std::optional<Datum> before = masked(found, 0);
+        const std::optional<Datum> after = masked(found, 1);
+        return {.field = textLine(QByteArray::fromStdString(found.path)),
+                .before = lineOf(before, after),
+                .after = lineOf(after, before),
+                .secret = secretChangeOf(before, after)};
+    }
+
+    [[nodiscard]] std::optional<Datum> masked(const Found &found, size_t side) const
+    {
+        if (found.sides[side] == nullptr)
+            return std::nullopt;
+        Datum copy = *found.sides[side];
+        maskFields(copy, m_encoding, found.secretPath);
+        m_secrets[side].mask(copy);
+        return copy;
+    }
+
+    [[nodiscard]] std::optional<ValueLine> lineOf(const std::optional<Datum> &field,
+                                                  const std::optional<Datum> &other) const
+    {
+        constexpr size_t shortText = 40;
+        if (!field)
+            return std::nullopt;
+        // Quotation marks tell an empty text from nothing.
+        if (field->kind != Datum::Kind::Text || field->text.empty())
+            return ValueLine{.text = textLine(notationLine(*field, 2 * ValueLine::maxBytes))};
+        const bool isLong = other && std::max(field->text.size(), other->text.size()) > shortText;
+        const QByteArray compared = isLong ? other->bytes() : QByteArray();
+        const bool hasTypes = !QByteArrayList{"ini", "properties", "env", "xml"}.contains(m_encoding.format);
+        return ValueLine{.text = hasTypes ? stringLine(field->bytes(), compared)
+                                          : markedLine(field->bytes(), compared)};
+    }
+
+    [[nodiscard]] bool isBookkeeping(const std::string &path) const
+    {
+        return m_isKubernetes &&
+               (path.starts_with("metadata.managedFields") || path == "metadata.generation" ||
+                path == "metadata.resourceVersion" || path.ends_with("/last-applied-configuration"));
+    }
+
+    void addCommon(const Datum &before, const Datum &after)
+    {
+        m_result.common.push_back({{before.begin, after.begin}, {before.end, after.end}, before == after});
+    }
+
+    void compare(const Datum *before, const Datum *after, const std::string &path)
+    {
+        const bool isInBoth = before != nullptr && after != nullptr;
+        const bool isAlike = isInBoth && before->kind == after->kind && before->text == after->text;
+        if (isAlike && before->kind == Datum::Kind::Map)
+            return compareMembers(*before, *after, path);
+        if (isAlike && before->kind == Datum::Kind::Tagged && before->items.size() == 1 &&
+            after->items.size() == 1)
+            return compare(before->items.data(), after->items.data(), path);
+        if (isAlike && !before->isScalar())
+            return compareItems(before->items, after->items, path);
+        if (isInBoth && before->isScalar() && after->isScalar())
+            addCommon(*before, *after);
+        if (!isAlike || masksDiffer(*before, *after))
+            (isBookkeeping(path) ? m_bookkeeping : m_fields).push_back({path, {before, after}, m_secretPath});
+    }
+
+    void compareMembers(const Datum &before, const Datum &after, const std::string &above)
+    {
+        const auto pathOf = [&above](const Datum &name) {
+            const bool isBare = name.kind == Datum::Kind::Text && !name.text.empty();
+            const std::string text = isBare ? name.text : notationLine(name).toStdString();
+            return above.empty() ? text : above + '.' + text;
+        };
+        const std::string outer = m_secretPath;
+        std::multimap<std::string, size_t> former; // an INI file may repeat a name
+        for (size_t i = 0; i + 1 < before.items.size(); i += 2)
+            former.emplace(pathOf(before.items[i]), i);
+        size_t previous = 0;
+        for (size_t i = 0; i + 1 < after.items.size(); i += 2) {
+            const std::string path = pathOf(after.items[i]);
+            m_secretPath = secretPathOf(after, after.items[i].text, outer);
+            const auto match = former.lower_bound(path);
+            if (match == former.end() || match->first != path) {
+                compare(nullptr, &after.items[i + 1], path);
+                continue;
+            }
+            const size_t place = former.extract(match).mapped();
+            if (std::exchange(previous, place) > place)
+                m_result.isReordered = true;
+            addCommon(before.items[place], after.items[i]);
+            compare(&before.items[place + 1], &after.items[i + 1], path);
+        }
+        for (const auto &[path, removed] : former) {
+            m_secretPath = secretPathOf(before, before.items[removed].text, outer);
+            compare(&before.items[removed + 1], nullptr, path);
+        }
+        m_secretPath = outer;
+    }
+
+    /// Equal items at the end are left out, so that one inserted item is one change.
+    void compareItems(const std::vector<Datum> &before, const std::vector<Datum> &after,
+                      const std::string &above)
+    {
+        size_t beforeEnd = before.size();
+        size_t afterEnd = after.size();
+        while (before.size() != after.size() && beforeEnd > 0 && afterEnd > 0 &&
+               isSameBehindMasks(before[beforeEnd - 1], after[afterEnd - 1])) {
+            --beforeEnd;
+            --afterEnd;
+        }
+        for (size_t i = 0; i < std::max(beforeEnd, afterEnd); ++i)
+            compare(i < beforeEnd ? &before[i] : nullptr, i < afterEnd ? &after[i] : nullptr,
+                    above + '[' + std::to_string(i) + ']');
+    }
+
+    ChangedFields &m_result;
+    Encoding m_encoding;
+    std::array<ConfigSecrets, 2> m_secrets;
+    std::string m_secretPath; // of the field that is being compared
+    bool m_isKubernetes;
+    std::vector<Found> m_fields;
+    std::vector<Found> m_bookkeeping;
+};
+
+/// One edit can make a TOML text pass for properties. Read in different formats, all fields would differ.
+void decodeInOneFormat(std::array<DecodedValue, 2> &sides, const DecodingLimits &limits)
+{
+    for (const size_t side : {0, 1}) {
+        const DecodedValue &other = sides[1 - side];
+        if (!isConfigFormat(other) || !isConfigFormat(sides[side]) ||
+            sides[side].encoding.format == other.encoding.format)
+            return;
+        sides[side] =
+            withFieldsOfSyntax(std::move(sides[side]), decoderOf(other.encoding.format).syntax, true, limits);
+    }
+}
+
+} // namespace
+
+ChangedFields changedFields(const QByteArray &before, const QByteArray &after, const Encoding &encoding,
+                            int maxListed, DecodingLimits limits)
+{
+    ChangedFields result;
+    if (auto secrets = coveredVersions({before, after}, encoding, limits)) {
+        result.isSecretObject = true;
+        for (const size_t side : {0, 1})
+            result.sides[side].datum = std::move(secrets->at(side));
+        FieldComparer(result, {}).run(maxListed);
+        return result;
+    }
+    limits.needsTree = true;
+    result.sides = {decodeFields(before, encoding, limits), decodeFields(after, encoding, limits)};
+    decodeInOneFormat(result.sides, limits);
+    if (!result.sides[0].error && !result.sides[1].error)
+        FieldComparer(result, result.sides[1].encoding.withKeysOf(encoding)).run(maxListed);
+    return result;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/values/changesummary.h"
+
+#include <QLabel>
+
+namespace etcdscope {
+
+/// Shows a ChangeSummary without its title: one row for each field, then the remarks. Its text has the same
+/// rows, for screen readers. It lists fewer fields where it is too low, and is hidden while it is empty.
+class ChangeSummaryLabel final : public QLabel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ChangeSummaryLabel)
+
+public:
+    explicit ChangeSummaryLabel(QWidget *parent);
+
+    void setSummary(const ChangeSummary &summary);
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return {0, 0}; }
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    /// The rows that follow this many fields.
+    [[nodiscard]] QStringList rowsAfter(qsizetype fields) const;
+    void paintFields(QPainter &painter, const QList<FieldChange> &fields, QRect row) const;
+
+    ChangeSummary m_summary;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "ui/values/reviewrows.h"
+
+#include <QWidget>
+
+class QHBoxLayout;
+
+namespace etcdscope {
+
+class ChangeSummaryLabel;
+
+/// The change of one value, as every review shows it: the changed fields, and below them the line diff.
+/// Alt+Down and Alt+Up go to the next and previous change.
+class DiffView final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(DiffView)
+
+public:
+    enum class Height {
+        Available, ///< it fills its page
+        OfContent  ///< it is one of many in a scroll area
+    };
+
+    /// The object names of its parts are `name` + "ChangedFields" and "Rows". The second side of a diff gets
+    /// the actions of this widget.
+    DiffView(const QString &name, Height height, QWidget *parent);
+
+    /// Compares on a worker. The former diff stays until then.
+    void compare(const ReviewRows::Source &source);
+    /// Shows `rows`, which the caller has made of `source`.
+    void setRows(const ReviewRows::Source &source, const ReviewRows &rows);
+    /// Also cancels compare().
+    void clear();
+    /// The unified diff, or the old side.
+    [[nodiscard]] RowTextView *rows() const { return m_left; }
+
+signals:
+    /// The result of compare() is shown.
+    void compared(const ReviewRows &rows);
+
+private:
+    [[nodiscard]] RowTextView *addSide();
+    void fitToRows(RowTextView &side, bool mayScrollSideways);
+    void unfold(RowTextView &side, qsizetype line);
+
+    const QString m_name;
+    const Height m_height;
+    ChangeSummaryLabel *m_summary;
+    QHBoxLayout *m_sides;
+    RowTextView *m_left = nullptr;
+    RowTextView *m_right = nullptr; // made when it is needed
+    ReviewRows::Source m_source;
+    Call<void> m_comparing;
+    Call<void> m_unfolding;
+};
+
+} // namespace etcdscope
