@@ -33,14 +33,8 @@ std::vector<LineMask> lineMasksOf(const QByteArray &text, const std::vector<Secr
 {
     std::vector<LineMask> masks;
     for (const SecretSpan span : unitedSpans(spans)) {
-        for (qsizetype at = span.begin; at < span.end; ++at) {
-            if (std::string_view(" \t\r\n").find(text[at]) != std::string_view::npos)
-                continue;
-            const qsizetype begin = at;
-            while (at < span.end && text[at] != '\n' && text[at] != '\r')
-                ++at;
-            masks.push_back({begin, at, span});
-        }
+        for (const SecretSpan line : linesOfSecret(text, span))
+            masks.push_back({line.begin, line.end, span});
     }
     return masks;
 }
@@ -97,6 +91,20 @@ void markChangedMasks(const Difference &difference, std::span<const LineMask> le
 }
 
 } // namespace
+
+std::vector<SecretSpan> linesOfSecret(const QByteArray &text, SecretSpan secret)
+{
+    std::vector<SecretSpan> lines;
+    for (qsizetype at = secret.begin; at < secret.end; ++at) {
+        if (std::string_view(" \t\r\n").find(text[at]) != std::string_view::npos)
+            continue;
+        const qsizetype begin = at;
+        while (at < secret.end && text[at] != '\n' && text[at] != '\r')
+            ++at;
+        lines.push_back({begin, at});
+    }
+    return lines;
+}
 
 std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans)
 {

@@ -13,6 +13,9 @@ namespace etcdscope {
 /// Sorts the spans, and joins those that touch.
 [[nodiscard]] std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans);
 
+/// Returns the part of a secret in each of its lines, without the indentation.
+[[nodiscard]] std::vector<SecretSpan> linesOfSecret(const QByteArray &text, SecretSpan secret);
+
 // These put masks into texts, and keep the lines and their indentation: a secret of several lines gets a mask
 // in each. The spans may overlap, and come in any order.
 

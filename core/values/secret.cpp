@@ -7,6 +7,7 @@
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonescapes.h"
 #include "core/values/maskedlines.h"
+#include "core/values/secretfinder.h"
 #include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuedetector.h"
@@ -362,7 +363,69 @@ std::optional<Difference> differenceWithMaskedParts(Difference difference, const
     return withMaskedLines(std::move(difference), left, right);
 }
 
+/// Returns the secrets of a text that is, or has, the Secret `object`. Empty if their places are not known.
+std::optional<std::vector<SecretSpan>> secretsOfObjectText(const QByteArray &text, Datum object,
+                                                           Encoding encoding)
+{
+    // The name of a Secret's key would mask its kind and its metadata too.
+    if (isSecretObject(object) && encoding.secrets && !encoding.secrets->isExempt(encoding.key))
+        encoding.key.clear();
+    std::vector<SecretSpan> spans =
+        encoding.secrets ? secretsInText(text, encoding) : std::vector<SecretSpan>();
+    SecretMasker masker;
+    masker.coverAll(object, {});
+    for (const SecretSpan span : masker.spans()) {
+        if (span.begin == 0 || span.end > text.size())
+            return std::nullopt;
+        spans.push_back(span);
+    }
+    return unitedSpans(std::move(spans));
+}
+
+bool mayFindAnything(const QByteArray &value, const Encoding &encoding)
+{
+    return !isRevealed(encoding) && (encoding.secrets || mayBeSecretObject(value, encoding));
+}
+
 } // namespace
+
+std::vector<SecretSpan> SecretFinder::find(const QByteArray &text) const
+{
+    const QByteArray &stored = value ? *value : text;
+    const std::vector<SecretSpan> all{{0, text.size()}};
+    if (text.isEmpty() || masksEverything || !mayFindAnything(stored, encoding))
+        return masksEverything && !text.isEmpty() ? all : std::vector<SecretSpan>();
+    const std::optional<DecodedSecret> ofValue = readSecret(stored, encoding, {});
+    const bool isText = detectValue(text).format != ValueFormat::Binary;
+    std::optional<DecodedSecret> ofText =
+        isText && looksLikeSecret(text) ? readSecret(text, {}, {}) : std::nullopt;
+    const auto isDamaged = [](const auto &secret) {
+        return secret && secret->datum.kind == Datum::Kind::Null;
+    };
+    if ((ofValue && !ofText) || isDamaged(ofValue) || isDamaged(ofText))
+        return {{0, text.size()}};
+    if (ofText)
+        return secretsOfObjectText(text, std::move(ofText->datum), encoding).value_or(all);
+    std::vector<SecretSpan> spans;
+    if (isText && encoding.secrets)
+        spans = secretsInText(text, encoding);
+    const bool isScanned = !value && isPlainlyReadable(text, encoding);
+    return spans.empty() && !isScanned && hasSecretParts(stored, encoding) ? all : spans;
+}
+
+bool SecretFinder::isQuick(const QByteArray &text) const
+{
+    constexpr qsizetype maxScanned = qsizetype(64) * 1024;
+    const QByteArray &stored = value ? *value : text;
+    if (text.isEmpty() || masksEverything || !mayFindAnything(stored, encoding))
+        return true;
+    if (std::max(text.size(), stored.size()) > maxScanned || !encoding.schemaFile.isEmpty())
+        return false;
+    if (!mayBeSecretObject(stored, encoding)) // so it is not compressed
+        return true;
+    const auto error = decodeValue(stored, encoding, {.bytes = maxScanned, .needsTree = false}).error;
+    return !error || error->problem != DecodingProblem::TooLarge;
+}
 
 const SecretRules *maskingRules(const Encoding &encoding)
 {

@@ -7,6 +7,7 @@
 #include "tests/bench/benchsupport.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editormasks.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -15,7 +16,10 @@
 #include <QScrollBar>
 #include <QTimer>
 
+#include <algorithm>
 #include <functional>
+#include <memory>
+#include <vector>
 
 using namespace etcdscope;
 
@@ -136,6 +140,47 @@ void measureLaidOut(const char *name, const QByteArray &value)
     report(figures);
 }
 
+/// The median of keystrokes in lines that have a password, painted.
+double measureBesideSecrets(const QByteArray &value, bool masks)
+{
+    CodeEditor editor;
+    editor.setSyntax(TextSyntax::Json);
+    if (masks)
+        editor.masks().setFinder(SecretFinder{{.secrets = std::make_shared<SecretRules>()}});
+    Heartbeat heartbeat;
+    measureOpening(editor, heartbeat, [&] { editor.setBytes(value); });
+    std::vector<double> times;
+    QElapsedTimer clock;
+    for (int i = 0; i < 200; ++i) {
+        if (i % 10 == 0) {
+            editor.goTo(2 + 16 * 4 * i, 4);
+            QApplication::processEvents();
+        }
+        clock.start();
+        QKeyEvent event(QEvent::KeyPress, Qt::Key_X, Qt::NoModifier, QStringLiteral("x"));
+        QApplication::sendEvent(&editor, &event);
+        editor.repaint();
+        times.push_back(milliseconds(clock));
+        QApplication::processEvents();
+    }
+    if (editor.masks().hasMasks() != masks)
+        qFatal("the editor does not have the masks that were asked for");
+    std::ranges::sort(times);
+    return times[times.size() / 2];
+}
+
+void measureMasks(const QByteArray &line)
+{
+    QByteArray value = "[\n";
+    for (int i = 0; i < 1'000; ++i)
+        value += "  {\"password\": \"secret-" + QByteArray::number(i) + "\"},\n" + line.repeated(15);
+    value += "  {}\n]\n";
+    report({{QStringLiteral("bench"), QStringLiteral("masks")},
+            {QStringLiteral("bytes"), value.size()},
+            {QStringLiteral("clear_key_ms"), measureBesideSecrets(value, false)},
+            {QStringLiteral("masked_key_ms"), measureBesideSecrets(value, true)}});
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -150,6 +195,7 @@ int main(int argc, char *argv[])
     const auto sized = [](const QByteArray &piece, qsizetype size) {
         return piece.repeated(size / piece.size());
     };
+    measureMasks(json);
     QByteArray one = line;
     one.chop(1);
     measure("10 MiB of lines", sized(line, 10 * mebibyte), TextSyntax::Plain);

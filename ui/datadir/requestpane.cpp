@@ -9,7 +9,6 @@
 #include "ui/datadir/touchedkeys.h"
 #include "ui/text/datadir/requesttext.h"
 #include "ui/text/format.h"
-#include "ui/values/secretcover.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
@@ -80,11 +79,10 @@ RequestPane::RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     , m_stack(new PageStack(this))
     , m_nothing(new EmptyView(this))
     , m_editor(new ValueEditor(QStringLiteral("requestValue"), this))
-    , m_cover(new SecretCover(QStringLiteral("request"), m_editor, this))
     , m_bar(new RecoveredKeysBar(openTabs, QStringLiteral("request"), m_files->clusterId, this))
 {
     setObjectName(QStringLiteral("requestPane"));
-    m_cover->maskAllSecrets();
+    m_editor->maskSecrets();
     makeActions(registry);
     buildLayout();
     connectParts();
@@ -152,7 +150,7 @@ void RequestPane::buildLayout()
     m_editor->setEditable(false);
     m_nothing->setObjectName(QStringLiteral("requestNothing"));
     m_stack->addWidget(m_nothing);
-    m_stack->addWidget(m_cover);
+    m_stack->addWidget(m_editor);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 
     QWidget *const value = newPane({.header = m_tools, .facts = m_banner, .content = m_stack}, this);
@@ -185,10 +183,9 @@ void RequestPane::connectParts()
     connect(&m_preferences, &Preferences::changed, this, [this] {
         if (!m_key || !m_value)
             return;
-        const Encoding encoding = m_preferences.rules().ruleOf(*m_key).encoding;
-        m_cover->present(*m_value, encoding);
-        if (encoding.encryptionKeys != m_editor->encoding().encryptionKeys)
-            m_editor->setEncoding(encoding);
+        // A format that the user has chosen here stays.
+        m_editor->setEncoding(
+            m_editor->chosenEncoding().withKeysOf(m_preferences.rules().ruleOf(*m_key).encoding));
     });
 }
 
@@ -421,10 +418,8 @@ void RequestPane::showValue(const QByteArray &key, const QByteArray &value)
     if (std::exchange(m_value, value) == value)
         return;
     const Encoding encoding = m_preferences.rules().ruleOf(key).encoding;
-    m_cover->reset();
-    m_cover->present(value, encoding);
     m_editor->openValue(value, {}, encoding);
-    m_stack->setCurrentWidget(m_cover);
+    m_stack->setCurrentWidget(m_editor);
 }
 
 } // namespace etcdscope

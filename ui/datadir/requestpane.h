@@ -31,7 +31,6 @@ class OpenTabs;
 class Preferences;
 class RecoveredKeysBar;
 class RowTable;
-class SecretCover;
 class StatusPanel;
 class TouchedKeys;
 class ValueEditor;
@@ -98,7 +97,6 @@ private:
     QStackedWidget *m_stack;
     EmptyView *m_nothing;
     ValueEditor *m_editor;
-    SecretCover *m_cover;
     RecoveredKeysBar *m_bar;
     QAction *m_history = nullptr;
     QAction *m_tickAll = nullptr;

@@ -22,6 +22,7 @@ ValueEditor *EditorStack::makeEditor()
 {
     auto *const editor = new ValueEditor(QStringLiteral("value"), this);
     setAccessibleRole(*editor, QAccessible::Grouping); // the key is spoken before its value
+    editor->maskSecrets();
     layout()->addWidget(editor);
     emit added(*editor);
     return editor;

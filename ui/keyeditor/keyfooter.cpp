@@ -22,7 +22,6 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QStyle>
-#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -44,11 +43,6 @@ qsizetype changedLinesOf(const QByteArray &base, const QByteArray &value, const 
     return before && after ? countChangedLines(*before, *after).value_or(0) : 0;
 }
 
-bool isNarrow(const QWidget &footer)
-{
-    return footer.width() < 40 * footer.fontMetrics().height();
-}
-
 } // namespace
 
 KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlaces &actions, QWidget *parent)
@@ -58,19 +52,11 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     , m_formats(new QHBoxLayout)
     , m_note(new CutLabel(this))
     , m_status(new CutLabel(this))
-    , m_secondStatus(new CutLabel(this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
     m_status->setObjectName(QStringLiteral("keyTextStatus"));
-    m_secondStatus->setObjectName(QStringLiteral("keyTextStatus2"));
-    auto *const status = new QVBoxLayout;
-    status->setSpacing(0);
-    status->setAlignment(Qt::AlignVCenter);
-    for (CutLabel *const line : {m_status, m_secondStatus}) {
-        line->setForegroundRole(QPalette::PlaceholderText);
-        status->addWidget(line);
-    }
+    m_status->setForegroundRole(QPalette::PlaceholderText);
     m_status->setCursor(Qt::PointingHandCursor);
     auto *const revert = new QPushButton(tr("Discard"), this);
     revert->setObjectName(QStringLiteral("revertButton"));
@@ -79,8 +65,8 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     setButtonRole(*save, ButtonRole::Main);
     auto *const stage = new QPushButton(tr("Stage"), this);
     stage->setObjectName(QStringLiteral("stageButton"));
-    parts().addWidget(m_note, 100); // up to the width of its text; the status gets the rest
-    parts().addLayout(status, 1);
+    parts().addWidget(m_note, 100); // up to the width of its text; the format gets the rest
+    parts().addWidget(m_status, 100);
     parts().addLayout(m_formats, 1);
     parts().addWidget(revert);
     parts().addWidget(stage);
@@ -113,35 +99,15 @@ void KeyFooter::setEditor(ValueEditor &editor)
 void KeyFooter::updateStatus()
 {
     const CodeEditor *const text = m_editor->textEditor();
-    if (!text || !m_editor->isVisibleTo(parentWidget())) { // masked lines have a cursor of their own
-        m_status->clear();
-        m_secondStatus->hide();
-        return;
-    }
-    const TextPosition cursor = text->positionAt(text->textCursor().position());
-    const Indentation indentation = text->indentation();
-    QStringList facts{tr("Ln %1, Col %2").arg(cursor.line).arg(cursor.column),
-                      indentation.usesTabs ? tr("Indent: tabs") : tr("Spaces: %1").arg(indentation.width)};
-    // The line endings of a formatted text say nothing about the stored value.
-    if (!m_editor->showsFormatted() && text->canEditValue()) {
-        facts += charsetName(charsetOf(m_editor->encoding()));
-        facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
-    }
-    // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
-    const qsizetype inFirstLine = width() < 66 * fontMetrics().height() ? facts.size() / 2 : facts.size();
-    const QString gap(inFirstLine < facts.size() ? 2 : 4, u' ');
-    if (inFirstLine > 1 && inFirstLine < facts.size())
-        facts.swapItemsAt(1, 2); // the two longest get a line each
-    m_status->setText(facts.first(inFirstLine).join(gap));
-    m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));
-    m_secondStatus->setVisible(inFirstLine < facts.size());
-}
-
-void KeyFooter::resizeEvent(QResizeEvent *event)
-{
-    FrameRow::resizeEvent(event);
-    updateNote();
-    m_statusUpdate.start();
+    const bool hasCursor = text && m_editor->isVisibleTo(parentWidget());
+    const TextPosition cursor =
+        hasCursor ? text->shownPositionAt(text->textCursor().position()) : TextPosition();
+    const QString words = tr("Ln %1, Col %2");
+    m_status->setText(hasCursor ? words.arg(cursor.line).arg(cursor.column) : QString());
+    // There is room for two digits each, so that the format seldom moves while the user types.
+    const int widest = fontMetrics().horizontalAdvance(
+        words.arg(std::max(cursor.line, 10)).arg(std::max(cursor.column, 10)));
+    m_status->setMaximumWidth(hasCursor ? widest + 6 : 1);
 }
 
 /// The button triggers the action, is available with it, and says the same reason when it is not.
@@ -170,8 +136,6 @@ void KeyFooter::updateNote()
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
-    // The format yields to the note and to a narrow pane, and the status does not.
-    parts().setStretch(1, isNarrow(*this) ? 4 : m_note->text().isEmpty() ? 1 : 2);
     update();
 }
 

@@ -46,7 +46,6 @@ public:
 protected:
     void mousePressEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     [[nodiscard]] QString noteText();
@@ -68,7 +67,6 @@ private:
     QHBoxLayout *m_formats;
     CutLabel *m_note;
     CutLabel *m_status;
-    CutLabel *m_secondStatus; // the second line in a narrow footer
 };
 
 } // namespace etcdscope

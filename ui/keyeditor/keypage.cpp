@@ -2,7 +2,6 @@
 #include "ui/keyeditor/keypage.h"
 
 #include "core/edit/openkey.h"
-#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
@@ -16,7 +15,6 @@
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
 #include "ui/keyeditor/keymessages.h"
-#include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/leasenote.h"
 #include "ui/keyeditor/leasepanel.h"
 #include "ui/keyeditor/locationrow.h"
@@ -28,7 +26,6 @@
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/objecttext.h"
-#include "ui/values/secretcover.h"
 #include "ui/values/valuefiles.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/announce.h"
@@ -56,12 +53,11 @@
 namespace etcdscope {
 
 KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions,
-                 Link &link, const KeyTabBar &tabs, QWidget *parent)
+                 Link &link, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
-    , m_tabs(tabs)
     , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_history(newHeadButton(actions.actionAt(CommandPlace::History), this))
     , m_title(new KeyLabel(this))
@@ -71,7 +67,6 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     , m_body(new PageStack(this))
     , m_editors(new EditorStack(this))
     , m_editor(&m_editors->current())
-    , m_cover(new SecretCover(QStringLiteral("key"), m_editors, this))
     , m_fileMessage(new MessageBar(this))
     , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(openTabs, *m_editor, *m_fileMessage, this))
@@ -85,7 +80,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
     m_refusal->setObjectName(QStringLiteral("keyRefusal"));
     m_notice->setObjectName(QStringLiteral("keyNotice"));
-    for (QWidget *page : std::initializer_list<QWidget *>{m_cover, m_save, m_notice})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_editors, m_save, m_notice})
         m_body->addWidget(page);
 
     if (key.features().timeToLive) {
@@ -140,11 +135,6 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
         stage();
     });
     connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
-    connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
-    connect(&tabs, &KeyTabBar::opened, this, [this](const QByteArray &name) {
-        if (name == m_key.key())
-            coverSecret();
-    });
     connect(m_title, &KeyLabel::folderClicked, this, &KeyPage::folderRequested);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
@@ -176,7 +166,6 @@ void KeyPage::buildLayout(Link &link)
     auto *const tools = new QHBoxLayout(valueTools);
     tools->setContentsMargins(4, 0, 4, 0);
     tools->setSpacing(0);
-    m_cover->lendButton(*tools);
     connect(m_body, &QStackedWidget::currentChanged, valueTools,
             [valueTools](int page) { valueTools->setVisible(page == EditorPage); });
     m_header->setObjectName(QStringLiteral("keyHeader"));
@@ -241,12 +230,6 @@ void KeyPage::saveFile()
     m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
 }
 
-void KeyPage::findInValue()
-{
-    m_cover->uncover();
-    m_editor->find();
-}
-
 void KeyPage::editFormat()
 {
     m_format->editRule();
@@ -256,7 +239,7 @@ void KeyPage::showKey()
 {
     if (m_title->key() != m_key.key()) {
         m_files->leave();
-        m_cover->reset();
+        m_editor->setShowsSecrets(false);
         m_refusal->dismiss();
         m_messages->reset();
         m_footer->forgetPassing();
@@ -271,7 +254,6 @@ void KeyPage::showKey()
     m_title->setKey(m_key.key());
     m_links->setKey(m_key.key());
     const OpenKey::State state = m_key.state();
-    coverSecret();
     if (m_key.hasValue()) {
         if (m_body->currentIndex() == NoticePage) {
             openEditor();
@@ -350,7 +332,6 @@ void KeyPage::showValue()
     } else if (m_body->currentIndex() == NoticePage) {
         showKey();
     } else {
-        coverSecret();
         m_editor->setValue(m_key.value());
     }
 }
@@ -362,14 +343,6 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
     static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_refusal), bar);
     orderTabsByLayout(*this);
     return bar;
-}
-
-void KeyPage::coverSecret()
-{
-    const bool isInUse = m_editors->isVisible() && m_editors->isAncestorOf(window()->focusWidget());
-    m_cover->maskAllSecrets(m_tabs.isOnlyPreviewed(m_key.key()) && !isInUse);
-    if (m_key.hasValue())
-        m_cover->present(m_key.value(), m_format->encoding());
 }
 
 void KeyPage::showFacts()
@@ -570,7 +543,7 @@ void KeyPage::putAside()
     showKey();
     if (isPlain) // the editor's undo knows only values, so it would hide a conflict
         m_editor->addUndoStep(discarded.value);
-    focusValue(false);
+    focusValue();
 }
 
 void KeyPage::bringBack()
@@ -599,19 +572,16 @@ void KeyPage::flush()
 void KeyPage::releaseEditor(const QByteArray &key)
 {
     flush();
+    if (key == m_key.key()) // it may be reopened in the same editor
+        m_editor->setShowsSecrets(false);
     m_editors->release(key);
     emit released(key);
 }
 
-void KeyPage::focusValue(bool unmasks)
+void KeyPage::focusValue()
 {
-    m_unmasksWhenRead = unmasks;
-    if (m_body->currentIndex() == EditorPage) {
-        if ((!unmasks || m_tabs.isOnlyPreviewed(m_key.key())) && m_cover->focusMasked())
-            return;
-        m_cover->uncover();
+    if (m_body->currentIndex() == EditorPage)
         return m_editor->focusViewer();
-    }
     if (m_key.state() == OpenKey::State::Reading)
         m_focusWhenRead = true; // what is typed meanwhile must not end up elsewhere
     else if (m_body->currentIndex() != NoticePage)

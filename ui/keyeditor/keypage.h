@@ -22,7 +22,6 @@ class KeyFooter;
 class KeyFormat;
 class KeyLabel;
 class KeyMessages;
-class KeyTabBar;
 class LeaseNote;
 class LeasePanel;
 class Link;
@@ -31,7 +30,6 @@ class MessageBar;
 class OpenKey;
 class OpenTabs;
 class SaveSheet;
-class SecretCover;
 class TimeToLivePanel;
 class ValueFiles;
 class WriteTarget;
@@ -60,7 +58,7 @@ public:
 
     /// All are borrowed. The key is of this link.
     KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
-            const KeyTabBar &tabs, QWidget *parent = nullptr);
+            QWidget *parent = nullptr);
 
     /// The owner puts the key tabs at its start.
     [[nodiscard]] FrameRow &header() const { return *m_header; }
@@ -84,16 +82,13 @@ public:
     /// These two ask for the file.
     void loadFile();
     void saveFile();
-    /// Also shows the values of a Secret.
-    void findInValue();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
     /// The tab of this key was closed. Its draft stays.
     void releaseEditor(const QByteArray &key);
     /// Adds a notice, for the messages of another feature. The page owns it.
     [[nodiscard]] MessageBar *addMessageBar(const QString &name);
-    /// Also shows the values of a Secret, unless `unmasks` is false.
-    void focusValue(bool unmasks = true);
+    void focusValue();
     /// The editor of the open key. Each tab has its own, so do not keep the reference.
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
@@ -126,7 +121,6 @@ private:
     void connectEditor();
     void showDraft();
     void showValue();
-    void coverSecret();
     void showFacts();
     void showNotice();
     [[nodiscard]] bool mayWriteUnread() const;
@@ -144,11 +138,9 @@ private:
     OpenKey &m_key;
     WriteTarget &m_target;
     const CommandPlaces &m_actions;
-    const KeyTabBar &m_tabs;
     Refusals m_refusals;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
     bool m_focusWhenRead = false;
-    bool m_unmasksWhenRead = true;
     bool m_isResolving = false;
     bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
@@ -166,7 +158,6 @@ private:
     QStackedWidget *m_body;
     EditorStack *m_editors;
     ValueEditor *m_editor; // the current one
-    SecretCover *m_cover;  // holds m_editors
     MessageBar *m_fileMessage;
     MessageBar *m_refusal;
     ValueFiles *m_files;

@@ -62,7 +62,7 @@ void KeyPage::openEditor()
     if (takesFocus) {
         // Orca is silent about a text whose cursor has moved before it got the focus.
         m_body->setCurrentIndex(EditorPage);
-        focusValue(m_unmasksWhenRead);
+        focusValue();
     }
     if (isKnown)
         m_editor->setEncoding(m_format->encoding());
@@ -73,7 +73,7 @@ void KeyPage::openEditor()
     m_body->setCurrentIndex(EditorPage);
     showDraft();
     if (takesFocus)
-        focusValue(m_unmasksWhenRead);
+        focusValue();
 }
 
 void KeyPage::resumeTyping(const QString &text)

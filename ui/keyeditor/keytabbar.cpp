@@ -73,7 +73,6 @@ void KeyTabBar::select(const QByteArray &key)
         pin(key);
     } else if (indexOf(key) < 0) {
         const QByteArray former = std::exchange(m_preview, key);
-        m_isPreviewOpened = false;
         if (former.isEmpty()) {
             append(key);
         } else {
@@ -88,20 +87,12 @@ void KeyTabBar::select(const QByteArray &key)
 
 void KeyTabBar::pin(const QByteArray &key)
 {
-    if (key == m_preview) {
+    if (key == m_preview)
         m_preview.clear();
-        emit opened(key);
-    }
     if (const int index = indexOf(key); index >= 0)
         describe(index);
     else if (!key.isEmpty())
         append(key);
-}
-
-void KeyTabBar::markOpened(const QByteArray &key)
-{
-    if (key == m_preview && !std::exchange(m_isPreviewOpened, true))
-        emit opened(key);
 }
 
 void KeyTabBar::append(const QByteArray &key)
@@ -116,7 +107,7 @@ void KeyTabBar::remove(const QByteArray &key)
 {
     const QScopedValueRollback changing(m_isChanging, true);
     if (key == m_preview)
-        pin(key); // the page stops masking it, in case it is reopened
+        m_preview.clear();
     removeTab(indexOf(key));
     updateTitles();
     emit released(key);

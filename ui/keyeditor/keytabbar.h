@@ -23,18 +23,11 @@ public:
     [[nodiscard]] QByteArrayList keys() const;
     [[nodiscard]] QByteArrayList pinnedKeys() const;
     [[nodiscard]] const QByteArray &previewKey() const { return m_preview; } ///< empty = none
-    /// Whether the user has only passed this key in a list, so that its secrets stay masked.
-    [[nodiscard]] bool isOnlyPreviewed(const QByteArray &key) const
-    {
-        return key == m_preview && !m_isPreviewOpened;
-    }
 
     /// Makes the key's tab current. A key without a tab gets the preview tab, unless it has an unsaved edit.
     void select(const QByteArray &key);
     /// Gives the key a tab that browsing does not take over.
     void pin(const QByteArray &key);
-    /// The user has asked for this key by its name. If it is in the preview tab, it stays there.
-    void markOpened(const QByteArray &key);
     void remove(const QByteArray &key);
     /// The tab of `to` takes the place of that of `from`.
     void rename(const QByteArray &from, const QByteArray &to);
@@ -51,8 +44,6 @@ signals:
     /// The key has no tab any more.
     void released(const QByteArray &key);
     void countChanged();
-    /// isOnlyPreviewed() has become false for the key, which still has its tab.
-    void opened(const QByteArray &key);
 
 protected:
     [[nodiscard]] QSize tabSizeHint(int index) const override;
@@ -74,7 +65,6 @@ private:
 
     KeySpace &m_keys;
     QByteArray m_preview;
-    bool m_isPreviewOpened = false;
     bool m_isActive = false;
     bool m_isChanging = false; // by this class, not by the user
     bool m_isDragging = false;

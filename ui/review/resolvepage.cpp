@@ -2,6 +2,7 @@
 #include "ui/review/resolvepage.h"
 
 #include "core/base/onworker.h"
+#include "core/values/maskedlines.h"
 #include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
 #include "ui/review/conflictrows.h"
@@ -14,6 +15,7 @@
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -60,7 +62,37 @@ QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools
     return newPane({.header = titledRow(title, note, tools), .content = text}, nullptr);
 }
 
+/// The texts of a merge are decoded already.
+SecretFinder finderForMerge(const Encoding &encoding)
+{
+    return {Encoding().withKeysOf(encoding)};
+}
+
+/// Every line keeps its number.
+std::optional<Merge> withMaskedSides(Merge merge, const SecretFinder &finder)
+{
+    QByteArrayList hidden;
+    for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs}) {
+        const std::vector<SecretSpan> secrets = finder.find(side->bytes);
+        if (isAllSecret(side->bytes, secrets))
+            return std::nullopt;
+        side->bytes = withMaskedLines(side->bytes, secrets, hidden);
+        side->lines = splitLines(side->bytes);
+    }
+    return hidden.isEmpty() ? std::nullopt : std::optional(merge);
+}
+
 } // namespace
+
+ResolvePage::Found ResolvePage::find(const Draft &mine, const Entry &theirs, const Encoding &encoding)
+{
+    Found found{findConflicts(mine.base.value, mine.value, theirs.value, encoding),
+                coveredDifference(mine.base.value, mine.value, encoding) ||
+                    coveredText(theirs.value, encoding)};
+    if (found.hasSecret && !found.conflicts.isOpaque && !found.conflicts.merge.binary)
+        found.masked = withMaskedSides(found.conflicts.merge, finderForMerge(encoding));
+    return found;
+}
 
 ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     : QWidget(parent)
@@ -83,7 +115,9 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     new FormKeys(*this, [this] { finish(false); });
     m_result->installEventFilter(this);
     new StageKey(*this, *m_stage);
-    connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateCover);
+    connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateMasks);
+    connect(&m_result->masks(), &EditorMasks::showAllRequested, this,
+            [this](bool shows) { shows == m_secret->showsValues() ? updateMasks() : m_secret->click(); });
     connect(m_result, &CodeEditor::edited, this, [this] {
         m_isBegun = true;
         if (!m_pause.isActive())
@@ -230,16 +264,12 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         updateCover();
     }
     m_merging = onWorker(
-        this,
-        [base = mine.base.value, value = mine.value, now = theirs.value, encoding] {
-            return std::pair(findConflicts(base, value, now, encoding),
-                             coveredDifference(base, value, encoding) || coveredText(now, encoding));
-        },
-        [this, theirs](const std::pair<Conflicts, bool> &found) {
+        this, [mine, theirs, encoding] { return find(mine, theirs, encoding); },
+        [this, theirs](const Found &found) {
             if (m_isBegun) // with the version that is on screen
                 return;
             m_theirs = theirs;
-            showConflicts(found.first, found.second);
+            showConflicts(found);
         });
 }
 
@@ -264,8 +294,10 @@ std::optional<Draft> ResolvePage::result()
                          : std::optional(Draft{.key = m_draft.key, .base = m_theirs, .value = encoded.bytes});
 }
 
-void ResolvePage::showConflicts(const Conflicts &conflicts, bool hasSecret)
+void ResolvePage::showConflicts(const Found &found)
 {
+    const Conflicts &conflicts = found.conflicts;
+    m_maskedMerge = found.masked;
     m_conflicts = conflicts;
     m_isMerging = false;
     m_current = 0;
@@ -275,15 +307,29 @@ void ResolvePage::showConflicts(const Conflicts &conflicts, bool hasSecret)
                           : QString());
     m_result->setSyntax(detectSyntax(m_draft.key, conflicts.model.text, conflicts.model.syntax));
     m_result->setCharset(charsetOf(conflicts.model.value.encoding));
+    m_secret->setVisible(found.hasSecret);
+    updateSecretFinder();
     m_result->setMerge(conflicts.merge);
     m_sides[0]->parentWidget()->parentWidget()->setVisible(conflicts.merge.conflicts > 0);
-    m_secret->setVisible(hasSecret);
+    updateCover();
+}
+
+void ResolvePage::updateSecretFinder()
+{
+    const bool masks = !m_secret->isHidden() && !m_secret->showsValues();
+    m_result->masks().setFinder(masks ? std::optional(finderForMerge(m_valueEncoding)) : std::nullopt);
+}
+
+void ResolvePage::updateMasks()
+{
+    updateSecretFinder();
+    m_result->masks().update();
     updateCover();
 }
 
 void ResolvePage::updateCover()
 {
-    const bool isMasked = !m_secret->isHidden() && !m_secret->showsValues();
+    const bool isMasked = !m_secret->isHidden() && !m_secret->showsValues() && !m_maskedMerge;
     const bool wasShown = m_stack->currentIndex() == 1;
     const bool isShown = !m_isMerging && !isMasked;
     const bool hadFocus = isVisible() && isAncestorOf(window()->focusWidget());
@@ -318,9 +364,10 @@ void ResolvePage::showSides(qsizetype conflict)
     m_current = conflict;
     updateState();
     const MergeChunk chunk = m_result->resolution().conflicts()[conflict].chunk;
+    const Merge &merge = m_maskedMerge && !m_secret->showsValues() ? *m_maskedMerge : m_conflicts.merge;
     QStringList spoken{m_position->text()};
     for (RowTextView *const side : m_sides) {
-        const QList<TextRow> rows = conflictRows(m_conflicts.merge, chunk, side == m_sides[0]);
+        const QList<TextRow> rows = conflictRows(merge, chunk, side == m_sides[0]);
         const auto first =
             std::ranges::find_if(rows, [](const TextRow &row) { return row.kind > RowKind::Heading; }) -
             rows.begin();
@@ -415,8 +462,8 @@ bool ResolvePage::event(QEvent *event)
 {
     if (event->type() == QEvent::Hide) {
         flush();
-        if (m_secret->cover())
-            updateCover();
+        if (m_secret->cover() || (!m_secret->isHidden() && m_result->masks().mayShowSecrets()))
+            updateMasks();
     } else if (event->type() == QEvent::HideToParent) {
         emit replaced();
     }

@@ -70,13 +70,23 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    struct Found
+    {
+        Conflicts conflicts = {};
+        bool hasSecret = false;
+        std::optional<Merge> masked = {}; ///< empty if the secrets have no place in the texts
+    };
+
+    [[nodiscard]] static Found find(const Draft &mine, const Entry &theirs, const Encoding &encoding);
     QPushButton *newButton(const QString &text, const char *name, const std::function<void()> &act,
                            const QKeySequence &shortcut = {});
     QPushButton *newChoice(const QString &text, const char *name, Resolution::Choice choice,
                            const QKeySequence &shortcut = {});
     [[nodiscard]] QWidget *buildPanes();
     void buildLayout();
-    void showConflicts(const Conflicts &conflicts, bool hasSecret);
+    void showConflicts(const Found &found);
+    void updateSecretFinder();
+    void updateMasks();
     void updateCover();
     void showSides(qsizetype conflict);
     void goTo(qsizetype conflict);
@@ -90,6 +100,7 @@ private:
     Entry m_theirs;
     Encoding m_valueEncoding;
     Conflicts m_conflicts;
+    std::optional<Merge> m_maskedMerge;
     qsizetype m_current = 0;
     bool m_isBegun = false;
     bool m_focusesBack = false;

@@ -78,6 +78,7 @@ RowSheet::RowSheet(WriteTarget &target, const StoreFeatures &features, const Tab
     addWide(m_value);
     escapeToNextControl(*this);
     const QByteArray value = example ? example->value : blankValue(layout.encoding);
+    m_value->maskSecrets();
     m_value->openValue(value, {}, layout.encodingOf(example ? example->key : layout.scope.prefix));
     m_value->setSaved(value);
     connect(m_value, &ValueEditor::edited, this, edited);

@@ -23,7 +23,7 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
     , m_remark(new CutLabel(this))
 {
     m_remark->setObjectName(name + QLatin1String("Remark"));
-    m_encoding->setToolTip(tr("Shows the value in another format without changing it."));
+    m_encoding->setToolTip(tr("Format, character set and line endings"));
 
     QHBoxLayout *const row = newRow(m_choice);
     auto *const group = new QButtonGroup(this); // one of them is checked

@@ -52,6 +52,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_credential(new CredentialView(this))
     , m_image(new ImageView(this))
     , m_hex(new HexView(this))
+    , m_cover(new CodeEditor(this))
     , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
     , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
     , m_problems(new ValueProblems([this] { return validation(); }, this))
@@ -66,8 +67,10 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_credential->setObjectName(name + QLatin1String("Credential"));
     m_image->setObjectName(name + QLatin1String("Image"));
     m_hex->setObjectName(name + QLatin1String("Hex"));
+    m_cover->setObjectName(name + QLatin1String("Cover"));
+    m_cover->setAccessibleName(tr("Masked value"));
     for (QAbstractScrollArea *const viewer :
-         std::initializer_list<QAbstractScrollArea *>{m_text, m_reader, m_credential, m_hex}) {
+         std::initializer_list<QAbstractScrollArea *>{m_text, m_reader, m_credential, m_hex, m_cover}) {
         m_stack->addWidget(viewer);
         viewer->setFrameShape(QFrame::NoFrame);
         viewer->installEventFilter(this);
@@ -77,6 +80,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_stack->addWidget(m_image);
     m_image->installEventFilter(this);
     m_image->setAcceptDrops(true);
+    m_image->setProperty("readOnly", true);                     // see installReadOnlyHint()
     m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
     m_problemList->setContentsMargins(16, 2, 12, 2);
     m_problemList->setBackgroundRole(QPalette::AlternateBase);
@@ -107,6 +111,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     connectProblems();
     connectViewers();
     connectFormats();
+    connectMasks();
     connect(m_findBar, &FindBar::closed, this, &ValueEditor::focusViewer);
 }
 
@@ -160,6 +165,7 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, c
     m_chosen = encoding;
     m_isUnlocked = false;
     m_expandsStrings = false;
+    m_showsSecrets = false;
     m_earlier.clear();
     m_later.clear();
     m_saved.reset();
@@ -189,7 +195,7 @@ void ValueEditor::present(const QByteArray &value)
     const bool hexIsFresh = m_filled.contains(hexViewer) && m_hex->data() == value;
     const bool isFresh =
         m_viewer.decodes() || m_viewer.isRich() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
-    if (value == m_value && isFresh)
+    if (value == m_value && (isFresh || shownWidget() == m_cover))
         return;
     take(value);
     if (textIsFresh)
@@ -334,6 +340,7 @@ void ValueEditor::commit()
     if (m_value.size() <= atOnce)
         m_detection = detectValue(m_value);
     m_content = richContentOf(m_value);
+    updateSecretFinders();
     analyse();
     if (m_value.size() > atOnce) // typing has paused already
         m_problems->checkNow();
@@ -374,6 +381,7 @@ void ValueEditor::take(const QByteArray &value)
     m_reader->cancel();
     m_detection = detectValue(value);
     m_content = richContentOf(value);
+    updateSecretFinders();
     m_readerError.reset();
     m_isBlocked = false;
     m_analysis->forget();
@@ -422,9 +430,23 @@ void ValueEditor::showIn(const QByteArray &id)
     m_awaitsEncoding = false;
     m_viewer = viewerFor(id);
     m_bar->setViewer(m_viewer);
-    if (!m_filled.contains(m_viewer.id))
+    showViewerWidget();
+    updateNote();
+    updateDetection();
+    m_problems->checkSoon();
+    emit problemChanged();
+}
+
+void ValueEditor::showViewerWidget()
+{
+    const bool isCovered = fillCover();
+    // The note of a credential is shown below the cover too.
+    if (!m_filled.contains(m_viewer.id) && (!isCovered || m_viewer.isRich()))
         fill();
-    if (m_viewer.id == hexViewer) {
+    if (isCovered) {
+        m_stack->setCurrentWidget(m_cover);
+        m_finder->lookIn(m_cover);
+    } else if (m_viewer.id == hexViewer) {
         m_stack->setCurrentWidget(m_hex);
         m_finder->lookIn(m_hex);
     } else {
@@ -433,12 +455,8 @@ void ValueEditor::showIn(const QByteArray &id)
     }
     if (showsImage())
         m_findBar->hide();
-    m_inspector->setVisible(m_viewer.id == hexViewer);
+    m_inspector->setVisible(shownWidget() == m_hex);
     setFirstFocus(*this, shownWidget());
-    updateNote();
-    updateDetection();
-    m_problems->checkSoon();
-    emit problemChanged();
 }
 
 CodeEditor *ValueEditor::shownText() const

@@ -6,6 +6,7 @@
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
 #include "core/values/richcontent.h"
+#include "core/values/textconversion.h"
 #include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/editorcommand.h"
@@ -40,6 +41,7 @@ class MessageBar;
 class NoteLine;
 class KeySpace;
 class ProblemList;
+class RefusedEditEvent;
 class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
@@ -117,6 +119,12 @@ public:
     [[nodiscard]] bool canUndo() const;
     [[nodiscard]] bool canRedo() const;
 
+    /// From the next openValue() on, secrets are masks: Kubernetes Secrets, and what the rules of the
+    /// encoding find. A view that has no place for masks is one mask as a whole.
+    void maskSecrets();
+    /// Shows all secrets until the next openValue(), or masks them again, also those that were typed.
+    void setShowsSecrets(bool shows);
+
     void setEditable(bool editable);
     [[nodiscard]] bool isEditable() const { return m_editable; }
     /// Shows the value in the viewer with this id.
@@ -187,6 +195,7 @@ private:
     [[nodiscard]] QByteArray suitableViewer() const;
     [[nodiscard]] QWidget *shownWidget() const;
     void showIn(const QByteArray &id);
+    void showViewerWidget();
     [[nodiscard]] ValueViewer viewerFor(const QByteArray &id) const;
     [[nodiscard]] RichContent richContent() const;
     [[nodiscard]] bool showsImage() const;
@@ -194,6 +203,8 @@ private:
     [[nodiscard]] CodeEditor *shownText() const;
     void connectFormats();
     void offerNestedJson(QMenu &menu);
+    void offerTextLayout(QMenu &menu);
+    void convertLineEndings(LineEnding ending);
     void analyse();
     void analysed();
     void refillReader();
@@ -229,6 +240,12 @@ private:
     void showProblems();
     void goTo(const Problem &problem);
     void applyFix(const Problem &problem);
+    void connectMasks();
+    void updateSecretFinders();
+    void updateMasks();
+    [[nodiscard]] bool fillCover();
+    [[nodiscard]] bool isWhollyMasked() const;
+    void explainRefusedEdit(RefusedEditEvent &event);
 
     QByteArray m_value;
     Detection m_detection;
@@ -251,6 +268,10 @@ private:
     bool m_isUnlocked = false;     // it may be edited all the same
     bool m_awaitsEncoding = false; // the viewer was picked without knowing it
     bool m_expandsStrings = false; // the formatted view lays out the JSON in strings
+    bool m_masksSecrets = false;
+    bool m_showsSecrets = false;
+    std::optional<bool> m_hasSecret; // for fillCover()
+    Call<void> m_findingSecrets;
     ValueAnalysis *m_analysis;
 
     ValueBar *m_bar;
@@ -265,6 +286,7 @@ private:
     CredentialView *m_credential;
     ImageView *m_image;
     HexView *m_hex;
+    CodeEditor *m_cover;
     HexInspector *m_inspector;
     ValueNote *m_note;
     ValueProblems *m_problems;

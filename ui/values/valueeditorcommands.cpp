@@ -36,6 +36,8 @@ QString ValueEditor::whyUnavailable(EditorCommand command) const
         return shownProblems().isEmpty() ? tr("No problems were found in this value.") : QString();
     if (!textEditor())
         return tr("The value is not shown as text.");
+    if (editsText(command) && m_editable && isWhollyMasked())
+        return tr("Show the secret first.");
     return editsText(command) && textEditor()->isReadOnly() ? tr("This text is read-only.") : QString();
 }
 
@@ -79,6 +81,21 @@ void ValueEditor::askForLine()
         });
     }
     m_lineBar->open(shownText()->lineCount());
+}
+
+void ValueEditor::convertLineEndings(LineEnding ending)
+{
+    flush();
+    CodeEditor *const text = textEditor();
+    if (!text || text->isReadOnly())
+        return;
+    const QByteArray converted = toBytes(toTextForm(text->bytes()).text, ending);
+    if (converted == text->bytes())
+        return;
+    if (text == m_text && converted.size() > maxRewrittenAtOnce)
+        replaceValue(converted);
+    else
+        text->rewrite(converted);
 }
 
 /// This works on the value, because the formatted view never stores its own white space.

@@ -7,6 +7,7 @@
 #include "core/values/jsonescapes.h"
 #include "core/values/nestedjson.h"
 #include "core/values/richcontent.h"
+#include "core/values/secretrules.h"
 #include "core/values/syntaxdetection.h"
 #include "ui/text/formatname.h"
 #include "ui/values/credentialview.h"
@@ -18,6 +19,7 @@
 #include "ui/values/valuenote.h"
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/noteline.h"
 
@@ -34,6 +36,13 @@ namespace {
 bool hasNoFormat(const Encoding &encoding)
 {
     return encoding.isBare("text") || encoding.isBare("binary");
+}
+
+bool masksAlike(const SecretRules *one, const SecretRules *other)
+{
+    if (!one || !other)
+        return one == other;
+    return one->revealsAll() == other->revealsAll() && one->patterns() == other->patterns();
 }
 
 } // namespace
@@ -56,6 +65,7 @@ void ValueEditor::connectFormats()
     connect(m_bar, &ValueBar::formatsRequested, this, [this](QMenu *menu) {
         fillFormatMenu(*menu, encoding(), m_chosen.isAutomatic(),
                        [this](const Encoding &chosen) { chooseEncoding(chosen); });
+        offerTextLayout(*menu);
         offerNestedJson(*menu);
         emit formatsRequested(menu);
     });
@@ -70,6 +80,28 @@ void ValueEditor::connectFormats()
         analysed();
         updateNote();
     });
+}
+
+void ValueEditor::offerTextLayout(QMenu &menu)
+{
+    const CodeEditor *const text = textEditor();
+    if (!text || !text->canEditValue() || m_viewer.isRich() || isWhollyMasked())
+        return;
+    // The line endings of a formatted text say nothing about the stored value.
+    if (!showsFormatted() && text->lineCount() > 1) {
+        const bool isMixed = text->mixesLineEndings();
+        QMenu *const endings =
+            menu.addMenu(isMixed ? tr("Mixed Line Endings")
+                                 : tr("Line Endings: %1").arg(lineEndingName(text->lineEnding())));
+        for (const LineEnding ending : {LineEnding::Lf, LineEnding::CrLf, LineEnding::Cr}) {
+            addChoice(*endings, lineEndingName(ending), !isMixed && ending == text->lineEnding(),
+                      [this, ending] { convertLineEndings(ending); })
+                ->setEnabled(!text->isReadOnly());
+        }
+    }
+    const Indentation indentation = text->indentation();
+    menu.addAction(indentation.usesTabs ? tr("Indent: tabs") : tr("Spaces: %1").arg(indentation.width))
+        ->setEnabled(false);
 }
 
 void ValueEditor::offerNestedJson(QMenu &menu)
@@ -93,6 +125,12 @@ const Encoding &ValueEditor::encoding() const
 
 void ValueEditor::setEncoding(const Encoding &encoding)
 {
+    if (m_masksSecrets && !masksAlike(encoding.secrets.get(), m_chosen.secrets.get())) {
+        flush();
+        m_chosen.secrets = encoding.secrets;
+        m_showsSecrets = false;
+        updateMasks();
+    }
     if (encoding == m_chosen) {
         if (std::exchange(m_chosen, encoding).ignoredChecks != encoding.ignoredChecks)
             m_problems->checkNow();
@@ -106,6 +144,9 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     }
     m_isBlocked = false;
     m_chosen = encoding;
+    updateSecretFinders();
+    if (m_filled.contains(textViewer))
+        m_text->masks().update(); // the new format may have secrets
     m_analysis->forget();
     analyse();
     m_filled -= {decodedViewer, recodedViewer};
@@ -275,6 +316,8 @@ void ValueEditor::updateNote()
                                                        : QString());
     if (m_viewer.isRich())
         return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
+    if (textEditor() && textEditor()->masks().hasUnrecognizedMask())
+        return m_note->sayUnrecognizedMask();
     m_note->update(m_viewer, m_editable && isLocked(), m_proposal, m_chosen.key);
 }
 

@@ -2,6 +2,7 @@
 #include "ui/values/valueeditor.h"
 
 #include "ui/values/valuereader.h"
+#include "ui/widgets/viewhint.h"
 
 #include <QCoreApplication>
 #include <QDropEvent>
@@ -29,6 +30,8 @@ bool ValueEditor::event(QEvent *event)
 
 bool ValueEditor::eventFilter(QObject *watched, QEvent *event)
 {
+    if (event->type() == RefusedEditEvent::registeredType())
+        explainRefusedEdit(*static_cast<RefusedEditEvent *>(event));
     switch (event->type()) {
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
@@ -46,7 +49,8 @@ bool ValueEditor::eventFilter(QObject *watched, QEvent *event)
 bool ValueEditor::handleUndo(const QKeyEvent &event)
 {
     const bool undo = event.matches(QKeySequence::Undo);
-    const bool onlyReads = m_viewer.isRich() || (m_viewer.decodes() && !m_reader->isEditable());
+    const bool onlyReads =
+        m_viewer.isRich() || isWhollyMasked() || (m_viewer.decodes() && !m_reader->isEditable());
     if (!onlyReads || (!undo && !event.matches(QKeySequence::Redo)))
         return false;
     if (event.type() == QEvent::KeyPress && undo)

@@ -9,6 +9,7 @@
 #include "ui/text/decodingtext.h"
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/hexview.h"
 #include "ui/workspace/problemlist.h"
 
@@ -148,6 +149,10 @@ void ValueEditor::applyFix(const Problem &problem)
     focusViewer();
     if (!problem.fix || !showsCheckedText() || text->bytes() != checked)
         return m_problems->checkNow(); // the text has changed since
+    if (text->masks().hasMasks()) {    // the fix counts in the real bytes, and may have a secret in it
+        text->masks().edit(problem.fix->appliedTo(checked));
+        return m_problems->checkNow();
+    }
     std::vector<TextReplacement> replacement{{textOffset(checked, problem.fix->begin),
                                               textOffset(checked, problem.fix->end),
                                               wholeText(problem.fix->text)}};

@@ -6,6 +6,7 @@
 #include "core/values/textsearch.h"
 #include "ui/text/format.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/findbar.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/patternfield.h"
@@ -115,7 +116,8 @@ void ValueFinder::open()
     QString selected;
     if (m_text && m_text->textCursor().selectedText().size() <= longestSelection)
         selected = m_text->textCursor().selectedText();
-    if (selected.contains(QChar(QChar::ParagraphSeparator)))
+    if (selected.contains(QChar(QChar::ParagraphSeparator)) ||
+        (m_text && m_text->masks().table().indexOfMask(selected) >= 0))
         selected.clear();
     // A selected match must not overwrite the regex that found it.
     if (m_text && m_bar.searchField().search().isRegex)
@@ -311,14 +313,16 @@ void ValueFinder::move()
 
 void ValueFinder::showResult()
 {
+    const auto hasMasks = [this] { return m_text && m_text->masks().hasMasks(); };
     if (m_bar.text().isEmpty()) {
         m_bar.setResult({}, false);
     } else if (m_replaced) {
-        const QString words = tr("%1 replaced").arg(formatNumber(*m_replaced));
+        const QString words = (hasMasks() ? tr("%1 replaced outside secrets") : tr("%1 replaced"))
+                                  .arg(formatNumber(*m_replaced));
         m_bar.setResult(words, false);
         announce(m_bar, words);
     } else if (count() == 0) {
-        m_bar.setResult(tr("No match"), true);
+        m_bar.setResult(hasMasks() ? tr("No match outside secrets") : tr("No match"), true);
     } else {
         const QString total =
             count() == mostFound ? tr("%1+").arg(formatNumber(count())) : formatNumber(count());

@@ -12,6 +12,7 @@
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/maskview.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QMenu>
@@ -185,6 +186,20 @@ void ValueNote::sayLoading()
 void ValueNote::sayPasteLevelled()
 {
     m_bar.showMessage(Severity::Note, tr("Pasted line endings were converted to match the value."));
+}
+
+void ValueNote::sayMasked()
+{
+    if (say(tr("This value is masked. To edit it, choose Show Secret (%1).")
+                .arg(MaskView::shortcut().toString(QKeySequence::NativeText))))
+        connect(m_bar.addButton(tr("Show Secret"), QStringLiteral("noteShowSecret")), &QPushButton::clicked,
+                this, &ValueNote::showSecretRequested);
+}
+
+void ValueNote::sayUnrecognizedMask()
+{
+    m_bar.showMessage(Severity::Warning, tr("After this edit, a masked secret is no longer recognized. The "
+                                            "review and other views will show it."));
 }
 
 void ValueNote::sayPasteRefused(qint64 bytes, qint64 limit)

@@ -39,6 +39,10 @@ public:
     void sayPasteRefused(qint64 bytes, qint64 limit);
     void sayCharacterRefused(const DecodingError &error);
     void sayPasteLevelled();
+    /// Answers an attempt to edit a value that is one mask.
+    void sayMasked();
+    /// See EditorMasks::hasUnrecognizedMask().
+    void sayUnrecognizedMask();
     void setOffersEncryptionFile(bool offers) { m_offersEncryptionFile = offers; }
 
 signals:
@@ -51,6 +55,7 @@ signals:
     void encodingChosen(const etcdscope::Encoding &encoding);
     /// The user wants to edit a Kubernetes object.
     void unlockRequested();
+    void showSecretRequested();
     void encryptionFileRequested();
 
 private:

@@ -3,6 +3,7 @@
 
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/listhabits.h"
+#include "ui/widgets/viewhint.h"
 
 #include <QAbstractItemView>
 #include <QAccessibleWidget>
@@ -123,6 +124,7 @@ void installAccessibility()
         return;
     QAccessible::installFactory(createWithRole);
     qApp->installEventFilter(new MenuItemRenewal(qApp));
+    installReadOnlyHint();
     QObject::connect(qApp, &QApplication::focusChanged, qApp, [](QWidget *, QWidget *now) {
         auto *const view = qobject_cast<QAbstractItemView *>(now);
         if (qobject_cast<QAbstractScrollArea *>(now) && now->window()->windowType() != Qt::Popup) {

@@ -10,7 +10,8 @@ namespace etcdscope {
 
 /// Changes three things in the whole program. Stacks of pages are not spoken, because they are only layout. A
 /// list that gets the focus has its current row spoken. The focus shows as an edge on the current row of a
-/// list, and for users of the keyboard as a line around a text. Further calls do nothing.
+/// list, and for users of the keyboard as a line around a text. It also calls
+/// installReadOnlyHint(). Further calls do nothing.
 void installAccessibility();
 
 /// Says what a self-made widget is to a screen reader. Call it before the widget gets an accessible name.

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/editoroptions.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/gutter.h"
+#include "ui/widgets/maskview.h"
 #include "ui/widgets/softbreaks.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QSignalBlocker>
 #include <QTextBlock>
@@ -51,7 +54,7 @@ QString TextSnapshot::text() const
 
 QByteArray TextSnapshot::bytes() const
 {
-    return toBytes(text(), ending, endings);
+    return masks.restore(toBytes(text(), ending, endings)).text;
 }
 
 CodeEditor::CodeEditor(QWidget *parent)
@@ -59,6 +62,8 @@ CodeEditor::CodeEditor(QWidget *parent)
     , m_breaks(new SoftBreaks(*document(), this))
     , m_folding(new Folding(*this))
     , m_gutter(new Gutter(this, [this](QPainter &painter, const QRect &area) { paintGutter(painter, area); }))
+    , m_masks(new EditorMasks(*this))
+    , m_maskView(new MaskView(*this))
 {
     setObjectName(QStringLiteral("codeEditor"));
     setAccessibleName(tr("Value"));
@@ -106,30 +111,53 @@ CodeEditor::~CodeEditor() = default;
 
 void CodeEditor::setBytes(const QByteArray &bytes)
 {
-    m_loading.cancel();
     m_whenLoaded = {};
-    m_settingText = true;
     m_bytes = bytes;
-    const bool isLarge = bytes.size() > largestValue;
-    const Lines lines = linesOf(isLarge ? QByteArrayView(bytes).first(shownBytes) : bytes, mostLines);
-    m_truncated = isLarge || lines.count > mostLines;
-    m_hasLongLines = lines.areLong;
-    m_canWrap = lines.count <= mostWrappedLines;
-    m_indentation = detectIndentation(bytes);
     if (m_editable)
         indentWithTab();
-    m_reader.emplace(m_truncated ? utf8Prefix(bytes, shownBytes).toByteArray() : bytes);
+    m_masks->load(bytes);
+    if (m_masks->isLoading()) {
+        updateReadOnly();
+        emit loading();
+    }
+}
+
+bool CodeEditor::isLoading() const
+{
+    return m_loading.isActive() || m_masks->isLoading();
+}
+
+void CodeEditor::clearForLoading()
+{
+    const QScopedValueRollback setting(m_settingText, true);
+    m_loading.cancel();
+    m_reader.reset();
     m_form = {};
+    m_truncated = false;
     markProblems({});
     setMarks({});
     setUndoRedoEnabled(false);
     clear();
+}
+
+/// `shown` is m_bytes with masks.
+void CodeEditor::loadText(const QByteArray &shown)
+{
+    clearForLoading();
+    m_settingText = true;
+    const bool isLarge = shown.size() > largestValue;
+    const Lines lines = linesOf(isLarge ? QByteArrayView(shown).first(shownBytes) : shown, mostLines);
+    m_truncated = isLarge || lines.count > mostLines;
+    m_hasLongLines = lines.areLong;
+    m_canWrap = lines.count <= mostWrappedLines;
+    m_indentation = detectIndentation(shown);
+    m_reader.emplace(m_truncated ? utf8Prefix(shown, shownBytes).toByteArray() : shown);
     updateWrapping();
     append(m_reader->next(firstPiece));
     moveCursor(QTextCursor::Start);
     m_settingText = false;
     if (m_truncated)
-        emit truncated(m_reader->size(), bytes.size());
+        emit truncated(m_reader->size(), m_bytes.size());
     if (m_reader->atEnd()) {
         finishLoading();
         return;
@@ -205,6 +233,8 @@ bool CodeEditor::loadMore()
 
 int CodeEditor::loadedPercent() const
 {
+    if (m_masks->isLoading())
+        return 0;
     return m_reader && m_reader->size() > 0 ? int(100 * m_reader->position() / m_reader->size()) : 100;
 }
 
@@ -240,7 +270,7 @@ QByteArray CodeEditor::bytes() const
 TextSnapshot CodeEditor::snapshot() const
 {
     return {document()->toRawText(), m_breaks->starts(), lineEnding(),
-            endingsBetween(0, document()->characterCount())};
+            endingsBetween(0, document()->characterCount()), m_masks->table()};
 }
 
 bool CodeEditor::isModified() const
@@ -256,7 +286,7 @@ void CodeEditor::setEditable(bool editable)
 
 void CodeEditor::updateReadOnly()
 {
-    setReadOnly(!m_editable || !canEditValue());
+    setReadOnly(!m_editable || !canEditValue() || m_masks->table().isWhole());
     // The cursor shows where copying starts, also in a text that cannot be changed.
     if (isReadOnly())
         setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -297,10 +327,15 @@ void CodeEditor::markProblems(const std::vector<ProblemMark> &marks)
         if (place.isNull())
             continue;
         const int room = place.block().length() - 1 - place.positionInBlock();
+        const int least = m_masks->maskAt(place.position()) ? TextMasks::maskLength : 1;
+        const qsizetype length =
+            m_masks->table().isEmpty()
+                ? mark.length
+                : cursorAt(mark.line, mark.column + mark.length).position() - place.position();
         if (room == 0)
             place.movePosition(QTextCursor::PreviousCharacter, QTextCursor::KeepAnchor);
         else
-            place.setPosition(place.position() + int(std::clamp<qsizetype>(mark.length, 1, room)),
+            place.setPosition(place.position() + int(std::clamp<qsizetype>(length, least, room)),
                               QTextCursor::KeepAnchor);
         m_problems.emplace_back(place, mark.isError);
     }
@@ -316,11 +351,23 @@ void CodeEditor::updateBytes(const QByteArray &bytes)
     if (!isLoading()) {
         QTextCursor cursor = textCursor();
         cursor.setPosition(std::min(position, document()->characterCount() - 1));
+        if (document()->characterAt(cursor.position()).isLowSurrogate()) // typing there would split a mask
+            cursor.setPosition(cursor.position() - 1);
         setTextCursor(cursor);
     }
     verticalScrollBar()->setValue(scroll);
 }
 
+/// How many characters of the real text the one at `at` stands for.
+int CodeEditor::columnsOf(QStringView text, qsizetype at) const
+{
+    const TextMasks::Mask *const mask = m_masks->table().maskAt(text, at);
+    if (!mask)
+        return text[at].isLowSurrogate() ? 0 : 1;
+    return std::max(1, int(std::ranges::count_if(mask->bytes, [](uchar c) { return (c & 0xc0) != 0x80; })));
+}
+
+/// A column inside a secret is the place before its mask.
 QTextCursor CodeEditor::cursorAt(qsizetype line, qsizetype column) const
 {
     QTextBlock block = m_breaks->blockOfLine(int(line - 1));
@@ -328,13 +375,16 @@ QTextCursor CodeEditor::cursorAt(qsizetype line, qsizetype column) const
         return {};
     QString text = block.text();
     qsizetype units = 0;
-    for (qsizetype i = 1; i < column; ++i) {
+    for (qsizetype i = 1; i < column;) {
         if (units == text.size() && SoftBreaks::isContinuation(block.next())) {
             block = block.next();
             text = block.text();
             units = 0;
         }
         if (units == text.size())
+            break;
+        i += columnsOf(text, units);
+        if (i > column)
             break;
         units += text[units].isHighSurrogate() && units + 1 < text.size() ? 2 : 1;
     }

@@ -4,6 +4,7 @@
 #include "core/base/slicer.h"
 #include "core/text/charset.h"
 #include "core/values/decodingerror.h"
+#include "core/values/textmasks.h"
 #include "core/values/textreader.h"
 #include "ui/widgets/editorcommand.h"
 #include "ui/widgets/indentation.h"
@@ -19,8 +20,10 @@
 
 namespace etcdscope {
 
+class EditorMasks;
 class Folding;
 class Gutter;
+class MaskView;
 class SoftBreaks;
 struct TextReplacement;
 
@@ -56,9 +59,11 @@ struct TextSnapshot
     std::vector<int> softStarts; ///< SoftBreaks::starts()
     LineEnding ending = LineEnding::Lf;
     std::vector<LineEnding> endings = {}; ///< of every line if they are mixed
+    TextMasks masks = {};
 
-    /// Returns the text as it is in the bytes: lines end with '\n', and there are no soft breaks.
+    /// Returns the text as it is shown, with its masks. Lines end with '\n', and there are no soft breaks.
     [[nodiscard]] QString text() const;
+    /// With the secrets in place of their masks.
     [[nodiscard]] QByteArray bytes() const;
     /// Converts ascending positions in text() to positions of QTextCursor.
     void mapToDocument(std::vector<TextReplacement> &matches) const;
@@ -72,6 +77,9 @@ struct TextSnapshot
 ///
 /// In a text with mixed line endings every line keeps its own, which is shown behind it. Enter repeats the
 /// ending of the line that it splits, and pasted lines keep theirs.
+///
+/// Secrets can be shown as masks, see EditorMasks. All bytes that are given or returned are the real ones,
+/// and columns count in them. A text that is one mask as a whole is read-only.
 ///
 /// Tab and Shift+Tab indent, see indentWithTab(). Enter indents automatically. The keys of EditorCommand work
 /// here. A click beside a line number folds that line. A fold says how many lines it hides. A click on these
@@ -103,6 +111,7 @@ public:
     /// some 5 ms for 1 MiB. snapshot() is the faster part of that.
     [[nodiscard]] QByteArray bytes() const;
     [[nodiscard]] TextSnapshot snapshot() const;
+    [[nodiscard]] EditorMasks &masks() const { return *m_masks; }
 
     /// Says whether the user may edit. The editor stays read-only if the value cannot be edited as text.
     void setEditable(bool editable);
@@ -116,17 +125,19 @@ public:
     /// While a value is still loading, not final before loaded().
     [[nodiscard]] TextObstacle obstacle() const { return m_form.obstacle; }
     [[nodiscard]] qsizetype obstacleOffset() const { return m_form.obstacleOffset; }
-    /// The line ending of every line, unless they are mixed. Pasted text that replaces all lines keeps its
-    /// own.
+    /// The line ending of every line, unless they are mixed. Pasted lines get it too, except in a value that
+    /// had no line ending.
     [[nodiscard]] LineEnding lineEnding() const;
     [[nodiscard]] bool mixesLineEndings() const;
     [[nodiscard]] bool isTruncated() const { return m_truncated; }
-    [[nodiscard]] bool isLoading() const { return m_loading.isActive(); }
+    [[nodiscard]] bool isLoading() const;
     [[nodiscard]] int loadedPercent() const;
     [[nodiscard]] bool isModified() const;
     [[nodiscard]] int lineCount() const;
     /// `position` is that of a QTextCursor.
     [[nodiscard]] TextPosition positionAt(int position) const;
+    /// The same with one column for each mask, so that it does not tell the length of a secret.
+    [[nodiscard]] TextPosition shownPositionAt(int position) const;
     /// Detected when the whole text is set or replaced. YAML never uses tabs.
     [[nodiscard]] Indentation indentation() const;
 
@@ -195,12 +206,21 @@ protected:
     void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
+    bool canInsertFromMimeData(const QMimeData *source) const override;
     void insertFromMimeData(const QMimeData *source) override;
     QMimeData *createMimeDataFromSelection() const override;
 
 private:
+    friend class EditorMasks;
+    friend class MaskView;
     friend class SelectedLines;
 
+    void clearForLoading();
+    void loadText(const QByteArray &shown);
+    void replaceMasks(const std::vector<TextReplacement> &replacements, bool joinsLastStep);
+    void applyReplacements(const std::vector<TextReplacement> &replacements, bool joinsLastStep);
+    [[nodiscard]] int columnsOf(QStringView text, qsizetype at) const;
+    [[nodiscard]] TextPosition countPosition(int position, bool countsSecrets) const;
     [[nodiscard]] bool loadMore();
     void keyPressedWhileLoading(const QKeyEvent &event);
     void append(const TextForm &piece);
@@ -212,7 +232,7 @@ private:
     void placeGutter();
     void paintGutter(QPainter &painter, const QRect &area);
     void paintMarks();
-    void paintFolds();
+    void paintFoldsAndMasks();
     [[nodiscard]] static QString foldLabel(const QTextBlock &head);
     void paintLineEndings();
     void colourVisible();
@@ -233,6 +253,7 @@ private:
     void insertLineEnding(QTextCursor &cursor, LineEnding ending) const;
     void insertLines(QTextCursor &cursor, const TextForm &form) const;
     [[nodiscard]] bool admits(const QString &text);
+    [[nodiscard]] bool admitsTyped(const QString &text);
     [[nodiscard]] bool admits(const std::vector<TextReplacement> &replacements);
     void crossSoftBreak(const QKeyEvent &event);
 
@@ -245,6 +266,8 @@ private:
     SoftBreaks *m_breaks;
     Folding *m_folding;
     Gutter *m_gutter;
+    EditorMasks *m_masks;
+    MaskView *m_maskView;
     std::vector<std::pair<QTextCursor, bool>> m_problems; // with ProblemMark::isError
     SyntaxColours m_colours;
     std::vector<TextStretch> m_marks;

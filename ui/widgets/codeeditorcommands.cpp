@@ -4,11 +4,13 @@
 
 #include "ui/text/format.h"
 #include "ui/widgets/brackets.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/editoroptions.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/selectedlines.h"
 #include "ui/widgets/softbreaks.h"
 #include "ui/widgets/tabcapture.h"
+#include "ui/widgets/viewhint.h"
 
 #include <QRegularExpression>
 #include <QTextBlock>
@@ -34,9 +36,9 @@ void CodeEditor::run(EditorCommand command)
 void CodeEditor::editLines(EditorCommand command)
 {
     if (isLoading() && isEditable() && !isTruncated())
-        emit editRefused();
+        return emit editRefused();
     if (isReadOnly())
-        return;
+        return answerRefusedEdit(*this);
     SelectedLines lines(*this);
     QString refusal;
     if (lines.size() > largestPaste)
@@ -67,7 +69,7 @@ void CodeEditor::goToBracket()
 
 void CodeEditor::rewrite(const QByteArray &bytes)
 {
-    const TextForm form = toTextForm(bytes);
+    const TextForm form = toTextForm(m_masks->hideSecrets(bytes));
     const TextPosition position = positionAt(textCursor().position());
     m_indentation = detectIndentation(bytes);
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next())
@@ -90,12 +92,25 @@ int CodeEditor::lineCount() const
 
 TextPosition CodeEditor::positionAt(int position) const
 {
+    return countPosition(position, !m_masks->table().isEmpty());
+}
+
+TextPosition CodeEditor::shownPositionAt(int position) const
+{
+    return countPosition(position, false);
+}
+
+TextPosition CodeEditor::countPosition(int position, bool countsSecrets) const
+{
     const int line = m_breaks->lineOf(document()->findBlock(position));
     int column = 1;
     for (QTextBlock block = m_breaks->blockOfLine(line); block.isValid() && block.position() < position;
          block = block.next()) {
         const QString text = block.text().left(position - block.position());
         column += int(std::count_if(text.begin(), text.end(), [](QChar c) { return !c.isLowSurrogate(); }));
+        for (qsizetype at = countsSecrets ? m_masks->table().indexOfMask(text) : -1; at >= 0;
+             at = m_masks->table().indexOfMask(text, at + 1))
+            column += columnsOf(text, at) - 1;
     }
     return {line + 1, column};
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "core/base/utf8.h"
 #include "core/values/charsetedit.h"
-#include "ui/widgets/altgr.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/softbreaks.h"
-#include "ui/widgets/valueclipboard.h"
+#include "ui/widgets/tabcapture.h"
+#include "ui/widgets/viewhint.h"
 
 #include <QInputMethodEvent>
 #include <QKeyEvent>
@@ -16,32 +18,13 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// Whether the key would change a text that can be edited.
-bool wouldEdit(const QKeyEvent &event)
-{
-    switch (event.key()) {
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-    case Qt::Key_Backspace:
-    case Qt::Key_Delete:
-        return true;
-    default:
-        break;
-    }
-    const bool isCommand = event.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
-    const bool types = !isCommand && !event.text().isEmpty() && event.text().at(0).isPrint();
-    return types || typesWithAltGr(event) || event.matches(QKeySequence::Cut) ||
-           event.matches(QKeySequence::Paste);
-}
-} // namespace
-
 bool CodeEditor::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride) {
-        const auto command = editorCommandFor(*static_cast<QKeyEvent *>(event));
-        if (command && !needsValueEditor(*command)) {
+        const auto &key = *static_cast<QKeyEvent *>(event);
+        const auto command = editorCommandFor(key);
+        // On a masked value, Delete and Paste must not turn into the commands for keys.
+        if ((command && !needsValueEditor(*command)) || (m_masks->table().isWhole() && wouldEdit(key))) {
             event->accept();
             return true;
         }
@@ -76,7 +59,11 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
         emit editRefused();
         return;
     }
-    if (!isReadOnly() && (!admits(event->text()) || typeClosingBracket(event->text())))
+    // The window answers the other keys, but a captured Enter does not get there.
+    const bool endsHere = m_masks->table().isWhole() || (enter && capturesTab(*this));
+    if (isReadOnly() && endsHere && wouldEdit(*event))
+        return answerRefusedEdit(*this);
+    if (!isReadOnly() && (!admitsTyped(event->text()) || typeClosingBracket(event->text())))
         return;
     if (!isReadOnly())
         crossSoftBreak(*event);
@@ -112,14 +99,25 @@ void CodeEditor::wheelEvent(QWheelEvent *event)
 void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
 {
     QInputMethodEvent nothing; // ends the composition
-    QPlainTextEdit::inputMethodEvent(isReadOnly() || admits(event->commitString()) ? event : &nothing);
+    QPlainTextEdit::inputMethodEvent(isReadOnly() || admitsTyped(event->commitString()) ? event : &nothing);
+}
+
+bool CodeEditor::admitsTyped(const QString &text)
+{
+    if (m_masks->table().indexOfMask(text) >= 0) { // it would turn into a secret
+        emit commandRefused(tr("This character cannot be typed beside masks. Paste it instead."));
+        return false;
+    }
+    m_masks->m_table.reserve(text.toUtf8());
+    return admits(text);
 }
 
 /// Whether the character set has all of a text that is about to replace the selection. Says so if not.
 bool CodeEditor::admits(const QString &text)
 {
     std::optional<DecodingError> error =
-        m_charset == Charset::Utf8 ? std::nullopt : firstUnstorable(text.toUtf8(), m_charset);
+        m_charset == Charset::Utf8 ? std::nullopt
+                                   : firstUnstorable(m_masks->table().restore(text.toUtf8()).text, m_charset);
     if (!error)
         return true;
     const TextPosition start = positionAt(textCursor().selectionStart());
@@ -161,9 +159,15 @@ void CodeEditor::crossSoftBreak(const QKeyEvent &event)
         setTextCursor(cursor);
 }
 
+bool CodeEditor::canInsertFromMimeData(const QMimeData *source) const
+{
+    return SpacedTextEdit::canInsertFromMimeData(source) || EditorMasks::copiedTextOf(*source);
+}
+
 void CodeEditor::insertFromMimeData(const QMimeData *source)
 {
-    QString text = source->text();
+    const std::optional<UnmaskedText> copied = EditorMasks::copiedTextOf(*source);
+    QString text = copied ? wholeText(copied->text) : source->text();
     if (text.size() > largestPaste) {
         emit pasteRefused(text.toUtf8().size(), largestPaste);
         return;
@@ -172,20 +176,25 @@ void CodeEditor::insertFromMimeData(const QMimeData *source)
         emit pasteRefused(document()->characterCount() + text.toUtf8().size(), largestValue);
         return;
     }
-    const TextForm form = toTextForm(text.replace(QChar(QChar::ParagraphSeparator), u'\n').toUtf8());
+    const UnmaskedText pasted =
+        copied ? *copied : UnmaskedText{text.replace(QChar(QChar::ParagraphSeparator), u'\n').toUtf8()};
+    const TextForm form = toTextForm(m_masks->m_table.hide(pasted.text, pasted.secrets));
     if (!admits(form.text))
         return;
     QTextCursor cursor = textCursor();
     const bool hasLines = form.text.contains(u'\n');
     const bool replacesAll = hasLines && !hasLineEndingOutside(cursor);
+    // Another line ending would change every line of the value.
+    const bool hasOwnEnding = !mixesLineEndings() && (m_bytes.contains('\n') || m_bytes.contains('\r'));
+    const bool adoptsEndings = replacesAll && !hasOwnEnding;
     const bool isLevelled =
-        hasLines && !replacesAll && !mixesLineEndings() && (form.isMixed || form.ending != lineEnding());
+        hasLines && !adoptsEndings && !mixesLineEndings() && (form.isMixed || form.ending != lineEnding());
     cursor.beginEditBlock();
     cursor.removeSelectedText();
-    if (replacesAll) {
+    if (adoptsEndings)
         adoptLineEndings(form);
+    if (replacesAll)
         m_indentation = detectIndentation(form.text.toUtf8());
-    }
     isLevelled ? m_breaks->insert(cursor, form.text) : insertLines(cursor, form);
     cursor.endEditBlock();
     setTextCursor(cursor);
@@ -200,7 +209,7 @@ QMimeData *CodeEditor::createMimeDataFromSelection() const
     const QTextCursor cursor = textCursor();
     const QString text =
         SoftBreaks::joined(cursor.selectedText(), m_breaks->starts(), cursor.selectionStart());
-    return newValueMimeData(
+    return m_masks->newMimeData(
         withLineEnding(text, lineEnding(), endingsBetween(cursor.selectionStart(), cursor.selectionEnd())));
 }
 

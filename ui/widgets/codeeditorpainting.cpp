@@ -2,9 +2,11 @@
 #include "ui/widgets/codeeditor.h"
 
 #include "ui/widgets/brackets.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/gutter.h"
+#include "ui/widgets/maskview.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/softbreaks.h"
 
@@ -24,17 +26,18 @@ QString CodeEditor::foldLabel(const QTextBlock &head)
     return QStringLiteral(" … ") + tr("%Ln line(s)", nullptr, Folding::hiddenLines(head));
 }
 
-void CodeEditor::paintFolds()
+void CodeEditor::paintFoldsAndMasks()
 {
     QPainter painter(viewport());
-    painter.setPen(toneText(palette(), Tone::Muted));
     QPointF at = contentOffset();
     for (QTextBlock block = firstVisibleBlock(); block.isValid() && at.y() < viewport()->height();
          block = block.next()) {
         if (!block.isVisible())
             continue;
         const qreal height = blockBoundingRect(block).height();
+        m_maskView->paint(painter, block, at);
         if (const QTextLayout &layout = *block.layout(); Folding::isFolded(block) && layout.lineCount() > 0) {
+            painter.setPen(toneText(palette(), Tone::Muted));
             const QTextLine last = layout.lineAt(layout.lineCount() - 1);
             painter.drawText(at + QPointF(last.naturalTextRect().right(), last.y() + last.ascent()),
                              foldLabel(block));
@@ -45,7 +48,12 @@ void CodeEditor::paintFolds()
 
 void CodeEditor::paintEvent(QPaintEvent *event)
 {
+    QAbstractTextDocumentLayout *const layout = document()->documentLayout();
+    const QSizeF size = layout->documentSize();
     colourVisible();
+    if (!m_masks->table().isEmpty() &&
+        layout->documentSize() != size) // masks get their width with the colours
+        emit layout->documentSizeChanged(layout->documentSize());
     if (hasFocus() || !isReadOnly()) {
         QPainter painter(viewport());
         const QRectF lines = linesRect(textCursor().block());
@@ -55,7 +63,7 @@ void CodeEditor::paintEvent(QPaintEvent *event)
     if (!m_marks.empty())
         paintMarks();
     SpacedTextEdit::paintEvent(event);
-    paintFolds();
+    paintFoldsAndMasks();
     if (mixesLineEndings())
         paintLineEndings();
 }
@@ -100,6 +108,7 @@ void CodeEditor::colourVisible()
         if (m_syntax != TextSyntax::Plain && !SoftBreaks::isContinuation(block) &&
             !SoftBreaks::isContinuation(block.next()))
             colours = m_colours.ofLine(block.text(), m_syntax, m_folding->outline().stateBefore(block));
+        colours += m_maskView->formatsOf(block);
         if (block.layout()->formats() != colours) {
             block.layout()->setFormats(colours);
             document()->markContentsDirty(block.position(), block.length());

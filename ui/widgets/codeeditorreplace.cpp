@@ -2,8 +2,10 @@
 #include "core/values/charsetedit.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/softbreaks.h"
 
+#include <QScopedValueRollback>
 #include <QTextBlock>
 #include <QTextCursor>
 
@@ -31,10 +33,12 @@ bool CodeEditor::admits(const std::vector<TextReplacement> &replacements)
     for (const TextReplacement &replacement : replacements) {
         size += replacement.text.size() - (replacement.to - replacement.from);
         if (m_charset != Charset::Utf8 && replacement.text != checked &&
-            firstUnstorable(replacement.text.toUtf8(), m_charset)) {
+            firstUnstorable(m_masks->table().restore(replacement.text.toUtf8()).text, m_charset)) {
             select({int(replacement.from), int(replacement.to)});
             return admits(replacement.text);
         }
+        if (checked != replacement.text)
+            m_masks->m_table.reserve(replacement.text.toUtf8());
         checked = replacement.text;
     }
     if (size > largestValue)
@@ -46,6 +50,23 @@ bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
 {
     if (replacements.empty() || isReadOnly() || !admits(replacements))
         return false;
+    applyReplacements(replacements, false);
+    return true;
+}
+
+/// This is no edit: the bytes stay the same.
+void CodeEditor::replaceMasks(const std::vector<TextReplacement> &replacements, bool joinsLastStep)
+{
+    if (replacements.empty())
+        return;
+    const QScopedValueRollback setting(m_settingText, true);
+    setMarks({});
+    applyReplacements(replacements, joinsLastStep);
+    updateWrapping();
+}
+
+void CodeEditor::applyReplacements(const std::vector<TextReplacement> &replacements, bool joinsLastStep)
+{
     // Lines cannot be looked up during the edit, because SoftBreaks learns of it only at its end.
     std::vector<LineEnding> endings(replacements.size(), lineEnding());
     for (size_t i = 0; i < replacements.size(); ++i) {
@@ -55,7 +76,7 @@ bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
     const qsizetype tail = document()->characterCount() - replacements.back().to;
     const QTextCharFormat plain;
     QTextCursor cursor = textCursor(); // undo returns to this position
-    cursor.beginEditBlock();
+    joinsLastStep ? cursor.joinPreviousEditBlock() : cursor.beginEditBlock();
     for (size_t i = replacements.size(); i-- > 0;) {
         cursor.setPosition(int(replacements[i].from));
         const QTextBlockFormat format = cursor.blockFormat();
@@ -65,7 +86,9 @@ bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
         // break.
         if (cursor.blockFormat() != format)
             cursor.setBlockFormat(format);
-        const QStringList lines = fromDocumentText(replacements[i].text).split(u'\n');
+        // In JSON, a replacement follows the escapes of the text, also with a mask that a group has moved.
+        const QStringList lines =
+            fromDocumentText(m_masks->table().withUnescapedMasks(replacements[i].text)).split(u'\n');
         for (qsizetype line = 0; line < lines.size(); ++line) {
             if (line > 0)
                 insertLineEnding(cursor, endings[i]);
@@ -78,7 +101,6 @@ bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
         SoftBreaks::splitLongBlock(cursor);
     }
     cursor.endEditBlock();
-    return true;
 }
 
 } // namespace etcdscope

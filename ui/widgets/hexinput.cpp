@@ -46,9 +46,9 @@ bool HexView::handleStandardKey(const QKeyEvent &event)
             copyHex();
         else
             copyText();
-    } else if (event.matches(QKeySequence::Cut)) {
+    } else if (event.matches(QKeySequence::Cut) && !m_readOnly) {
         cut();
-    } else if (event.matches(QKeySequence::Paste)) {
+    } else if (event.matches(QKeySequence::Paste) && !m_readOnly) {
         paste();
     } else if (event.matches(QKeySequence::Undo)) {
         undo();

@@ -2,15 +2,13 @@
 #include "ui/widgets/maskcopier.h"
 
 #include "core/base/utf8.h"
-#include "ui/widgets/announce.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
+#include "ui/widgets/viewhint.h"
 
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QTextBlock>
-#include <QToolTip>
 
 namespace etcdscope {
 
@@ -55,14 +53,7 @@ QByteArray MaskCopier::secretAt(const QTextCursor &cursor) const
 void MaskCopier::copy(const QByteArray &secret)
 {
     copyShownText(QString::fromUtf8(secret));
-    say(tr("The secret was copied."));
-}
-
-void MaskCopier::say(const QString &text)
-{
-    QToolTip::showText(m_view.viewport()->mapToGlobal(m_view.cursorRect().bottomLeft()), plainToolTip(text),
-                       &m_view);
-    announce(m_view, text);
+    showHint(m_view, tr("The secret was copied."));
 }
 
 bool MaskCopier::showMenu(const QContextMenuEvent &event)
@@ -99,7 +90,7 @@ bool MaskCopier::eventFilter(QObject *, QEvent *event)
     if (!secret.isEmpty())
         copy(secret);
     else if (hasMask(m_view.textCursor()))
-        say(tr("Masked text is not copied. Choose Show Values first."));
+        showHint(m_view, tr("Masked text is not copied. Choose Show Values first."));
     else
         return false;
     return true;

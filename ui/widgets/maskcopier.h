@@ -35,7 +35,6 @@ private:
     [[nodiscard]] QByteArray secretAt(const QTextCursor &cursor) const;
     void copy(const QByteArray &secret);
     [[nodiscard]] bool showMenu(const QContextMenuEvent &event);
-    void say(const QString &text);
 
     QPlainTextEdit &m_view;
     const Hidden m_hidden;

@@ -8,6 +8,7 @@
 #include "ui/datadir/requestmodel.h"
 #include "ui/datadir/statuspanel.h"
 #include "ui/datadir/touchedkeys.h"
+#include "ui/values/valueeditor.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
 
@@ -236,9 +237,10 @@ private slots:
     {
         const FilesPageRun run(m_intact->path());
         QVERIFY(run.select("/registry/secrets/"));
-        ETCDSCOPE_SOON(run.part("requestCoveredRows") && run.shows("This value was written."));
+        ETCDSCOPE_SOON(run.part("requestValueReader") && run.shows("kind: Secret") &&
+                       run.shows("This value was written."));
         QVERIFY(!run.shows("aHVudGVyMg") && !run.shows("hunter2"));
-        run.part<QAbstractButton>("requestShowValues")->click();
+        run.part<ValueEditor>("requestValueEditor")->setShowsSecrets(true);
         ETCDSCOPE_SOON(run.shows("aHVudGVyMg") || run.shows("hunter2"));
     }
 

@@ -42,6 +42,7 @@ etcdscope_test_classes(
   keytree
   keywords
   largevalues
+  maskedediting
   resultlist
   searchreadings
   searchresults

@@ -4,6 +4,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keyeditor/keytabbar.h"
+#include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/codeeditor.h"
 
@@ -99,7 +100,8 @@ private slots:
         m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
         QVERIFY(m_f->text()->hasFocus());
         m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
-        QVERIFY(m_f->isShown("keyCoveredRows") && !m_f->isShown("valueEditor"));
+        const QString shown = m_f->find<ValueEditor>("valueEditor")->textEditor()->toPlainText();
+        QVERIFY(shown.contains(u"password") && !shown.contains(u"aHVudGVy"));
     }
 
     void aFormerPreviewCanBeEdited_data()
@@ -118,9 +120,7 @@ private slots:
         m_f->store->put("/db.json", "{\"password\":\"hunter2\"}");
         QTRY_VERIFY(m_f->indexOf("/db.json").isValid());
         m_f->select("/db.json");
-        QTRY_VERIFY(m_f->isShown("keyCoveredRows"));
         const auto *const status = m_f->find<QLabel>("keyTextStatus");
-        QTRY_COMPARE(status->text(), QString()); // it would be about the hidden editor
         if (getsDraft) {
             draft.key = "/db.json";
             QVERIFY(m_f->keys->drafts().restore(draft));
@@ -129,7 +129,8 @@ private slots:
             m_f->action("keys.reopenTab")->trigger();
         }
         QVERIFY(bar().previewKey().isEmpty());
-        QTRY_VERIFY(m_f->isShown("valueEditor") && !m_f->isShown("keyCoveredRows"));
+        QTRY_VERIFY(m_f->isShown("valueText") && !m_f->text()->isReadOnly());
+        QVERIFY(!m_f->text()->toPlainText().contains(u"hunter"));
         QTRY_VERIFY(status->text().startsWith(u"Ln 1, "));
     }
 

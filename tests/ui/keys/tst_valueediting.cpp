@@ -30,12 +30,7 @@ class TestValueEditing final : public QObject
         QTRY_VERIFY(!editor().textEditor()->isReadOnly());
     }
     [[nodiscard]] ValueEditor &editor() const { return *f->find<ValueEditor>("valueEditor"); }
-    [[nodiscard]] QString status() const
-    {
-        return QStringLiteral("%1 %2")
-            .arg(f->find<QLabel>("keyTextStatus")->text(), f->find<QLabel>("keyTextStatus2")->text())
-            .simplified();
-    }
+    [[nodiscard]] QString status() const { return f->find<QLabel>("keyTextStatus")->text(); }
 
     std::unique_ptr<KeysFixture> f;
 
@@ -60,12 +55,12 @@ private slots:
         f->type(u"x"_s);
         f->press(Qt::Key_G, Qt::ControlModifier);
         f->type(u"219:7\r"_s);
-        QTRY_COMPARE(status(), u"Ln 219, Col 7 UTF-8 Spaces: 4 CRLF"_s);
+        QTRY_COMPARE(status(), u"Ln 219, Col 7"_s);
         f->type(u"y"_s);
         QTRY_VERIFY(f->footer().startsWith(u"2 line"));
         f->press(Qt::Key_G, Qt::ControlModifier);
         f->type(u"5000\r"_s);
-        QTRY_VERIFY(status().startsWith(u"Ln 1001, Col 1 "));
+        QTRY_COMPARE(status(), u"Ln 1001, Col 1"_s);
     }
 
     void changedLinesAreCountedOnce()

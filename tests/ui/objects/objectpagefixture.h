@@ -50,6 +50,16 @@ protected:
     {
         return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
     }
+    /// Shows the secret in the line of `field`, by keyboard.
+    [[nodiscard]] bool showSecret(const QByteArray &field) const
+    {
+        if (!shows(field))
+            return false;
+        const int at = int(reader()->toPlainText().lastIndexOf(QString::fromUtf8(field)));
+        reader()->select({at, at});
+        QTest::keyClick(reader(), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
+        return true;
+    }
     /// Types over the first occurrence of a text.
     [[nodiscard]] bool retype(const QByteArray &from, const QByteArray &to,
                               const char *view = "valueReader") const

@@ -63,9 +63,10 @@ private slots:
         auto *const tree = w->view->findChild<KeyTreeView *>();
         tree->setFocus();
         QTest::keyClick(tree, Qt::Key_Up);
-        ETCDSCOPE_SOON(w->part("keyCoveredRows") && !w->part("valueReader"));
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().key() == secretKey && reader());
+        QVERIFY(shows("password: ") && !revealsPassword(textOf("valueReader"), "hunter"));
         const QByteArray typed = "password: " + "hunter3"_ba.toBase64();
-        QVERIFY(w->click("keyShowValues") && w->click("noteUnlock") &&
+        QVERIFY(showSecret("password: ") && w->click("noteUnlock") &&
                 retype("password: " + "hunter2"_ba.toBase64(), typed));
         QVERIFY(tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
         picture("decrypted");
@@ -73,7 +74,7 @@ private slots:
 
         openKept(); // the draft and the choice come back
         ETCDSCOPE_SOON(first.expired() && keys().drafts().contains(secretKey));
-        QVERIFY(!isClearOnDisk() && goTo(secretKey) && shows(typed));
+        QVERIFY(!isClearOnDisk() && goTo(secretKey) && showSecret("password: ") && shows(typed));
         QVERIFY(w->trigger("keys.save") && w->click("saveConfirm") && isSaved());
         const QByteArray stored = entry(secretKey).value;
         QVERIFY(stored.startsWith("k8s:enc:aesgcm:v1:key2:") && !isRevealing(stored));

@@ -141,7 +141,8 @@ private slots:
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
         const QByteArray password = "password: " + "hunter22"_ba.toBase64();
-        QVERIFY(shows(password) && tells("valueObjectNote", "Decrypted with key2 (aesgcm)"));
+        QVERIFY(showSecret("password: ") && shows(password) &&
+                tells("valueObjectNote", "Decrypted with key2 (aesgcm)"));
         picture("decrypted");
         QVERIFY(copiedManifest("with the values of Secrets").contains(password));
         QVERIFY(goTo(secretKey + "-copy") && tells("valueNote", "copied from another"));
@@ -149,7 +150,7 @@ private slots:
         QVERIFY(goTo(secretKey + "-kms") && tells("valueNote", "KMS plugin “vault”") &&
                 !w->part("noteChooseEncryption"));
 
-        QVERIFY(goTo(secretKey) && shows(password));
+        QVERIFY(goTo(secretKey) && showSecret("password: ") && shows(password));
         keys().preferences().setEncryptionKeys({});
         ETCDSCOPE_SOON(w->part("noteChooseEncryption") && !textOf("valueReader").contains(password) &&
                        !w->part("valueObjectNote"));

@@ -162,9 +162,11 @@ private slots:
                 .replace('?', word);
         };
         resolve(secret("one"), secret("two"), secret("three"));
-        QVERIFY(!w->part("resolveResult") && !w->part("resolveMineRows") && w->click("resolveShowValues"));
+        QVERIFY(textOf("resolveMineRows").contains("••••") && !textOf("resolveMineRows").contains("two"));
+        QVERIFY(!textOf("resolveResult").contains("one") && w->click("resolveShowValues"));
         QVERIFY(textOf("resolveMineRows").contains("two"));
-        QVERIFY(w->click("resolveBack") && w->click("resolveButton") && !w->part("resolveMineRows"));
+        QVERIFY(w->click("resolveBack") && w->click("resolveButton"));
+        QVERIFY(!textOf("resolveMineRows").contains("two") && !textOf("resolveResult").contains("one"));
     }
 
     void aStagedConflictIsResolvedAndKeepsItsLease()

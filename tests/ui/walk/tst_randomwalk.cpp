@@ -7,6 +7,7 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editormasks.h"
 
 #include <QTableView>
 
@@ -186,8 +187,6 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             settle();
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
-        if (id.startsWith("keys.find") || id == "keys.replace")
-            searchedKey = view().current().key();
         const QByteArray target = view().currentTarget().bytes;
         if (!run(id))
             return;
@@ -223,6 +222,8 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             return;
         unwritten.entered(token, former);
         count("type");
+        if (view().panel().page().editor().textEditor()->masks().hasMasks())
+            count("type beside a mask");
         if (chance(30))
             run(chance(50) ? "keys.save" : "keys.stage");
     }
@@ -230,8 +231,18 @@ class TestRandomWalk : public QObject, walk::WalkLocations
     void typeSecret(const QByteArray &key)
     {
         goToKey(key, true);
-        typeOver(walk::secretOf(view().current().value()),
-                 "Zq" + QByteArray::number(dice.bounded(1'000)) + 'x');
+        const CodeEditor *const editor = view().panel().page().editor().textEditor();
+        const QString shown = editor ? editor->toPlainText() : QString();
+        const qsizetype mask = editor ? editor->masks().table().indexOfMask(shown) : -1;
+        const QByteArray secret = "Zq" + QByteArray::number(dice.bounded(1'000)) + 'x';
+        if (!typeOver(mask < 0 ? walk::secretOf(shown.toUtf8())
+                               : shown.sliced(mask, TextMasks::maskLength).toUtf8(),
+                      secret))
+            return;
+        typedSecret = secret;
+        keyOfTypedSecret = key;
+        if (walk::secretOf(view().current().value()) != secret)
+            fail("a typed secret has not replaced its mask", view().current().value());
     }
 
     void breakJson(const QByteArray &key)
@@ -389,12 +400,13 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         const bool isCompared =
             run("view.transfer") && press("transferDifferences") && w->type("leftPrefix", "/s/") &&
             w->type("rightPrefix", "/w/") && w->type("ignoreFields", "swap") &&
-            w->type("ignoreWords", "file=stg") &&
+            w->type("ignoreWords", "stg=file") &&
             (visible<QCheckBox>("ignoreSecrets")->isChecked() || press("ignoreSecrets")) &&
             press("differencesStart") &&
-            soon([&] { return !w->row("differencesRows", key.sliced(3) + "|value", true).isEmpty(); }, 2'000);
-        if (isCompared && press("differencesToRight")) {
-            soon([&] { return keys().stage().find(key) || says("differencesMessage", key); }, 2'000);
+            soon([&] { return !w->row("differencesRows", key.sliced(3) + '|', true).isEmpty(); }, 2'000);
+        if (isCompared) {
+            if (press("differencesStage"))
+                soon([&] { return keys().stage().find(key) != nullptr; }, 2'000);
             const SharedChange change = keys().stage().find(key);
             if (change ? change->write.value != wanted : !walk::isBroken(before))
                 fail("a promotion has not kept what is ignored", change ? change->write.value : key);
@@ -565,9 +577,9 @@ private slots:
         if (runSeed() != 0) // another sample may miss a rare step by chance
             return;
         for (const char *const what :
-             {"type", "cell", "external save", "save", "apply", "rename", "resolve", "restore", "undo",
-              "import", "promote", "delete a selection", "open a result", "select results", "go back", "sort",
-              "click in half a screen"})
+             {"type", "type beside a mask", "cell", "external save", "save", "apply", "rename", "resolve",
+              "restore", "undo", "import", "promote", "delete a selection", "open a result", "select results",
+              "go back", "sort", "click in half a screen"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_ba), what);
     }
 };

@@ -11,6 +11,7 @@
 #include "ui/keys/parts/keypanel.h"
 #include "ui/review/reviewpage.h"
 
+#include <QAccessible>
 #include <QClipboard>
 #include <QDirIterator>
 #include <QPlainTextEdit>
@@ -223,7 +224,8 @@ protected:
 
     bool isV2 = false;
     bool isRenaming = false; ///< in this step
-    QByteArray searchedKey;  ///< Find in Value reveals it
+    QByteArray typedSecret;  ///< it stays on the screen while its key is open
+    QByteArray keyOfTypedSecret;
     QByteArray failure;
     mutable QByteArray trace; ///< what was pressed, and what came of it
     ServerState stored;       ///< as the judge has read it last
@@ -307,18 +309,23 @@ private:
             fail("an undo is called staged");
     }
 
-    /// The editor of a key that the user has opened may show secrets, and so may what Show Values has
-    /// revealed.
+    /// Only a secret that the user has typed may be on the screen, or in the accessibility tree.
     void judgeSecrets()
     {
         const QByteArray key = view().current().key();
-        const bool isOpened = !view().panel().tabBar().isOnlyPreviewed(key) || key == searchedKey;
-        for (const QWidget *const part : visibleParts(&w->window)) {
+        if (key != keyOfTypedSecret)
+            typedSecret.clear();
+        for (QWidget *const part : visibleParts(&w->window)) {
             const QString name = part->objectName();
-            if (name == u"newKeyValueText" ||
-                (isOpened && (name.startsWith(u"value") || name.startsWith(u"resolve"))))
+            if (name == u"newKeyValueText")
                 continue;
             QString text = part->property(part->inherits("QPlainTextEdit") ? "plainText" : "text").toString();
+            if (const QAccessibleInterface *const spoken = QAccessible::queryAccessibleInterface(part)) {
+                for (const auto kind : {QAccessible::Name, QAccessible::Description, QAccessible::Value})
+                    text += spoken->text(kind);
+            }
+            if (name.startsWith(u"value") && !typedSecret.isEmpty())
+                text.remove(QString::fromUtf8(typedSecret));
             const auto *const list = qobject_cast<const QAbstractItemView *>(part);
             for (int row = 0; list && list->model() && row < list->model()->rowCount(); ++row) {
                 for (int column = 0; column < list->model()->columnCount(); ++column)

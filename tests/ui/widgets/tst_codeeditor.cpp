@@ -443,10 +443,10 @@ private slots:
         QTest::addColumn<QString>("pasted");
         QTest::addColumn<QByteArray>("after");
         QTest::addColumn<bool>("levelled");
-        QTest::newRow("CRLF over LF") << QByteArray("a\nb\n") << -1 << QStringLiteral("x\r\ny\r\n")
-                                      << QByteArray("x\r\ny\r\n") << false;
+        QTest::newRow("CRLF over LF")
+            << QByteArray("a\nb\n") << -1 << QStringLiteral("x\r\ny\r\n") << QByteArray("x\ny\n") << true;
         QTest::newRow("LF over CRLF")
-            << QByteArray("a\r\nb") << -1 << QStringLiteral("x\ny") << QByteArray("x\ny") << false;
+            << QByteArray("a\r\nb") << -1 << QStringLiteral("x\ny") << QByteArray("x\r\ny") << true;
         QTest::newRow("into nothing")
             << QByteArray() << 0 << QStringLiteral("x\r\n") << QByteArray("x\r\n") << false;
         QTest::newRow("into one line")
@@ -454,7 +454,9 @@ private slots:
         QTest::newRow("among others")
             << QByteArray("a\nb") << 1 << QStringLiteral("x\r\n") << QByteArray("ax\n\nb") << true;
         QTest::newRow("mixed") << QByteArray("a\nb") << -1 << QStringLiteral("x\r\ny\n")
-                               << QByteArray("x\r\ny\n") << false;
+                               << QByteArray("x\ny\n") << true;
+        QTest::newRow("over mixed") << QByteArray("a\nb\r\n") << -1 << QStringLiteral("x\r\ny")
+                                    << QByteArray("x\r\ny") << false;
         QTest::newRow("mixed among others")
             << QByteArray("a\nb") << 0 << QStringLiteral("x\r\ny\n") << QByteArray("x\ny\na\nb") << true;
         QTest::newRow("among mixed") << QByteArray("a\nb\r\n") << 2 << QStringLiteral("x\ry\n")

@@ -158,13 +158,9 @@ private slots:
         for (const int width : {1'920, 1'600, 1'366}) {
             w->window.resize(width, 768);
             QVERIFY(topOf("keyFooter") > 0);
-            QString shown;
-            for (const char *name : {"keyTextStatus", "keyTextStatus2"}) {
-                const auto *const line = w->part<QLabel>(name);
-                if (line && line->fontMetrics().horizontalAdvance(line->text()) <= line->width())
-                    shown += line->text();
-            }
-            QVERIFY2(shown.contains(u"Ln ") && shown.contains(u"Spaces: 2"),
+            const auto *const line = w->part<QLabel>("keyTextStatus");
+            QVERIFY2(line->text().contains(u"Ln ") &&
+                         line->fontMetrics().horizontalAdvance(line->text()) <= line->width(),
                      qPrintable(QString::number(width)));
         }
     }

@@ -15,6 +15,8 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keytree/keytreeview.h"
+#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
@@ -308,7 +310,7 @@ private slots:
         click("/app/web/");
         QVERIFY(tree.isVisible());
         click("/other/login");
-        ETCDSCOPE_SOON(part("keyCoveredRows"));
+        ETCDSCOPE_SOON(part("valueText") && part<CodeEditor>("valueText")->masks().hasMasks());
     }
 
     void halfAScreenGoesBackFromAResultToTheResults()
@@ -499,15 +501,13 @@ private slots:
         QVERIFY(window().currentSession()->session().isReadOnly() && !QApplication::activeModalWidget());
     }
 
-    void keysByNameShareThePreviewTabAndShowTheirSecrets()
+    void keysByNameShareThePreviewTabAndKeepTheirMasks()
     {
         for (const char *const key : {"/app/a", "/app/b", "/app/c", "/app/d", "/other/login"})
             goTo(key);
         QCOMPARE(tabs(), "/other/login");
         ETCDSCOPE_SOON(part("valueText") && part("valueText")->hasFocus());
-        click("/app/a");
-        click("/other/login");
-        ETCDSCOPE_SOON(part("keyCoveredRows"));
+        QVERIFY(part<CodeEditor>("valueText")->masks().hasMasks());
     }
 
     void theTreeHasTheFocusAfterARename()

@@ -83,7 +83,10 @@ private slots:
             QVERIFY2(text.contains(part), part);
         QVERIFY(!text.contains(key.split('\n').at(1)));
         QVERIFY(w->says("valueNote", "Certificate 2 has expired") && w->says("valueFormat", "X.509"));
-        QVERIFY(w->click("valueAsText") && textOf("valueText").contains(key) && !w->part("valueNote"));
+        QVERIFY(w->click("valueAsText") && !w->part("valueNote"));
+        const QByteArrayList keyLines = key.split('\n');
+        QVERIFY(textOf("valueText").contains(keyLines[0]) && !textOf("valueText").contains(keyLines[1]));
+        QVERIFY(w->trigger("view.revealSecrets") && textOf("valueText").contains(key));
 
         QVERIFY(goTo("/der"));
         ETCDSCOPE_SOON(textOf("valueCredential").startsWith("Certificate\nSubject\tO=Example"));
@@ -96,7 +99,8 @@ private slots:
             tokenWithClaims(R"({"id":9007199254740993,"exp":)" + QByteArray::number(expiry) + '}');
         ctl("put /token " + token);
         open();
-        QVERIFY(goTo("/token"));
+        QVERIFY(goTo("/token") && !w->part("valueCredential") && w->type("valueCover", "x") &&
+                w->click("noteShowSecret"));
         ETCDSCOPE_SOON(textOf("valueCredential").contains("\"id\": 9007199254740993,"));
         QVERIFY(textOf("valueCredential").contains("expired 3 day") &&
                 textOf("valueCredential").contains("HS256"));

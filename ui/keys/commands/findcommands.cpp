@@ -55,7 +55,7 @@ QList<KeyCommand> KeyCommands::finding()
          .text = tr("Find in &Value"),
          .places = {MenuBar},
          .whyNot = needsEditor,
-         .run = [](const KeyContext &c) { c.page.findInValue(); }},
+         .run = [](const KeyContext &c) { c.page.editor().find(); }},
         {.id = "keys.findNext",
          .text = tr("Find &Next in Value"),
          .shortcut = Qt::Key_F3,

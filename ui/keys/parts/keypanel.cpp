@@ -60,7 +60,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     , m_stack(new PageStack(this))
     , m_layer(new SheetLayer(*this))
     , m_empty(new EmptyView(this))
-    , m_page(new KeyPage(tab.openTabs, key, target, actions, link, *m_tabBar, this))
+    , m_page(new KeyPage(tab.openTabs, key, target, actions, link, this))
     , m_kept(new MessageBar(this))
     , m_note(new MessageBar(this))
 {

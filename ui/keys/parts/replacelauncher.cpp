@@ -31,7 +31,6 @@ void ReplaceLauncher::replaceInValue()
         return m_page->focusSearch();
     KeyPanel &panel = m_navigator.turnToPanel();
     panel.showKey();
-    panel.page().findInValue();
     panel.page().editor().findAndReplace();
 }
 

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// How ValueEditor masks the secrets of its value.
+#include "ui/values/valueeditor.h"
+
+#include "core/base/onworker.h"
+#include "ui/values/valuefinder.h"
+#include "ui/values/valuenote.h"
+#include "ui/values/valuereader.h"
+#include "ui/widgets/editormasks.h"
+#include "ui/widgets/hexview.h"
+#include "ui/widgets/viewhint.h"
+
+#include <utility>
+
+namespace etcdscope {
+
+void ValueEditor::connectMasks()
+{
+    m_cover->setEditable(false);
+    m_cover->masks().setFinder(SecretFinder{.masksEverything = true});
+    for (const CodeEditor *const text : std::initializer_list<CodeEditor *>{m_text, m_reader, m_cover}) {
+        connect(&text->masks(), &EditorMasks::showAllRequested, this, &ValueEditor::setShowsSecrets);
+        connect(&text->masks(), &EditorMasks::recognitionChanged, this, &ValueEditor::updateNote);
+        connect(&text->masks(), &EditorMasks::changed, this, [this] {
+            m_finder->lookAgain();
+            showProblems();
+        });
+    }
+    connect(m_note, &ValueNote::showSecretRequested, this, [this] {
+        setShowsSecrets(true);
+        focusViewer();
+    });
+}
+
+void ValueEditor::maskSecrets()
+{
+    m_masksSecrets = true;
+}
+
+void ValueEditor::setShowsSecrets(bool shows)
+{
+    flush();
+    const bool wasShowing = std::exchange(m_showsSecrets, shows);
+    if (wasShowing && !shows) { // a screen reader also finds a hidden view
+        m_hex->setData({});
+        m_filled.remove(hexViewer);
+    }
+    if (shows || wasShowing || m_text->masks().mayShowSecrets() || m_reader->masks().mayShowSecrets())
+        updateMasks();
+}
+
+/// Call it whenever the value or the rules change, and before a viewer is filled.
+void ValueEditor::updateSecretFinders()
+{
+    const bool masks = m_masksSecrets && !m_showsSecrets;
+    m_text->masks().setFinder(masks ? std::optional(SecretFinder{m_chosen}) : std::nullopt);
+    m_reader->masks().setFinder(masks ? std::optional(SecretFinder{m_chosen, m_value}) : std::nullopt);
+    m_findingSecrets.cancel();
+    m_hasSecret.reset();
+}
+
+void ValueEditor::updateMasks()
+{
+    updateSecretFinders();
+    m_text->masks().update();
+    m_reader->masks().update();
+    showViewerWidget();
+    updateNote();
+    emit statusChanged();
+}
+
+/// Hex, images and JWTs have no place for masks. So m_cover stands in for them if the value has a
+/// secret, and is empty while a worker finds that out.
+bool ValueEditor::fillCover()
+{
+    // The view of a certificate leaves out its private key.
+    const bool showsAll =
+        m_viewer.id == hexViewer || (m_viewer.isRich() && m_content != RichContent::Certificate);
+    if (!m_masksSecrets || m_showsSecrets || !showsAll)
+        return false;
+    const SecretFinder finder{m_chosen};
+    const auto hasSecret = [finder, value = m_value] { return !finder.find(value).empty(); };
+    if (!m_hasSecret && finder.isQuick(m_value))
+        m_hasSecret = hasSecret();
+    if (m_hasSecret == false)
+        return false;
+    m_cover->setBytes(m_hasSecret ? m_value : QByteArray());
+    if (!m_hasSecret) {
+        m_findingSecrets = onWorker(this, hasSecret, [this](bool has) {
+            m_hasSecret = has;
+            showViewerWidget();
+            emit statusChanged();
+        });
+    }
+    return true;
+}
+
+bool ValueEditor::isWhollyMasked() const
+{
+    return textEditor() && textEditor()->masks().table().isWhole();
+}
+
+void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)
+{
+    if (!m_editable)
+        return;
+    if (isWhollyMasked()) {
+        event.answer.clear();
+        return m_note->sayMasked();
+    }
+    updateNote(); // it has the reason, and the user may have closed it
+    if (isLocked())
+        event.answer = tr("To edit this object, choose Edit Anyway below.");
+    else if (m_viewer.isRich() || m_viewer.id == decodedViewer)
+        event.answer = tr("This view is read-only. Edit the value in Text or Hex.");
+}
+
+} // namespace etcdscope
