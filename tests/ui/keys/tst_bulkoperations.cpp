@@ -113,7 +113,7 @@ void TestBulkOperations::aDirectoryIsDeletedAfterItsPreview()
     QVERIFY(f->store->entry("/app"));
     QVERIFY(f->store->entry("/apple"));
     QCOMPARE(entriesOf(f->keys->journal()).size(), size_t(30));
-    QTRY_VERIFY(!f->messages.isEmpty());
+    QVERIFY(f->messages.isEmpty()); // the page has said it
     f->click("bulkRunClose");
     QVERIFY(!f->isShown("bulkRunView"));
     QVERIFY(!f->isShown("bulkNote"));
