@@ -193,9 +193,10 @@ void Survey::passExpected(const QByteArray *given)
 Survey::~Survey()
 {
     // 100,000 take some 20 ms to free.
-    QThreadPool::globalInstance()->start(
-        [rows = std::move(m_rows), names = std::move(m_sourceNames), files = std::move(m_leftOutFiles),
-         chosen = std::move(m_choice.names), expected = std::move(m_expected)] {});
+    QThreadPool::globalInstance()->start([rows = std::move(m_rows), same = std::move(m_sameNames),
+                                          names = std::move(m_sourceNames), files = std::move(m_leftOutFiles),
+                                          chosen = std::move(m_choice.names),
+                                          expected = std::move(m_expected)] {});
 }
 
 qint64 Survey::madePermanent(const CopyChoices &choices) const
@@ -252,8 +253,11 @@ void Survey::take(std::vector<KeyPair> &pairs)
             m_madeExpiring.add(pair);
         if (pair.thereSeconds != 0)
             m_expiringThere.add(pair);
-        if (pair.standing == KeyPair::Standing::Same)
+        if (pair.standing == KeyPair::Standing::Same) {
+            if (m_extent == Extent::BothWays && m_sameNames.size() < mostRows)
+                m_sameNames += pair.name.sliced(m_mapping.to.size());
             continue;
+        }
         const qsizetype before = pair.there ? pair.there->value.size() : 0;
         m_suspectValues +=
             m_pairing->sourceFacts().api == Api::V2 && pair.source.value.contains("\xef\xbf\xbd");

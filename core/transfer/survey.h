@@ -90,6 +90,8 @@ public:
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
     [[nodiscard]] const QList<SharedPair> &rows() const { return m_rows; }
+    /// The first mostRows keys that are the Same, without their prefix. Only for Extent::BothWays.
+    [[nodiscard]] const QByteArrayList &sameNames() const { return m_sameNames; }
     [[nodiscard]] bool hasAllRows() const { return m_hasAllRows; }
 
     // After finished() without a failure.
@@ -161,6 +163,7 @@ private:
     PairCounts m_madeExpiring;
     PairCounts m_expiringThere;
     QList<SharedPair> m_rows;
+    QByteArrayList m_sameNames;
     std::vector<Oversized> m_oversized;
     Pass m_pass = Pass::Source;
     qsizetype m_earlierRows = 0; // of the passes before

@@ -10,10 +10,13 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QHeaderView>
 #include <QLineEdit>
+#include <QTableView>
 
 #include <algorithm>
 #include <array>
+#include <ctime>
 #include <vector>
 
 using namespace etcdscope;
@@ -54,7 +57,7 @@ void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject 
     partOf(page, "copyingConfirm").click();
     const MessageBar &message = partOf<MessageBar>(page, "copyMessage");
     figures[u"ms"] = bench.waitFor([&] { return message.isVisible(); });
-    if (!message.text().startsWith(u"Copied"))
+    if (!message.text().startsWith(u"Copied") && !message.text().startsWith(u"Imported"))
         figures[u"error"] = message.text();
     else
         bench.waitFor([&] { return bench.link().keys().index().keyCount() == keys; });
@@ -82,10 +85,42 @@ void measureValidation(WorkspaceBench &bench, const QString &path, QJsonObject &
     figures[u"ratio"] = times[0][3] / times[1][3];
 }
 
+/// Toggles each filter, the checks and the order of a comparison whose keys all differ.
+void measureFilters(WorkspaceBench &bench, QWidget &page, QJsonObject &figures)
+{
+    partOf(page, "transferDifferences").click();
+    partOf<QLineEdit>(page, "leftPrefix").setText(u"/source/"_s);
+    partOf<QLineEdit>(page, "rightPrefix").setText(u"/target/"_s);
+    bench.live(200);
+    bench.begin();
+    partOf(page, "differencesStart").click();
+    const auto &rows = partOf<QTableView>(page, "differencesRows");
+    figures[u"ms"] = bench.waitFor([&] { return rows.isVisible(); });
+    figures[u"compare_gap_ms"] = bench.longestGap();
+    figures[u"differences"] = rows.model()->rowCount();
+    bench.live(500);
+    bench.begin();
+    std::clock_t longestWork = 0; // unlike the stall, it does not grow on a busy machine
+    for (int round = 0; round < 2; ++round) {
+        for (const char *name : {"differencesDifferent", "differencesOnlySource", "differencesOnlyTarget",
+                                 "differencesSame", "differencesAll"}) {
+            const std::clock_t before = std::clock();
+            partOf(page, name).click();
+            QCoreApplication::processEvents();
+            longestWork = std::max(longestWork, std::clock() - before);
+            bench.live(100);
+        }
+        emit rows.horizontalHeader()->sectionClicked(0);
+        bench.live(100);
+    }
+    figures[u"longest_cpu_ms"] = 1'000.0 * double(longestWork) / CLOCKS_PER_SEC;
+    figures[u"longest_gap_ms"] = bench.longestGap();
+}
+
 } // namespace
 
-/// Takes `export ENDPOINT FILE`; or `copy ENDPOINT ENDPOINT`, `import ENDPOINT FILE KEYS` or
-/// `validation ENDPOINT FILE` with an empty destination.
+/// Takes `export ENDPOINT FILE` or `compare ENDPOINT`; or `copy ENDPOINT ENDPOINT`, `import ENDPOINT FILE
+/// KEYS` or `validation ENDPOINT FILE` with an empty destination.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
@@ -100,6 +135,10 @@ int main(int argc, char **argv)
         figures[u"longest_gap_ms"] = source.longestGap();
     } else if (arguments.value(1) == u"validation") {
         measureValidation(source, arguments.value(3), figures);
+    } else if (arguments.value(1) == u"compare") {
+        sourcePage.resize(1'220, 720);
+        sourcePage.show();
+        measureFilters(source, sourcePage, figures);
     } else if (arguments.value(1) == u"import") {
         sourcePage.resize(1'100, 700);
         sourcePage.show();

@@ -50,9 +50,11 @@ etcdscope_sanitized_sources(timeline savedtimeline savedvisits)
 etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
-  import/etcdctlreader import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
+  import/etcdctlreader import/exactshell import/putreader
+  import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
   import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
-  import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/ruledvalue ignore/wordpairs)
+  import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion
+  ignore/ruledvalue ignore/wordpairs)
 etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
 etcdscope_sanitized_sources(validation)

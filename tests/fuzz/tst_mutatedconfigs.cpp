@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/transfer/ignore/ruledvalue.h"
+#include "core/transfer/ignore/memberinsertion.h"
 #include "core/validation/validator.h"
 #include "core/values/configfields.h"
 #include "tests/fuzz/mutations.h"
@@ -59,8 +59,13 @@ private slots:
         parseMutations(seed, [&](const QByteArray &text) {
             const RuledValue value(text, encoding, encoding, rules);
             (void)rules.words.neutral(value.outline({}));
+            const RuledValue whole(seed, encoding, encoding, rules);
+            for (const RuledValue::Part &part : whole.parts())
+                (void)textsWithMember(value, whole, part.id, rules.words);
+            for (const RuledValue::Part &part : value.parts())
+                (void)textsWithMember(whole, value, part.id, rules.words);
             if (std::ranges::all_of(value.parts(), [&](const auto &part) { return value.find(part.id); }))
-                [&] { QCOMPARE(value.spliced(value, rules.words, 1), text); }();
+                [&] { QCOMPARE(value.spliced(value, {}, 1), text); }();
             return value.isUnderstood();
         });
     }

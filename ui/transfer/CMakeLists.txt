@@ -71,6 +71,7 @@ etcdscope_room(
   kubernetes
   values
   preferences
+  profiles
   store
   keys
   query

@@ -6,86 +6,152 @@
 #include "ui/review/comparepage.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/text/storetext.h"
+#include "ui/transfer/dropdown.h"
 #include "ui/transfer/ignoreform.h"
-#include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
 #include "ui/workspace/transferrequest.h"
+#include "ui/workspace/writetarget.h"
 
-#include <QCheckBox>
+#include <QKeyEvent>
 #include <QLabel>
-#include <QPushButton>
 #include <QStringList>
 #include <QThreadPool>
+#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent)
+DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
-    , m_deletes(new QCheckBox(tr("Also stage &deletions of selected keys missing on the other side"), this))
-    , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
-    , m_ignored(new NoteLine(Glyph::Information, QStringLiteral("differencesIgnored"), this))
+    , m_bar(new QWidget(&head))
+    , m_view(new DifferenceView(this))
+    , m_omissions(new NoteLine(Glyph::Warning, QStringLiteral("differencesOmissions"), this))
     , m_unmatched(new NoteLine(Glyph::Warning, QStringLiteral("differencesUnmatched"), this))
-    , m_open(addButton(tr("Side by Side"), "SideBySide"))
-    , m_toLeft(addButton({}, "ToLeft"))
-    , m_toRight(addButton({}, "ToRight"))
+    , m_pick(addButton(tr("Pick Changes…"), "SideBySide"))
     , m_compare(addButton(tr("Compare"), "Start"))
+    , m_stage(addButton({}, "Stage"))
 {
-    setSides(new PlaceForm(QStringLiteral("left"), tr("&Left"), tr("Left &prefix"), places,
-                           {.isSource = true, .hasFolder = true}, this),
-             new PlaceForm(QStringLiteral("right"), tr("&Right"), tr("Right prefi&x"), places,
-                           {.hasFolder = true}, this),
-             session);
+    connectSides(new PlaceForm(QStringLiteral("left"), tr("Co&nnection"), tr("&Prefix"), places,
+                               {.isSource = true, .hasFolder = true}, this),
+                 new PlaceForm(QStringLiteral("right"), tr("Co&nnection"), tr("&Prefix"), places,
+                               {.hasFolder = true}, this),
+                 session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
-    m_deletes->setObjectName(QStringLiteral("differencesDelete"));
     m_ignore = new IgnoreForm(*m_source, *m_destination, this);
-    addBelowForms(m_ignore);
-    card().add(m_ignore->switchLine());
-    card().add(m_ignored);
-    card().add(m_unmatched);
-    card().add(m_salvaged);
-    card().add(m_deletes);
-    setButtonRole(*m_compare, ButtonRole::Main);
-    for (const PlaceForm *const side : {m_source, m_destination})
+    m_body = newPane(
+        {.notices = {m_ignore->question()}, .content = m_view, .notes = {m_unmatched, m_omissions}}, this);
+    setBody(m_body);
+    replaceCardWithFooter();
+    buildBar(head);
+    setButtonRole(*m_stage, ButtonRole::Main);
+    for (const PlaceForm *const side : {m_source, m_destination}) {
         connect(side, &PlaceForm::entered, m_compare, &QPushButton::click);
-    connect(m_compare, &QPushButton::clicked, this, [this] {
-        message().dismiss();
-        const QByteArray prefix = m_source->prefix() + m_destination->prefix(); // a folder has none
-        startSurvey(Survey::Extent::BothWays);
-        if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
-            message().showMessage(Severity::Warning,
-                                  tr("The prefix “%1” does not end with “/”, so file names are appended to "
-                                     "it directly and all keys that start with it are compared.")
-                                      .arg(shortName(prefix)));
-    });
-    connect(m_open, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
-    connect(m_toLeft, &QPushButton::clicked, this, [this] { stageFor(*m_source); });
-    connect(m_toRight, &QPushButton::clicked, this, [this] { stageFor(*m_destination); });
-    connect(m_list, &PairList::selectionChanged, this, &DifferencesPage::offerStaging);
+        connect(side, &PlaceForm::changed, this, &DifferencesPage::forgetChecks);
+        connect(side, &PlaceForm::changed, this, &DifferencesPage::showSides);
+    }
+    connect(&places, &OpenPlaces::changed, this, &DifferencesPage::showSides);
+    connect(m_compare, &QPushButton::clicked, this, &DifferencesPage::compare);
+    connect(m_pick, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
+    connect(m_stage, &QPushButton::clicked, this, &DifferencesPage::stageChecked);
+    connect(m_view, &DifferenceView::changed, this, &DifferencesPage::updateButtons);
+    connect(m_view, &DifferenceView::editRequested, this, &DifferencesPage::editInTarget);
+    connect(m_ignore, &IgnoreForm::changed, this, &DifferencesPage::showSides);
     connect(m_ignore, &IgnoreForm::changed, this, &DifferencesPage::refresh);
-    refresh();
+    connect(m_ignore, &IgnoreForm::entered, this, [this] {
+        m_rulesButton->setOpen(false);
+        if (!survey())
+            m_compare->click();
+    });
+    installEventFilter(this);
+    m_bar->installEventFilter(this);
+    setSwapped(false);
 }
 
 DifferencesPage::~DifferencesPage()
 {
-    dropResult();
+    if (m_isDropped)
+        *m_isDropped = true;
+    forgetChecks();
+    delete std::exchange(m_bar, nullptr);
+}
+
+void DifferencesPage::buildBar(FrameRow &head)
+{
+    m_sideButtons = {
+        new DropDown(QStringLiteral("leftSide"), {m_source, m_source->queryForm()}, *this, m_bar),
+        new DropDown(QStringLiteral("rightSide"), {m_destination}, *this, m_bar)};
+    m_swap = new QToolButton(m_bar);
+    m_swap->setObjectName(QStringLiteral("differencesSwap"));
+    m_swap->setIcon(glyphIcon(Glyph::Transfer));
+    m_swap->setAutoRaise(true);
+    m_swap->setAccessibleName(tr("Swap source and target"));
+    m_swap->setToolTip(plainToolTip(m_swap->accessibleName()));
+    connect(m_swap, &QToolButton::clicked, this, [this] { setSwapped(!m_isSwapped); });
+    m_rulesButton = new DropDown(QStringLiteral("ignoreRules"), {m_ignore}, *this, m_bar);
+    m_rulesButton->setFlat(true);
+    QHBoxLayout *const row = newRow(m_bar, 6);
+    row->addSpacing(16);
+    row->addWidget(plainLabel(isRightToLeft() ? QStringLiteral("←") : QStringLiteral("→"), m_bar));
+    row->addWidget(m_swap);
+    row->addStretch();
+    row->addWidget(m_rulesButton);
+    m_bar->hide();
+    head.parts().insertWidget(1, m_bar, 1);
+}
+
+void DifferencesPage::setSwapped(bool isSwapped)
+{
+    m_isSwapped = isSwapped;
+    auto *const row = static_cast<QHBoxLayout *>(m_bar->layout());
+    for (DropDown *const button : m_sideButtons)
+        row->removeWidget(button);
+    row->insertWidget(1, m_sideButtons[isSwapped ? 1 : 0]); // on both sides of the arrow
+    row->insertWidget(3, m_sideButtons[isSwapped ? 0 : 1]);
+    orderTabsByLayout(*m_bar->parentWidget());
+    showSideBySide(false);
+    m_view->showNothing({}, {});
+    forgetChecks();
+    m_ignore->setSides(source(), target());
+    showSides();
+    refresh();
+}
+
+void DifferencesPage::showSides()
+{
+    for (const PlaceForm *const side : {m_source, m_destination}) {
+        m_sideButtons[side == m_source ? 0 : 1]->setContent(
+            side == &source() ? tr("Source: %1") : tr("Target: %1"), side->title(), side->details(),
+            side->place() ? side->place()->target->environment() : Environment());
+    }
+    m_rulesButton->setContent(QStringLiteral("%1"), m_ignore->title());
+    applyFormats();
+}
+
+void DifferencesPage::applyFormats()
+{
+    const auto nameOf = [this](const PlaceForm &side) {
+        return fontMetrics().elidedText(side.title(), Qt::ElideMiddle, 20 * fontMetrics().averageCharWidth());
+    };
+    m_view->setLook({nameOf(source()), nameOf(target()), formats(), whyTargetIsReadOnly().isEmpty()});
+    updateButtons();
 }
 
 void DifferencesPage::present(const TransferRequest &request)
 {
-    showSideBySide(false);
-    expandForms();
     const QList<Place> &all = m_places.all();
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
@@ -97,14 +163,49 @@ void DifferencesPage::present(const TransferRequest &request)
         left.query = {};
     m_source->present(left);
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
+    setSwapped(false);
 }
 
-void DifferencesPage::resizeEvent(QResizeEvent *event)
+void DifferencesPage::compareOrChooseTarget()
 {
-    SurveyPage::resizeEvent(event);
-    const bool isLow = height() < 30 * fontMetrics().height();
-    if (std::exchange(m_isLow, isLow) != isLow && !survey())
-        refresh();
+    const auto isOfAnotherTab = [own = m_source->place()->workspace](const Place &place) {
+        return place.workspace != own;
+    };
+    if (std::ranges::count_if(m_places.all(), isOfAnotherTab) == 1)
+        compare();
+    else
+        m_sideButtons[1]->setOpen(true);
+}
+
+void DifferencesPage::showEvent(QShowEvent *event)
+{
+    m_bar->show();
+    SurveyPage::showEvent(event);
+}
+
+void DifferencesPage::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous())
+        m_bar->hide();
+}
+
+/// On other pages, F5 reloads the keys and Ctrl+Enter applies the staged changes.
+bool DifferencesPage::eventFilter(QObject *, QEvent *event)
+{
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if (!isPress && event->type() != QEvent::ShortcutOverride)
+        return false;
+    const auto &pressed = *static_cast<QKeyEvent *>(event);
+    const bool isEnter = pressed.key() == Qt::Key_Return || pressed.key() == Qt::Key_Enter;
+    QPushButton *const button = pressed.key() == Qt::Key_F5                                    ? m_compare
+                                : isEnter && pressed.modifiers().testFlag(Qt::ControlModifier) ? m_stage
+                                                                                               : nullptr;
+    if (!button)
+        return false;
+    event->accept();
+    if (isPress && button->isVisible())
+        button->click();
+    return true;
 }
 
 bool DifferencesPage::hasFolder() const
@@ -116,14 +217,24 @@ QString DifferencesPage::problem() const
 {
     if (m_source->isFolder() && m_destination->isFolder())
         return tr("Only one side can be a folder of files.");
-    return m_ignore->problem().isEmpty() ? SurveyPage::problem() : m_ignore->problem();
+    return SurveyPage::problem();
+}
+
+/// Empty if changes can be staged in the target.
+QString DifferencesPage::whyTargetIsReadOnly() const
+{
+    if (!target().keys())
+        return tr("A folder of files is never changed here. Swap the sides to stage its files.");
+    if (originOf(target()) == ValueOrigin::Past)
+        return tr("Snapshots and past revisions are read-only. Swap the sides to stage their values.");
+    return {};
 }
 
 QString DifferencesPage::salvagedSides() const
 {
     QStringList lines;
     for (const auto &[side, words] :
-         {std::pair{m_source, tr("Left: %1")}, {m_destination, tr("Right: %1")}}) {
+         {std::pair{&source(), tr("Source: %1")}, {&target(), tr("Target: %1")}}) {
         const QString salvaged =
             side->keys() ? salvagedText(side->keys()->store().features().completeness) : QString();
         if (!salvaged.isEmpty())
@@ -134,156 +245,206 @@ QString DifferencesPage::salvagedSides() const
     return lines.join(u' ');
 }
 
-void DifferencesPage::dropResult()
+void DifferencesPage::compare()
 {
-    if (m_isDropped)
-        *m_isDropped = true;
-    if (m_result) // freeing takes long
-        QThreadPool::globalInstance()->start([former = std::exchange(m_result, nullptr)] {});
+    message().dismiss();
+    for (DropDown *const button : {m_sideButtons[0], m_sideButtons[1], m_rulesButton})
+        button->setOpen(false);
+    if (m_bar->isAncestorOf(window()->focusWidget())) // so that it moves on to the result
+        m_compare->setFocus(Qt::OtherFocusReason);
+    const QByteArray prefix = m_source->prefix() + m_destination->prefix(); // a folder has none
+    startSurvey(Survey::Extent::BothWays);
+    if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
+        message().showMessage(Severity::Warning,
+                              tr("The prefix “%1” does not end with “/”, so file names are appended to "
+                                 "it directly and all keys that start with it are compared.")
+                                  .arg(shortName(prefix)));
+}
+
+/// The form of a query that matches nothing says why, and offers other readings.
+void DifferencesPage::surveyEnded(const Survey &ended)
+{
+    if (isVisible() && !ended.failure() && ended.choice().isFiltered() && ended.tally().matches == 0)
+        m_sideButtons[0]->setOpen(true);
+}
+
+void DifferencesPage::forgetChecks()
+{
+    QThreadPool::globalInstance()->start([former = std::exchange(m_former, {})] {}); // freeing takes long
 }
 
 void DifferencesPage::refresh()
 {
-    if (!m_ignore) // the forms are still being set up
+    if (!m_rulesButton) // the forms are still being set up
         return;
-    dropResult();
+    if (m_isDropped)
+        *m_isDropped = true;
+    if (m_view->model().comparison().result)
+        m_former = m_view->model().comparison();
     if (m_ignore->rules().concernValues()) // another tab may have turned them on
         showSideBySide(false);
+    if (m_view->isAncestorOf(window()->focusWidget()))
+        m_compare->setFocus(Qt::OtherFocusReason);
+    m_unmatched->setText({});
+    m_ignore->showCounts({});
+    m_omissions->setText(salvagedSides());
     const Survey *const found = survey();
+    if (found || isWorking())
+        m_view->showNothing({}, {});
+    else
+        m_view->showNothing(tr("Compare two folders or clusters"),
+                            tr("Choose a source and a target above. To compare with another cluster or a "
+                               "snapshot, open it in another tab. One side can be a folder of files."));
+    if (!isWorking())
+        status().setText(problem().isEmpty() ? m_ignore->problem() : problem());
     if (!found || !m_ignore->problem().isEmpty())
-        return showResult();
+        return;
+    const bool isNarrowed = found->choice().isFiltered() || m_source->hasSelection();
     const RuledComparison::Input input{.rows = found->rows(),
                                        .rules = m_ignore->rules(),
                                        .prefixes = {found->mapping().from, found->mapping().to},
                                        .formats = formats(),
-                                       .hasAllKeys = found->hasAllRows() && found->notCompared() == 0 &&
-                                                     !found->choice().isFiltered() &&
-                                                     !m_source->hasSelection(),
-                                       .comparesExpiry = !hasFolder()};
+                                       .hasAllKeys =
+                                           found->hasAllRows() && found->notCompared() == 0 && !isNarrowed,
+                                       .comparesExpiry = !hasFolder(),
+                                       .target = sideOfTarget(),
+                                       .sameNames = found->sameNames(),
+                                       .origin = originOf(source()),
+                                       .mayLackKeys = !salvagedSides().isEmpty()};
+    status().setText(tr("Preparing the changes…"));
     m_isDropped = std::make_shared<std::atomic<bool>>();
-    const auto apply = [input, isDropped = m_isDropped] {
-        return std::make_shared<const RuledComparison>(input, *isDropped);
-    };
-    const auto take = [this, isDropped = m_isDropped](const std::shared_ptr<const RuledComparison> &result) {
-        if (*isDropped)
-            return;
-        m_result = result;
-        showResult();
-    };
-    if (input.rules.isEmpty())
-        return take(apply());
-    showResult();
-    status().setText(tr("Applying the ignore rules…"));
-    inBackground(this, apply, take);
+    inBackground(
+        this,
+        [input, former = m_former, isDropped = m_isDropped] {
+            return CheckedComparison::of(std::make_shared<const RuledComparison>(input, *isDropped), former);
+        },
+        [this, isDropped = m_isDropped](CheckedComparison comparison) {
+            if (!*isDropped)
+                showResult(std::move(comparison));
+        });
 }
 
-void DifferencesPage::showResult()
+void DifferencesPage::showResult(CheckedComparison comparison)
 {
     using enum KeyPair::Standing;
-    const Survey *const found = survey();
-    const QString ignored = m_result ? IgnoreForm::ignoredText(m_result->counts()) : QString();
-    const bool isSame = m_result && m_result->rows().isEmpty() && found->hasAllRows();
-    m_ignored->setText(isSame ? QString() : ignored);
-    m_unmatched->setText(m_result && !isSame ? IgnoreForm::unmatchedText(m_result->unmatchedRules())
-                                             : QString());
-    m_compare->setVisible(!isWorking());
-    setObjection(*m_compare, problem());
-    m_deletes->setChecked(false); // it is asked for each comparison
-    m_salvaged->setText(salvagedSides());
-    if (!m_result) {
-        const bool isBegun = m_isLow || found || isWorking() || m_source->hasSelection() ||
-                             !m_source->choice().query.isEmpty(); // the card needs the room
-        m_list->showNothing(isBegun ? QString() : tr("Compare two folders or clusters"),
-                            isBegun ? QString()
-                                    : tr("To compare with another cluster or a snapshot, open it in another "
-                                         "tab. One side can be a folder of files."));
-        if (!isWorking())
-            status().setText(problem());
-        return offerStaging();
-    }
-    const auto isPast = [](const PlaceForm &side) { return originOf(side) == ValueOrigin::Past; };
-    m_list->setRightOlder(isPast(*m_destination) && !isPast(*m_source));
-    const PairCounts &counts = found->counts();
-    const bool isSwapped = m_destination->isFolder();
-    const RuledComparison::Counts &ruled = m_result->counts();
-    std::pair only{counts.of(New) + counts.of(Unfit) + ruled.only[0],
-                   found->onlyInDestination() + ruled.only[1]};
-    if (isSwapped)
-        std::swap(only.first, only.second);
-    QStringList facts{
-        tr("%1 same").arg(formatNumber(counts.of(Same))),
-        tr("%1 different").arg(formatNumber(counts.of(Changed) + counts.of(Conflicting) + ruled.different)),
-        tr("%1 only left").arg(formatNumber(only.first)), tr("%1 only right").arg(formatNumber(only.second))};
-    if (ruled.hidden > 0) // a 0 would contradict the note about ignored parts of listed keys
-        facts += tr("%1 ignored").arg(formatNumber(ruled.hidden));
-    if (found->notCompared() > 0)
-        facts += tr("%1 not compared (skipped files)").arg(formatNumber(found->notCompared()));
-    if (!found->hasAllRows())
-        facts += tr("%1 are listed").arg(formatNumber(m_result->rows().size()));
-    status().setText(facts.join(QStringLiteral(" · ")));
-    const bool hasQuery = found->choice().isFiltered();
-    if (isSame && found->notCompared() > 0)
-        m_list->showNothing(
-            tr("No differences found"),
-            (tr("Keys that correspond to skipped files were not compared.") + u' ' + ignored).trimmed());
-    else if (isSame && !ignored.isEmpty())
-        m_list->showNothing(tr("No differences"), ignored);
-    else if (isSame && hasQuery && counts.all() == 0)
-        m_list->showNothing(tr("No keys"), tr("No key matches the query on either side."));
-    else if (isSame && hasQuery)
-        m_list->showNothing(tr("No differences"), tr("The keys that match are the same on both sides."));
-    else if (isSame && m_source->hasSelection())
-        m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
-                            counts.all() == 0 ? tr("Neither side has the selected keys.")
-                                              : tr("The selected keys are the same on both sides."));
-    else if (isSame && hasFolder() && counts.all() > 0)
-        m_list->showNothing(tr("No differences"),
-                            tr("Both sides have the same names and values. Files have no TTL to compare."));
-    else if (isSame)
-        m_list->showNothing(counts.all() == 0 ? tr("No keys") : tr("No differences"),
-                            counts.all() == 0
-                                ? tr("Neither side has a key with its prefix.")
-                                : tr("Both sides have the same names and values, and the same keys expire."));
-    else
-        m_list->showComparison(m_result, found->mapping(), isSwapped);
-    offerStaging();
+    forgetChecks();
+    const PairCounts &found = survey()->counts();
+    const std::array only{found.of(New) + found.of(Unfit), survey()->onlyInDestination()};
+    DifferenceView::Counts counts{found.of(Changed) + found.of(Conflicting), only[1 - sideOfTarget()],
+                                  only[sideOfTarget()], found.of(Same)};
+    const RuledComparison::Counts ruled = comparison.result->counts();
+    std::ranges::transform(counts, ruled.corrections, counts.begin(), std::plus());
+    if (counts[0] + counts[1] + counts[2] > 0)
+        m_unmatched->setText(IgnoreForm::unmatchedText(comparison.result->unmatchedRules()));
+    m_ignore->showCounts(ruled);
+    m_omissions->setText(omissionsOfResult());
+    status().setText(whyTargetIsReadOnly().isEmpty()
+                         ? tr("Nothing is written until you apply the staged changes.")
+                         : whyTargetIsReadOnly());
+    const auto [title, explanation] = wordsForNoDifferences(IgnoreForm::ignoredText(ruled));
+    const bool awaitsResult = window()->focusWidget() == m_compare;
+    m_view->showComparison(std::move(comparison), counts, title, explanation);
+    if (awaitsResult && m_view->model().rowCount() > 0)
+        m_view->setFocus(Qt::OtherFocusReason);
 }
 
-void DifferencesPage::offerStaging()
+/// A title and an explanation.
+std::pair<QString, QString> DifferencesPage::wordsForNoDifferences(const QString &ignored) const
 {
-    const auto nameOf = [this](const PlaceForm &side) {
-        return side.place() ? withPlainAmpersands(
-                                  fontMetrics().elidedText(m_places.nameOf(*side.place()), Qt::ElideMiddle,
-                                                           20 * fontMetrics().averageCharWidth()))
-                            : QString();
-    };
-    const bool hasOneName = nameOf(*m_source) == nameOf(*m_destination);
-    m_toLeft->setText(hasOneName ? tr("Stage on Left") : tr("Stage in %1").arg(nameOf(*m_source)));
-    m_toRight->setText(hasOneName ? tr("Stage on Right") : tr("Stage in %1").arg(nameOf(*m_destination)));
-    for (const auto &[button, side] : {std::pair{m_toLeft, m_source}, {m_toRight, m_destination}}) {
-        button->setVisible(m_result && !m_result->rows().isEmpty() && side->keys() &&
-                           side->keys()->store().features().changes);
-        setObjection(*button, !m_list->hasSelection()       ? tr("Select the keys to copy first.")
-                              : side->choice().at.isValid() ? tr("Past revisions are read-only.")
-                                                            : QString());
+    const Survey &found = *survey();
+    if (found.notCompared() > 0 || !found.hasAllRows())
+        return {tr("No differences found"),
+                QString(tr("Some keys were not compared.") + u' ' + ignored).trimmed()};
+    if (!ignored.isEmpty())
+        return {tr("No differences"), ignored};
+    const bool hasQuery = found.choice().isFiltered();
+    if (found.counts().all() == 0)
+        return {tr("No keys"), hasQuery                   ? tr("No key matches the query on either side.")
+                               : m_source->hasSelection() ? tr("Neither side has the selected keys.")
+                                                          : tr("Neither side has a key with its prefix.")};
+    return {tr("No differences"),
+            hasQuery                   ? tr("The keys that match are the same on both sides.")
+            : m_source->hasSelection() ? tr("The selected keys are the same on both sides.")
+            : hasFolder() ? tr("Both sides have the same names and values. Files have no TTL to compare.")
+                          : tr("Both sides have the same names and values, and the same keys expire.")};
+}
+
+/// Says which keys the list may lack. Empty if it has all.
+QString DifferencesPage::omissionsOfResult() const
+{
+    const Survey &found = *survey();
+    QStringList sentences{salvagedSides(), querySkippedSentence(found.tally())};
+    if (found.notCompared() > 0)
+        sentences +=
+            tr("%Ln key(s) not compared, because files were skipped.", nullptr, int(found.notCompared()));
+    else if (const qint64 skipped = found.sourceFacts().import.skippedCount; skipped > 0)
+        sentences += tr("Skipped %Ln file(s) in the folder.", nullptr, int(skipped));
+    if (!found.hasAllRows())
+        sentences += tr("Only the first %1 differences are listed. Choose a longer prefix to see the others.")
+                         .arg(formatNumber(found.rows().size()));
+    else if (found.sameNames().size() < found.counts().of(KeyPair::Standing::Same))
+        sentences +=
+            tr("Only the first %1 equal keys are listed.").arg(formatNumber(found.sameNames().size()));
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+void DifferencesPage::updateButtons()
+{
+    const DifferenceModel &model = m_view->model();
+    const bool hasRows = model.rowCount() > 0;
+    const bool isWritable = whyTargetIsReadOnly().isEmpty();
+    m_compare->setText(survey() ? tr("Compare Again") : tr("Compare"));
+    setButtonRole(*m_compare, survey() ? ButtonRole::Ordinary : ButtonRole::Main);
+    setObjection(*m_compare, problem());
+
+    const qint64 checked = model.tally().checked;
+    m_stage->setText(
+        tr("Stage %1 in %2").arg(formatNumber(checked), withPlainAmpersands(model.look().target)));
+    m_stage->setVisible(hasRows && isWritable);
+    setObjection(*m_stage, checked > 0 ? QString() : tr("Check the keys to stage first."));
+
+    const ComparedKey *const current = m_view->currentKey();
+    const bool hasPresentSides = !hasFolder() && !m_source->choice().at.isValid();
+    m_pick->setVisible(current && current->kind != ComparedKey::Kind::Same && hasPresentSides);
+    setObjection(*m_pick, m_ignore->rules().concernValues()
+                              ? tr("Single changes are staged without the ignore rules. Turn them off first.")
+                              : QString());
+    if (m_sideBySide && !m_sideBySide->isHidden())
+        return;
+    QWidget *const start = problem().isEmpty() ? m_compare : m_sideButtons[m_isSwapped ? 1 : 0];
+    setFirstFocus(*this, hasRows ? static_cast<QWidget *>(m_view) : start);
+}
+
+/// The page stays while a key needs a value, because that key is the next step.
+void DifferencesPage::stageChecked()
+{
+    const DifferenceModel &model = m_view->model();
+    const PendingChanges &pending = target().keys()->pending();
+    int unfinished = 0;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        const ComparedKey &key = model.keyAt(row);
+        if (key.promoted.refusal && key.promoted.value)
+            unfinished += !pending.hasValue(model.comparison().result->targetKey(key));
     }
-    const auto isWritable = [](const QPushButton *button, const PlaceForm *side) {
-        return !button->isHidden() && !side->choice().at.isValid();
-    };
-    const bool writesLeft = isWritable(m_toLeft, m_source);
-    const bool writesRight = isWritable(m_toRight, m_destination);
-    // A folder of files is always the source of the survey. A salvaged side may just have lost its keys.
-    m_deletes->setVisible(m_result && salvagedSides().isEmpty() &&
-                          (((writesRight || (writesLeft && hasFolder())) &&
-                            survey()->onlyInDestination() + m_result->counts().only[1] > 0) ||
-                           (writesLeft && !hasFolder() &&
-                            survey()->counts().of(KeyPair::Standing::New) + m_result->counts().only[0] > 0)));
-    setObjection(*m_open,
-                 m_ignore->rules().concernValues()
-                     ? tr("Side by Side stages changes without the ignore rules. Turn them off first.")
-                     : QString());
-    m_open->setVisible(m_result && m_list->current() && !hasFolder() && !m_source->choice().at.isValid() &&
-                       !m_destination->choice().at.isValid());
+    message().dismiss();
+    stage(
+        *target().place(), [changes = model.checkedChanges()] { return inOrder(changes); },
+        unfinished > 0 ? tr("%Ln marked key(s) still need an edit.", nullptr, unfinished) : QString());
+}
+
+/// What the user has already edited or staged for the key is opened as it is.
+void DifferencesPage::editInTarget(const ComparedKey &key)
+{
+    const Place place = *target().place();
+    const QByteArray name = m_view->model().comparison().result->targetKey(key);
+    if (!place.keys->pending().hasValue(name)) {
+        Draft draft{name, key.target ? *key.target : Entry{.key = name}, !key.target, *key.promoted.value};
+        if (draft.isNew && key.pair->seconds > 0)
+            draft.timeToLive = TimeToLive::of(key.pair->seconds);
+        place.keys->drafts().replace(draft);
+    }
+    OpenPlaces::lead(place, ToKey{name});
 }
 
 void DifferencesPage::compareCurrent()
@@ -293,7 +454,7 @@ void DifferencesPage::compareCurrent()
         setBody(m_sideBySide);
         connect(m_sideBySide, &ComparePage::left, this, [this] {
             showSideBySide(false);
-            m_list->setFocus(Qt::OtherFocusReason);
+            m_view->setFocus(Qt::OtherFocusReason);
         });
     }
     QList<ComparePage::Source> sources;
@@ -302,7 +463,7 @@ void DifferencesPage::compareCurrent()
             sources += ComparePage::Source{m_places.nameOf(place), place.keys,
                                            [place] { OpenPlaces::lead(place, ToStage()); }};
     }
-    const SharedPair pair = m_list->current();
+    const SharedPair pair = m_view->currentKey()->pair;
     m_sideBySide->present(sources, pair->isReversed ? pair->name : pair->source.key,
                           pair->isReversed ? pair->source.key : pair->name);
     m_sideBySide->setRightSource(int(sources.size()) - 1);
@@ -314,34 +475,10 @@ void DifferencesPage::showSideBySide(bool isShown)
 {
     if (!m_sideBySide)
         return;
-    card().setVisible(!isShown);
-    m_list->setVisible(!isShown);
+    m_body->setVisible(!isShown);
+    footer().setVisible(!isShown);
     m_sideBySide->setVisible(isShown);
-    QWidget *const first = isCollapsed() ? static_cast<QWidget *>(m_compare) : m_source;
-    setFirstFocus(*this, isShown ? m_sideBySide : first);
-}
-
-void DifferencesPage::stageFor(const PlaceForm &side)
-{
-    const bool isForSource = &side == m_source && !hasFolder();
-    const bool deletes = m_deletes->isChecked();
-    const ValueOrigin origin = originOf(&side == m_source ? *m_destination : *m_source);
-    const QString ifNone =
-        hasFolder() ? tr("Nothing was staged: the cluster cannot store these files, or the keys have no "
-                         "file and deletions are turned off.")
-                    : tr("Nothing was staged: these keys cannot be copied in this direction, and deletions "
-                         "are turned off.");
-    inBackground(
-        this,
-        [=, result = m_result, rows = m_list->selected()] {
-            return result->promote(rows, isForSource ? 0 : 1, deletes);
-        },
-        [=, this, place = *side.place()](const RuledComparison::Promotion &promotion) {
-            message().dismiss();
-            stage(
-                place, [=] { return changesOfComparison(promotion.rows, isForSource, deletes, origin); },
-                ifNone, IgnoreForm::refusedText(promotion.refusals));
-        });
+    setFirstFocus(*this, isShown ? static_cast<QWidget *>(m_sideBySide) : m_view);
 }
 
 } // namespace etcdscope

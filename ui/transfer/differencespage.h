@@ -1,66 +1,95 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/transfer/differenceview.h"
 #include "ui/transfer/surveypage.h"
 
+#include <array>
 #include <atomic>
 #include <memory>
+#include <utility>
 
-class QCheckBox;
+class QToolButton;
 
 namespace etcdscope {
 
 class ComparePage;
+class DropDown;
+class FrameRow;
 class IgnoreForm;
 class NoteLine;
-class RuledComparison;
 struct TransferRequest;
 
-/// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
-/// One side may be a folder of files. It is never changed. On request, keys that one side lacks are deleted.
-/// With a query, it compares the keys that match on either side. Ignore rules apply to all that it shows and
-/// stages.
+/// Compares the keys below two prefixes, of one cluster or of two, and stages the checked ones in the target.
+/// One side may be a folder of files, which is never changed. With a query, it compares the keys that match
+/// on either side. Ignore rules apply to all that it shows and stages.
+///
+/// The form with the query and the revision is "left", and the other one "right". Swapping only exchanges
+/// their roles as source and target, so it reads nothing again.
 class DifferencesPage final : public SurveyPage
 {
     Q_OBJECT
 
 public:
-    DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent);
+    /// While the page is shown, its sides and its ignore rules stand in `head`, after the first part.
+    DifferencesPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent);
     ~DifferencesPage() override;
 
-    /// The left side is that of the request. The right side is another connection, if one is open.
+    /// The source is that of the request. The target is another connection, if one is open.
     /// Selected results of a query are compared by their names. Without a query, the whole prefix is meant.
     void present(const TransferRequest &request);
+    /// Compares at once if only one other place is open, and otherwise opens the form of the target.
+    void compareOrChooseTarget();
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    [[nodiscard]] const PlaceForm &source() const { return m_isSwapped ? *m_destination : *m_source; }
+    [[nodiscard]] const PlaceForm &target() const { return m_isSwapped ? *m_source : *m_destination; }
     [[nodiscard]] bool hasFolder() const;
+    /// The target's side in the survey, whose source is always the folder if there is one.
+    [[nodiscard]] size_t sideOfTarget() const { return m_isSwapped == m_destination->isFolder() ? 1 : 0; }
     [[nodiscard]] bool sharesPrefix() const override { return !hasFolder(); }
     [[nodiscard]] QString problem() const override;
-    void refresh() override;
-    void dropResult();
-    void showResult();
+    [[nodiscard]] QString whyTargetIsReadOnly() const;
     [[nodiscard]] QString salvagedSides() const;
-    void offerStaging();
-    void stageFor(const PlaceForm &side);
+
+    void buildBar(FrameRow &head);
+    void setSwapped(bool isSwapped);
+    void showSides();
+    void compare();
+    void refresh() override;
+    void applyFormats() override;
+    void surveyEnded(const Survey &ended) override;
+    void forgetChecks();
+    void showResult(CheckedComparison comparison);
+    [[nodiscard]] std::pair<QString, QString> wordsForNoDifferences(const QString &ignored) const;
+    [[nodiscard]] QString omissionsOfResult() const;
+    void updateButtons();
+    void stageChecked();
+    void editInTarget(const ComparedKey &key);
     void compareCurrent();
     void showSideBySide(bool isShown);
 
-    QCheckBox *m_deletes;
-    NoteLine *m_salvaged;
-    NoteLine *m_ignored;
-    NoteLine *m_unmatched;
+    QWidget *m_bar;
+    std::array<DropDown *, 2> m_sideButtons = {}; // left and right
+    QToolButton *m_swap = nullptr;
+    DropDown *m_rulesButton = nullptr;
     IgnoreForm *m_ignore = nullptr;
-    std::shared_ptr<const RuledComparison> m_result; // null until the rules have been applied to a survey
-    std::shared_ptr<std::atomic<bool>> m_isDropped;  // of the work on m_result
-    ComparePage *m_sideBySide = nullptr;             // made when it is needed
-    QPushButton *m_open;
-    QPushButton *m_toLeft;
-    QPushButton *m_toRight;
+    DifferenceView *m_view;
+    NoteLine *m_omissions;
+    NoteLine *m_unmatched;
+    QWidget *m_body = nullptr;
+    ComparePage *m_sideBySide = nullptr; // made when it is needed
+    QPushButton *m_pick;
     QPushButton *m_compare;
-    bool m_isLow = false; // the forms leave no room for the introduction
+    QPushButton *m_stage;
+    CheckedComparison m_former;                     // its unchecked keys stay so in the next result
+    std::shared_ptr<std::atomic<bool>> m_isDropped; // of the work on the next result
+    bool m_isSwapped = false;
 };
 
 } // namespace etcdscope

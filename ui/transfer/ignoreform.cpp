@@ -1,19 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/ignoreform.h"
 
+#include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "ui/text/keytext.h"
 #include "ui/transfer/placeform.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 
 #include <QCheckBox>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLineEdit>
+#include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -25,58 +32,100 @@ namespace {
 constexpr char ignoreRulesGroup[] = "ignoreRules";
 constexpr std::array ignoreListNames{"keys"_L1, "fields"_L1, "words"_L1};
 
+/// Exchanges the words of the pair at `only`, or of all pairs. An entry that is no pair stays as it is.
+QString withSwappedWords(const QString &list, std::optional<size_t> only = {})
+{
+    QStringList entries = IgnoreRules::entriesOf(list);
+    for (qsizetype i = 0; i < entries.size(); ++i) {
+        if (const QStringList words = entries[i].split(u'=');
+            words.size() == 2 && only.value_or(i) == size_t(i))
+            entries[i] = words[1].trimmed() + u'=' + words[0].trimmed();
+    }
+    return entries.join(u", "_s);
+}
+
 } // namespace
 
-IgnoreForm::IgnoreForm(const PlaceForm &left, const PlaceForm &right, QWidget *parent)
+IgnoreForm::IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget *parent)
     : QWidget(parent)
-    , m_sides{&left, &right}
+    , m_sides{&source, &target}
     , m_secrets(new QCheckBox(tr("Ignore secrets"), this))
-    , m_line(new QWidget(parent))
-    , m_isOn(new QCheckBox(tr("Use ignore rules"), m_line))
-    , m_summary(new CutLabel(m_line))
+    , m_isOn(new QCheckBox(tr("Use ignore rules"), this))
+    , m_ignored(new NoteLine(Glyph::Information, u"differencesIgnored"_s, this))
+    , m_question(new MessageBar(parent))
 {
     const std::array names{u"ignoreKeys"_s, u"ignoreFields"_s, u"ignoreWords"_s};
     const std::array labels{tr("Ignore keys"), tr("Ignore fields"), tr("Word pairs")};
     const std::array examples{u"*/leader, cache/*"_s, u"replicas, db.host"_s, u"stg=prod"_s};
-    const std::array forms{new FormLayout, new FormLayout};
-    QHBoxLayout *const row = newRow(this, 24);
-    for (FormLayout *const form : forms)
-        row->addLayout(form, 1);
+    auto *const form = new FormLayout;
+    QVBoxLayout *const column = newColumn(this, 4);
+    column->addLayout(form);
+    column->addWidget(m_ignored);
     for (size_t i = 0; i < m_lists.size(); ++i) {
         m_lists[i] = new QLineEdit(this);
         m_lists[i]->setObjectName(names[i]);
         m_lists[i]->setPlaceholderText(tr("none; for example %1").arg(examples[i]));
-        forms[i / 2]->addRow(labels[i], m_lists[i]);
-        connect(m_lists[i], &QLineEdit::textEdited, this, &IgnoreForm::save);
+        form->addRow(labels[i], m_lists[i]);
+        connect(m_lists[i], &QLineEdit::textEdited, this, [this, i] {
+            if (i == Words && m_askedPair) // the pairs may have moved
+                m_askedPair = 0;
+            save();
+        });
+        connect(m_lists[i], &QLineEdit::returnPressed, this, &IgnoreForm::entered);
     }
-    forms[1]->addRow(QString(), m_secrets);
-    setTabOrder(m_lists.back(), m_secrets);
+    m_wordOrder = new FieldNote(m_lists[Words]);
+    form->addRow(QString(), m_wordOrder);
     m_secrets->setObjectName(u"ignoreSecrets"_s);
     m_isOn->setObjectName(u"ignoreOn"_s);
-    m_isOn->setChecked(true);
-    m_summary->setObjectName(u"ignoreSummary"_s);
-    m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QHBoxLayout *const line = newRow(m_line, 8);
-    line->addWidget(m_isOn);
-    line->addWidget(m_summary, 1);
-    m_line->hide();
-    for (const QCheckBox *const box : {m_secrets, m_isOn})
+    for (QCheckBox *const box : {m_secrets, m_isOn}) {
+        form->addRow(QString(), box);
         connect(box, &QCheckBox::clicked, this, &IgnoreForm::save);
+    }
+    m_question->setObjectName(u"ignoreDirection"_s);
+    m_question->setClosable(false);
+    setFirstFocus(*this, m_lists[Keys]);
     for (const PlaceForm *const side : m_sides)
         connect(side, &PlaceForm::changed, this, &IgnoreForm::load);
     load();
 }
 
+void IgnoreForm::setSides(const PlaceForm &source, const PlaceForm &target)
+{
+    m_sides = {&source, &target};
+    load();
+}
+
+IgnoreRules IgnoreForm::typedRules() const
+{
+    return IgnoreRules::read(m_lists[Keys]->text(), m_lists[Fields]->text(), m_lists[Words]->text(),
+                             m_secrets->isChecked());
+}
+
 IgnoreRules IgnoreForm::rules() const
 {
-    if (!m_isOn->isChecked())
-        return {};
-    return IgnoreRules::read(m_lists[0]->text(), m_lists[1]->text(), m_lists[2]->text(),
-                             m_secrets->isChecked());
+    return m_isOn->isChecked() ? typedRules() : IgnoreRules();
+}
+
+QString IgnoreForm::title() const
+{
+    qsizetype count = m_secrets->isChecked() ? 1 : 0;
+    for (const QLineEdit *const list : m_lists)
+        count += IgnoreRules::entriesOf(list->text()).size();
+    if (count == 0)
+        return tr("Ignore rules");
+    return m_isOn->isChecked() ? tr("Ignore rules (%1)").arg(count) : tr("Ignore rules (off)");
+}
+
+bool IgnoreForm::needsDirection() const
+{
+    const IgnoreRules used = rules();
+    return m_askedPair && used.mistake.isEmpty() && *m_askedPair < used.words.all().size();
 }
 
 QString IgnoreForm::problem() const
 {
+    if (needsDirection())
+        return tr("Answer the question above to see the differences.");
     const QString mistake = rules().mistake;
     return mistake.isEmpty()
                ? QString()
@@ -85,59 +134,128 @@ QString IgnoreForm::problem() const
                      .arg(mistake);
 }
 
-QByteArray IgnoreForm::idOfOtherSide(size_t side) const
+QByteArray IgnoreForm::idOfSide(size_t side) const
 {
-    const std::optional<Place> other = m_sides[1 - side]->place();
-    return other ? other->connection : "folder";
+    const std::optional<Place> place = m_sides[side]->place();
+    return place ? place->connection : "folder";
+}
+
+QString IgnoreForm::nameOfSide(size_t side) const
+{
+    const PlaceForm &form = *m_sides[side];
+    return idOfSide(0) == idOfSide(1) ? QString(form.title() + u' ' + form.details()).trimmed()
+                                      : form.title();
+}
+
+/// Names what the words of the source and of the target belong to. Within one connection, that is a prefix.
+/// The name of a folder below that prefix starts with the same text.
+QStringList IgnoreForm::wordOwners() const
+{
+    QStringList owners;
+    for (const size_t side : {0, 1}) {
+        QString owner = printable(idOfSide(side)) + u'\n';
+        if (KeySpace *const keys = m_sides[side]->keys(); keys && idOfSide(0) == idOfSide(1))
+            owner +=
+                (keys->store().api() == Api::V2 ? "v2\n"_L1 : "v3\n"_L1) + printable(m_sides[side]->prefix());
+        owners += owner;
+    }
+    return owners;
 }
 
 void IgnoreForm::load()
 {
-    QString saved;
+    Loaded now{{}, wordOwners(), m_sides[0]->keys()};
     for (const size_t side : {1, 0}) {
         if (KeySpace *const keys = m_sides[side]->keys()) {
             connect(&keys->preferences(), &Preferences::changed, this, &IgnoreForm::load,
                     Qt::UniqueConnection);
-            const QVariant own = keys->preferences().tableChoice(idOfOtherSide(side), ignoreRulesGroup);
-            saved = own.isValid() ? own.toString() : saved;
+            const QVariant own = keys->preferences().tableChoice(idOfSide(1 - side), ignoreRulesGroup);
+            now.json = own.isValid() ? own.toString() : now.json;
         }
     }
-    if (std::exchange(m_saved, saved) == saved)
+    if (std::exchange(m_loaded, now) == now)
         return;
-    const QJsonObject json = QJsonDocument::fromJson(saved.toUtf8()).object();
+    const QJsonObject json = QJsonDocument::fromJson(now.json.toUtf8()).object();
     for (size_t i = 0; i < m_lists.size(); ++i)
         m_lists[i]->setText(json[ignoreListNames[i]].toString());
     m_secrets->setChecked(json["secrets"_L1].toBool());
     m_isOn->setChecked(json["on"_L1].toBool(true));
+
+    const QStringList stored = json["owners"_L1].toVariant().toStringList(); // version 1 has none
+    const auto hasFirstWords = [&](int side) {
+        return stored.size() == 2 && now.owners[side].startsWith(stored[0]) &&
+               now.owners[1 - side].startsWith(stored[1]);
+    };
+    m_askedPair.reset();
+    if (hasFirstWords(0) == hasFirstWords(1) && !m_lists[Words]->text().trimmed().isEmpty())
+        m_askedPair = 0;
+    else if (hasFirstWords(1))
+        m_lists[Words]->setText(withSwappedWords(m_lists[Words]->text()));
     announce();
 }
 
+/// Rules whose direction is still open are saved as version 1, so that they ask again.
 void IgnoreForm::save()
 {
-    QJsonObject json{
-        {u"version"_s, 1}, {u"secrets"_s, m_secrets->isChecked()}, {u"on"_s, m_isOn->isChecked()}};
+    if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
+        m_askedPair.reset();
+    QJsonObject json{{u"version"_s, m_askedPair ? 1 : 2},
+                     {u"secrets"_s, m_secrets->isChecked()},
+                     {u"on"_s, m_isOn->isChecked()}};
     for (size_t i = 0; i < m_lists.size(); ++i)
         json[ignoreListNames[i]] = m_lists[i]->text();
-    m_saved = QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
-    for (const size_t side : {0, 1}) { // load() follows each, and prefers the left side
+    if (!m_askedPair)
+        json["owners"_L1] = QJsonArray::fromStringList(wordOwners());
+    const QString text = QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
+    m_loaded.json = text;
+    for (const size_t side : {0, 1}) { // load() follows each, and prefers the source
         if (KeySpace *const keys = m_sides[side]->keys())
-            keys->preferences().setTableChoice(idOfOtherSide(side), ignoreRulesGroup, m_saved);
+            keys->preferences().setTableChoice(idOfSide(1 - side), ignoreRulesGroup, text);
     }
     announce();
+}
+
+void IgnoreForm::askForDirection()
+{
+    const WordPairs::Pair pair = rules().words.all()[*m_askedPair];
+    m_question->showMessage(Severity::Warning,
+                            tr("Which word belongs to %1: “%2” or “%3”? The other one belongs to %4.")
+                                .arg(nameOfSide(0), shortName(pair[0]), shortName(pair[1]), nameOfSide(1)));
+    for (const size_t side : {0, 1}) {
+        const QPushButton *const answer =
+            m_question->addButton(withPlainAmpersands(shortName(pair[side])),
+                                  side == 0 ? u"ignoreFirstWord"_s : u"ignoreSecondWord"_s);
+        // Queued, because the next question deletes the button.
+        connect(
+            answer, &QPushButton::clicked, this, [this, side] { assignWord(side); }, Qt::QueuedConnection);
+    }
+}
+
+/// Gives the source the word that stands on this side of the asked pair.
+void IgnoreForm::assignWord(size_t side)
+{
+    if (!needsDirection())
+        return;
+    if (side == 1)
+        m_lists[Words]->setText(withSwappedWords(m_lists[Words]->text(), m_askedPair));
+    ++*m_askedPair;
+    save();
 }
 
 void IgnoreForm::announce()
 {
-    const std::array words{tr("keys: %1"), tr("fields: %1"), tr("words: %1")};
-    QStringList parts = m_secrets->isChecked() ? QStringList(tr("secrets")) : QStringList();
-    for (size_t i = 0; i < m_lists.size(); ++i) {
-        if (const QString list = m_lists[i]->text().trimmed(); !list.isEmpty())
-            parts += words[i].arg(list);
-    }
-    m_summary->setText(parts.join(u" · "_s));
-    m_summary->setEnabled(m_isOn->isChecked());
-    m_line->setVisible(!parts.isEmpty());
+    m_wordOrder->explain(
+        tr("The first word belongs to %1, and the second to %2.").arg(nameOfSide(0), nameOfSide(1)));
+    if (needsDirection())
+        askForDirection();
+    else
+        m_question->dismiss();
     emit changed();
+}
+
+void IgnoreForm::showCounts(const RuledComparison::Counts &counts)
+{
+    m_ignored->setText(ignoredText(counts));
 }
 
 QString IgnoreForm::ignoredText(const RuledComparison::Counts &counts)
@@ -161,28 +279,6 @@ QString IgnoreForm::unmatchedText(const QStringList &rules)
               "stage.",
               nullptr, int(rules.size()))
         .arg(rules.join(u", "_s));
-}
-
-QString IgnoreForm::refusedText(const QList<PromotionRefusal> &refusals)
-{
-    if (refusals.isEmpty())
-        return {};
-    // In the order of PromotionRefusal::Cause.
-    const std::array reasons{tr("The ignored field “%1” has no clear counterpart on the other side."),
-                             tr("A secret has no clear counterpart on the other side."),
-                             tr("A value cannot be parsed, so its ignored parts cannot be found."),
-                             tr("It is not clear whether “%1” should be replaced with its paired word."),
-                             tr("It is not clear which key is its counterpart under the word pairs."),
-                             tr("The value cannot be written with its ignored parts unchanged.")};
-    QStringList lines{
-        tr("%Ln key(s) cannot be staged with the ignore rules:", nullptr, int(refusals.size()))};
-    for (const PromotionRefusal &refusal : refusals.mid(0, SourceFacts::maxNames)) {
-        lines += shortName(refusal.key) + u": "_s +
-                 QString(reasons[size_t(refusal.cause)]).replace("%1"_L1, shortName(refusal.detail));
-    }
-    if (refusals.size() > SourceFacts::maxNames)
-        lines += tr("Stage fewer keys at a time to see the other reasons.");
-    return lines.join(u'\n');
 }
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/pairlist.h"
 
-#include "core/transfer/ignore/ruledcomparison.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/values/linecache.h"
@@ -27,6 +26,14 @@
 
 namespace etcdscope {
 
+Encoding encodingOfPair(const KeyPair &pair, const std::array<FormatRules, 2> &formats)
+{
+    const Encoding own = formats[pair.isReversed ? 1 : 0].ruleOf(pair.source.key).encoding;
+    const Encoding other = formats[pair.isReversed ? 0 : 1].ruleOf(pair.name).encoding;
+    return (own.isAutomatic() && !pair.isReversed ? other : own)
+        .withKeysOf(own.encryptionKeys || !other.encryptionKeys ? own : other);
+}
+
 class PairModel final : public QAbstractTableModel
 {
 public:
@@ -41,13 +48,12 @@ public:
         });
     }
 
-    void setRows(const QList<SharedPair> &pairs, const std::shared_ptr<const RuledComparison> &ruled = {})
+    void setRows(const QList<SharedPair> &pairs)
     {
         beginResetModel();
         m_lines->clear();
         // Freeing takes long.
-        QThreadPool::globalInstance()->start(
-            [former = std::exchange(rows, pairs), whole = std::exchange(m_ruled, ruled)] {});
+        QThreadPool::globalInstance()->start([former = std::exchange(rows, pairs)] {});
         endResetModel();
     }
 
@@ -61,10 +67,8 @@ public:
     {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
             return {};
-        return (choices ? QStringList{PairList::tr("Destination key"), PairList::tr("Action"),
-                                      PairList::tr("Source"), PairList::tr("Destination")}
-                        : QStringList{PairList::tr("Key"), PairList::tr("Diff"), PairList::tr("Left"),
-                                      PairList::tr("Right")})
+        return QStringList{PairList::tr("Destination key"), PairList::tr("Action"), PairList::tr("Source"),
+                           PairList::tr("Destination")}
             .value(section);
     }
 
@@ -89,83 +93,44 @@ public:
         }
     }
 
-    [[nodiscard]] const std::array<QByteArray, 2> *outlinesOf(const KeyPair &pair) const
+    [[nodiscard]] static std::optional<QByteArray> valueThere(const KeyPair &pair)
     {
-        return m_ruled ? m_ruled->outlinesOf(pair) : nullptr;
-    }
-
-    [[nodiscard]] std::optional<QByteArray> valueOf(const KeyPair &pair, bool isLeft) const
-    {
-        if (const auto *const outlines = outlinesOf(pair))
-            return (*outlines)[isLeft == isSwapped];
-        if ((isLeft != isSwapped) != pair.isReversed)
-            return pair.source.value;
         return pair.there ? std::optional(pair.there->value) : std::nullopt;
-    }
-
-    [[nodiscard]] Encoding encodingOf(const KeyPair &pair) const
-    {
-        const Encoding own =
-            (pair.isReversed ? destinationRules : sourceRules).ruleOf(pair.source.key).encoding;
-        const Encoding other = (pair.isReversed ? sourceRules : destinationRules).ruleOf(pair.name).encoding;
-        if (outlinesOf(pair)) // they are decoded already
-            return Encoding().withKeysOf(own);
-        return (own.isAutomatic() && !pair.isReversed ? other : own)
-            .withKeysOf(own.encryptionKeys || !other.encryptionKeys ? own : other);
     }
 
     [[nodiscard]] QString text(const KeyPair &pair, int column) const
     {
         if (column == KeyColumn)
-            return shortName(
-                choices ? pair.name
-                        : pair.source.key.sliced((pair.isReversed ? mapping.to : mapping.from).size()));
+            return shortName(pair.name);
         if (column == StandingColumn)
-            return choices                        ? effect(pair)
-                   : pair.there                   ? difference(pair)
-                   : pair.isReversed != isSwapped ? PairList::tr("only right")
-                                                  : PairList::tr("only left");
-        const std::optional<QByteArray> value = valueOf(pair, column == SourceColumn);
-        if (!value)
+            return effect(pair);
+        if (column == DestinationColumn && !pair.there)
             return QStringLiteral("–");
-        const ChangeLine line = m_lines->line({.id = (pair.isReversed ? '>' : '<') + pair.source.key,
-                                               .before = valueOf(pair, true),
-                                               .after = valueOf(pair, false),
-                                               .encoding = encodingOf(pair)});
+        const ChangeLine line = m_lines->line({.id = pair.source.key,
+                                               .before = pair.source.value,
+                                               .after = valueThere(pair),
+                                               .encoding = encodingOfPair(pair, formats)});
         const QString excerpt = pair.source.kind == Entry::Kind::Directory ? PairList::tr("(empty directory)")
                                 : column == SourceColumn                   ? LineText::before(line)
                                                                            : LineText::after(line);
         if (!pair.hasOtherExpiry)
             return excerpt;
         const qint64 seconds = column == SourceColumn ? pair.seconds : pair.thereSeconds;
+        const bool isUnknown = seconds < 0 && areLeasesUnknown && column == SourceColumn;
         return PairList::tr("%1 · %2", "a lease, a value")
-            .arg(seconds > 0    ? PairList::tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
-                 : seconds == 0 ? PairList::tr("no TTL")
-                 : areLeasesUnknown && column == SourceColumn ? PairList::tr("TTL unknown")
-                                                              : PairList::tr("lease expired"),
-                 excerpt);
+            .arg(isUnknown ? PairList::tr("TTL unknown") : PairList::expiryText(seconds), excerpt);
     }
 
     QList<SharedPair> rows;
-    std::optional<CopyChoices> choices; ///< empty = a comparison
-    Mapping mapping;
-    bool isSwapped = false; ///< the source is shown on the right
+    CopyChoices choices;
     bool areLeasesUnknown = false;
-    FormatRules sourceRules;
-    FormatRules destinationRules;
+    std::array<FormatRules, 2> formats;
 
 private:
-    [[nodiscard]] QString difference(const KeyPair &pair) const
-    {
-        return !pair.hasOtherExpiry                          ? PairList::tr("value differs")
-               : valueOf(pair, true) == valueOf(pair, false) ? PairList::tr("TTL differs")
-                                                             : PairList::tr("value and TTL differ");
-    }
-
     [[nodiscard]] QString effect(const KeyPair &pair) const
     {
-        if (pair.seconds <= 0 || choices->expiring != CopyChoices::Expiring::SameTime ||
-            !choices->takes(pair.standing, pair.sort))
+        if (pair.seconds <= 0 || choices.expiring != CopyChoices::Expiring::SameTime ||
+            !choices.takes(pair.standing, pair.sort))
             return action(pair);
         return PairList::tr("%1, TTL %2")
             .arg(action(pair), formatDuration(std::chrono::seconds(pair.seconds)));
@@ -173,7 +138,7 @@ private:
 
     [[nodiscard]] QString action(const KeyPair &pair) const
     {
-        const bool isTaken = choices->takes(pair.standing, pair.sort);
+        const bool isTaken = choices.takes(pair.standing, pair.sort);
         switch (pair.standing) {
         case KeyPair::Standing::New:
             return isTaken                                 ? PairList::tr("will be created")
@@ -193,13 +158,12 @@ private:
 
     [[nodiscard]] Tone tone(const KeyPair &pair) const
     {
-        if (choices && !choices->takes(pair.standing, pair.sort))
+        if (!choices.takes(pair.standing, pair.sort))
             return Tone::Muted;
         return pair.there ? Tone::Changed : Tone::Added;
     }
 
     LineCache *m_lines;
-    std::shared_ptr<const RuledComparison> m_ruled; // null for a copy
 };
 
 namespace {
@@ -250,14 +214,18 @@ PairList::PairList(const QString &name, QWidget *parent)
     column->addWidget(m_stack, 1);
     setFirstFocus(*this, m_table);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PairList::showCurrent);
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &PairList::selectionChanged);
 }
 
-void PairList::setFormats(const FormatRules &source, const FormatRules &destination)
+QString PairList::expiryText(qint64 seconds)
 {
-    m_model->sourceRules = source;
-    m_model->destinationRules = destination;
+    return seconds > 0    ? tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
+           : seconds == 0 ? tr("no TTL")
+                          : tr("lease expired");
+}
+
+void PairList::setFormats(const std::array<FormatRules, 2> &formats)
+{
+    m_model->formats = formats;
 }
 
 void PairList::setLeasesUnknown(bool areUnknown)
@@ -278,18 +246,9 @@ void PairList::showCopy(const QList<SharedPair> &rows, const CopyChoices &choice
     m_model->choices = choices;
     if (!rows.isSharedWith(m_model->rows))
         m_model->setRows(rows);
-    showRows();
-}
-
-void PairList::showComparison(const std::shared_ptr<const RuledComparison> &comparison,
-                              const Mapping &mapping, bool isSwapped)
-{
-    m_model->isSwapped = isSwapped;
-    m_model->choices.reset();
-    m_model->mapping = mapping;
-    m_model->setRows(comparison->rows(), comparison);
-    m_table->setCurrentIndex(m_model->index(0, 0));
-    showRows();
+    m_stack->setCurrentIndex(1);
+    m_table->viewport()->update();
+    showCurrent();
 }
 
 void PairList::resizeEvent(QResizeEvent *)
@@ -303,47 +262,14 @@ bool PairList::hasRoomForValues() const
     return height() >= 17 * fontMetrics().height();
 }
 
-void PairList::showRows()
-{
-    m_stack->setCurrentIndex(1);
-    m_table->viewport()->update();
-    showCurrent();
-}
-
 void PairList::showCurrent()
 {
-    const SharedPair pair = current();
+    const SharedPair pair = m_model->rows.value(m_table->currentIndex().row());
     m_difference->setVisible(pair && hasRoomForValues());
-    if (!pair)
-        return;
-    const std::optional<QByteArray> source = m_model->valueOf(*pair, true);
-    const std::optional<QByteArray> destination = m_model->valueOf(*pair, false);
-    const QString key = m_model->text(*pair, PairModel::KeyColumn);
-    if (m_model->choices)
-        m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source,
-                              m_model->encodingOf(*pair));
-    else
-        m_difference->present(
-            (m_isRightOlder ? tr("%1 · − right, + left") : tr("%1 · − left, + right")).arg(key), source,
-            destination, m_model->encodingOf(*pair), m_isRightOlder);
-}
-
-SharedPair PairList::current() const
-{
-    return m_model->rows.value(m_table->currentIndex().row());
-}
-
-bool PairList::hasSelection() const
-{
-    return m_table->selectionModel()->hasSelection();
-}
-
-QList<SharedPair> PairList::selected() const
-{
-    QList<SharedPair> rows;
-    for (const QItemSelectionRange &range : m_table->selectionModel()->selection())
-        rows += m_model->rows.mid(range.top(), range.height());
-    return rows;
+    if (pair)
+        m_difference->present(tr("%1 · − destination, + source").arg(shortName(pair->name)),
+                              PairModel::valueThere(*pair), pair->source.value,
+                              encodingOfPair(*pair, m_model->formats));
 }
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@
 #include "core/session/session.h"
 #include "core/transfer/survey.h"
 #include "ui/text/keytext.h"
+#include "ui/text/revisiontext.h"
 #include "ui/text/storetext.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/queryrows.h"
@@ -381,6 +382,25 @@ SourceChoice PlaceForm::choice() const
     if (m_query && !m_query->query().text().isEmpty())
         chosen.query = m_query->query().text();
     return chosen;
+}
+
+QString PlaceForm::title() const
+{
+    if (place())
+        return m_places.nameOf(*place());
+    const QString file = choiceOfPlace().file;
+    return !file.isEmpty() ? QDir(file).dirName() : isFolder() ? tr("Folder") : tr("Choose…");
+}
+
+QString PlaceForm::details() const
+{
+    const SourceChoice chosen = choice();
+    QStringList parts{shortName(prefix())};
+    if (chosen.at.isValid())
+        parts += revisionText(chosen.at.value);
+    if (chosen.isFiltered() || hasSelection())
+        parts += tr("(filtered)");
+    return parts.join(u' ').trimmed();
 }
 
 SourceChoice PlaceForm::choiceOfPlace() const

@@ -87,6 +87,10 @@ public:
     [[nodiscard]] KeySpace *keys() const { return place() ? place()->keys : nullptr; }
     [[nodiscard]] QByteArray prefix() const; ///< empty for a folder
     [[nodiscard]] SourceChoice choice() const;
+    /// The name of the connection, the file or the folder.
+    [[nodiscard]] QString title() const;
+    /// The prefix, the revision, and whether only some of these keys are meant.
+    [[nodiscard]] QString details() const;
     /// Whether choice() has only some of the keys with the prefix, see present().
     [[nodiscard]] bool hasSelection() const { return !m_selection.isEmpty(); }
     /// Why the fields name no keys, as a sentence; empty when they do.

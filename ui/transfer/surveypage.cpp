@@ -8,10 +8,8 @@
 #include "core/session/session.h"
 #include "core/transfer/foldermemory.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
-#include "ui/text/revisiontext.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
@@ -20,8 +18,8 @@
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
-#include <QDir>
 #include <QLabel>
+#include <QPushButton>
 
 #include <utility>
 
@@ -30,9 +28,7 @@ namespace etcdscope {
 SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent)
     : TransferPage(name, parent)
     , m_places(places)
-    , m_list(new PairList(name, this))
 {
-    setBody(m_list);
     connect(&places, &OpenPlaces::historyReplaced, this, &SurveyPage::forgetSurvey);
 }
 
@@ -40,11 +36,19 @@ SurveyPage::~SurveyPage() = default;
 
 void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination, Session &session)
 {
-    addForm(m_source = source);
-    addForm(m_destination = destination);
+    setBody(m_list = new PairList(objectName(), this));
+    addForm(source);
+    addForm(destination);
     if (source->options())
         addBelowForms(source->options());
     addBelowForms(source->queryForm());
+    connectSides(source, destination, session);
+}
+
+void SurveyPage::connectSides(PlaceForm *source, PlaceForm *destination, Session &session)
+{
+    m_source = source;
+    m_destination = destination;
     source->queryRows()->keepQueriesIn(session.firstLink()->keys().preferences());
     connect(source->queryRows(), &QueryRows::entered, source, &PlaceForm::enter);
     connect(source, &PlaceForm::changed, this, [this] {
@@ -101,7 +105,7 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
         if (from || to)
             ofFile.setSecrets((from ? from : to)->preferences().rules().secrets());
         m_formats = {from ? from->preferences().rules() : ofFile, to ? to->preferences().rules() : ofFile};
-        m_list->setFormats(m_formats[0], m_formats[1]);
+        applyFormats();
     };
     takeRules();
     m_extent = extent;
@@ -122,6 +126,11 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
     beginWork(*m_survey, tr("Comparing: %1"));
     refresh();
+}
+
+void SurveyPage::applyFormats()
+{
+    m_list->setFormats(m_formats);
 }
 
 void SurveyPage::noteWrite()
@@ -148,7 +157,8 @@ void SurveyPage::takeSurvey()
     rememberEqualFolder();
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
-    m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
+    if (m_list)
+        m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(Severity::Critical, TransferText::failure(*failure));
     // The form names the keys that the query has skipped.
@@ -161,7 +171,7 @@ void SurveyPage::takeSurvey()
     refresh();
     if (failure && message().severity() != Severity::Critical)
         status().setText(TransferText::failure(*failure));
-    if (hadFocus && !failure && !m_survey->rows().isEmpty())
+    if (m_list && hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
     surveyEnded(*m_survey);
 }
@@ -180,20 +190,10 @@ void SurveyPage::rememberEqualFolder()
 
 QString SurveyPage::summary() const
 {
-    const auto describe = [this](const PlaceForm &side) {
-        const SourceChoice choice = side.choice();
-        QString text = side.place() ? m_places.nameOf(*side.place()) : QDir(choice.file).dirName();
-        if (!side.prefix().isEmpty())
-            text += u' ' + shortName(side.prefix());
-        if (choice.at.isValid())
-            text += u' ' + revisionText(choice.at.value);
-        return text;
+    const auto describe = [](const PlaceForm &side) {
+        return QString(side.title() + u' ' + side.details()).trimmed();
     };
-    QStringList parts{describe(*m_source) +
-                      (m_extent == Survey::Extent::Source ? QStringLiteral(" → ") : QStringLiteral(" ↔ ")) +
-                      describe(*m_destination)};
-    if (m_survey->choice().isFiltered() || m_source->hasSelection())
-        parts += tr("filtered");
+    QStringList parts{describe(*m_source) + QStringLiteral(" → ") + describe(*m_destination)};
     if (const qint64 skipped = m_survey->sourceFacts().import.skippedCount; skipped > 0)
         parts += tr("%Ln file(s) skipped", nullptr, int(skipped));
     return parts.join(QStringLiteral(" · "));
@@ -218,9 +218,9 @@ void SurveyPage::stop()
 }
 
 void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> &changes,
-                       const QString &ifNone, const QString &refused)
+                       const QString &remaining)
 {
-    inBackground(this, changes, [this, keys = place.keys, ifNone, refused](const StagedChanges &made) {
+    inBackground(this, changes, [this, keys = place.keys, remaining](const StagedChanges &made) {
         const std::optional<Place> open = m_places.find(keys);
         if (!open)
             return;
@@ -229,20 +229,18 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
         QStringList staged{tr("Staged %Ln key(s).", nullptr, int(fresh.size()))};
         if (leftOut > 0)
             staged += PendingText::skipped(leftOut);
-        if (!refused.isEmpty())
-            message().showMessage(Severity::Warning,
-                                  made.isEmpty() ? refused : QString(staged.join(u' ') + u' ' + refused));
-        else if (made.isEmpty())
-            message().showMessage(
-                Severity::Note,
-                !ifNone.isEmpty()
-                    ? ifNone
-                    : tr("Nothing was staged. These keys cannot be copied in this direction, and "
-                         "a copy never deletes keys."));
-        else if (leftOut > 0)
-            message().showMessage(Severity::Warning, staged.join(u' '));
-        else
-            OpenPlaces::lead(*open, ToStage());
+        if (made.isEmpty())
+            return message().showMessage(
+                Severity::Note, tr("Nothing was staged. These keys cannot be copied in this direction, and "
+                                   "a copy never deletes keys."));
+        if (leftOut == 0 && remaining.isEmpty())
+            return OpenPlaces::lead(*open, ToStage());
+        message().showMessage(Severity::Warning, QString(staged.join(u' ') + u' ' + remaining).trimmed());
+        connect(message().addButton(tr("Show Changes"), objectName() + QLatin1String("ShowChanges")),
+                &QPushButton::clicked, this, [this, keys] {
+                    if (const std::optional<Place> stillOpen = m_places.find(keys))
+                        OpenPlaces::lead(*stillOpen, ToStage());
+                });
     });
 }
 

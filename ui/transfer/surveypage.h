@@ -28,6 +28,8 @@ protected:
 
     /// Takes both forms. The prefix of the second follows that of the first, until the user types one.
     /// Queries are kept with the connection of `session`.
+    void connectSides(PlaceForm *source, PlaceForm *destination, Session &session);
+    /// The same for a page that has the forms in its card, and m_list below it.
     void setSides(PlaceForm *source, PlaceForm *destination, Session &session);
     /// Whether the query is applied to the second side, and so chooses the keys of the first.
     [[nodiscard]] virtual bool isQueryOfDestination() const { return false; }
@@ -47,10 +49,12 @@ protected:
     virtual void refresh() = 0;
     /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
     virtual void surveyEnded(const Survey & /*ended*/) {}
-    /// Makes the changes on a worker, stages them, and leads to them. `ifNone` says why there may be none.
-    /// If `refused` says what was left out, the page stays and shows that.
-    void stage(const Place &place, const std::function<StagedChanges()> &changes, const QString &ifNone = {},
-               const QString &refused = {});
+    /// formats() have changed.
+    virtual void applyFormats();
+    /// Makes the changes on a worker, stages them, and leads to them. If `remaining` says what is left to do,
+    /// the page stays and shows that.
+    void stage(const Place &place, const std::function<StagedChanges()> &changes,
+               const QString &remaining = {});
     /// Of the survey's source and destination. A file is masked like the cluster on the other side.
     [[nodiscard]] const std::array<FormatRules, 2> &formats() const { return m_formats; }
 
@@ -60,7 +64,7 @@ protected:
     OpenPlaces &m_places;
     PlaceForm *m_source = nullptr;
     PlaceForm *m_destination = nullptr;
-    PairList *m_list;
+    PairList *m_list = nullptr; ///< only after setSides()
 
 private:
     void noteWrite();

@@ -130,6 +130,17 @@ void TransferPage::setBody(QWidget *body)
     m_column->addWidget(body, 1);
 }
 
+void TransferPage::replaceCardWithFooter()
+{
+    layout()->addWidget(&footer());
+    m_card->hide();
+}
+
+QWidget &TransferPage::footer() const
+{
+    return *m_card->buttons().parentWidget();
+}
+
 QPushButton *TransferPage::addButton(const QString &text, const char *name)
 {
     auto *const button = new QPushButton(text, this);

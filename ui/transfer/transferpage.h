@@ -45,6 +45,9 @@ protected:
     [[nodiscard]] bool isCollapsed() const { return m_forms->isHidden(); }
     /// Puts this below the card; it takes the room that is left.
     void setBody(QWidget *body);
+    /// For a page without forms in the card: the status and the buttons move below the body.
+    void replaceCardWithFooter();
+    [[nodiscard]] QWidget &footer() const; ///< the row of the status and the buttons
     /// Adds a button after the others. Its object name begins with that of the page.
     QPushButton *addButton(const QString &text, const char *name);
     [[nodiscard]] MessageBar &message() const { return *m_message; }

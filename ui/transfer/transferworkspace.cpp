@@ -117,7 +117,7 @@ QWidget *TransferWorkspace::turnTo(Page page)
         connect(m_copy, &CopyPage::snapshotRequested, this, &Workspace::snapshotRequested);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
     } else if (page == Differences && !m_differences) {
-        m_differences = new DifferencesPage(*m_places, m_tab.session, this);
+        m_differences = new DifferencesPage(*m_places, m_tab.session, *m_head, this);
         m_differences->present({.keys = &m_tab.session.firstLink()->keys()});
     } else if (page == Namespace && !m_namespace) {
         m_namespace =
@@ -199,6 +199,8 @@ void TransferWorkspace::showItem(const Destination &destination)
                                                                               : m_tab.session.links().back())
                                      ->keys());
     focusFirst();
+    if (page == m_differences)
+        m_differences->compareOrChooseTarget();
 }
 
 qint64 TransferWorkspace::badge() const

@@ -7,11 +7,13 @@
 
 namespace etcdscope {
 
+QStringList IgnoreRules::entriesOf(const QString &list)
+{
+    return list.trimmed().split(QRegularExpression(QStringLiteral("\\s*[,，]\\s*")), Qt::SkipEmptyParts);
+}
+
 IgnoreRules IgnoreRules::read(const QString &keys, const QString &fields, const QString &words, bool secrets)
 {
-    const auto entriesOf = [](const QString &list) {
-        return list.trimmed().split(QRegularExpression(QStringLiteral("\\s*[,，]\\s*")), Qt::SkipEmptyParts);
-    };
     IgnoreRules rules{.secrets = secrets};
     for (const QString &pattern : entriesOf(keys))
         rules.keys.set({pattern.endsWith(u'/') ? QString(pattern + u'*') : pattern});

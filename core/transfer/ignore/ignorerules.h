@@ -6,6 +6,7 @@
 #include "core/values/fields.h"
 
 #include <QString>
+#include <QStringList>
 
 namespace etcdscope {
 
@@ -21,8 +22,8 @@ struct IgnoreRules
     /// Each text is a list with commas: of patterns as in FormatRule, of paths as in a query, and of `a=b`.
     [[nodiscard]] static IgnoreRules read(const QString &keys, const QString &fields, const QString &words,
                                           bool secrets);
+    [[nodiscard]] static QStringList entriesOf(const QString &list);
     [[nodiscard]] bool concernValues() const { return secrets || !fields.isEmpty() || !words.isEmpty(); }
-    [[nodiscard]] bool isEmpty() const { return !concernValues() && keys.all().isEmpty(); }
 };
 
 } // namespace etcdscope

@@ -2,8 +2,7 @@
 #include "core/transfer/ignore/ruledcomparison.h"
 
 #include "core/query/querytree.h"
-#include "core/transfer/ignore/ruledvalue.h"
-#include "core/values/secret.h"
+#include "core/text/naturalorder.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,89 +22,54 @@ std::array<QByteArray, 2> keysOfSides(const KeyPair &row)
     return row.isReversed ? std::array{row.name, row.source.key} : std::array{row.source.key, row.name};
 }
 
-/// An ignored field, such as `kind`, may be what tells the masker that another field is a secret.
-bool unmasksSecret(const QByteArray &outline, const QByteArray &value, const Encoding &encoding)
-{
-    const std::optional<ValueText> masked = coveredText(value, encoding);
-    const auto shown = masked ? coveredText(outline, Encoding().withKeysOf(encoding)) : std::nullopt;
-    return masked && std::ranges::any_of(masked->hidden, [&](const QByteArray &secret) {
-               return (shown ? shown->text : outline).count(secret) > masked->text.count(secret) &&
-                      !secret.isEmpty();
-           });
-}
-
 } // namespace
-
-struct RuledComparison::Sides
-{
-    std::array<Encoding, 2> encodings;
-    std::array<RuledValue, 2> values;
-
-    [[nodiscard]] std::array<QByteArray, 2> outlines() const
-    {
-        return {values[0].outline(values[1]), values[1].outline(values[0])};
-    }
-    /// Whether a part of this kind has other bytes on the other side, or is missing there.
-    [[nodiscard]] bool differIn(bool secrets) const
-    {
-        std::array<QByteArrayList, 2> bytes;
-        for (const size_t side : {0, 1}) {
-            for (const RuledValue::Part &part : values[side].parts()) {
-                if (part.isSecret == secrets)
-                    bytes[side] += values[side].bytesOf(part);
-            }
-        }
-        return bytes[0] != bytes[1];
-    }
-};
 
 RuledComparison::RuledComparison(Input input, const std::atomic<bool> &isCancelled)
     : m_input(std::move(input))
     , m_unmatchedPatterns(m_input.rules.keys)
     , m_unmatchedFields(m_input.rules.fields)
+    , m_unmatchedWords(m_input.rules.words.all())
 {
-    if (m_input.rules.isEmpty()) {
-        m_rows = m_input.rows;
-        return;
-    }
-    WordPairs &words = m_input.rules.words;
-    for (const size_t side : {0, 1}) {
-        if (!m_input.formats[side].secrets())
-            m_input.formats[side].setSecrets(std::make_shared<const SecretRules>());
-        words.learn(side, m_input.prefixes[side]);
-        for (const SharedPair &row : std::as_const(m_input.rows)) {
-            const Entry *const entry = entryOfSide(*row, side);
-            if (!entry || words.isEmpty() || isCancelled)
-                continue;
-            words.learn(side, entry->key);
-            words.learn(side,
-                        decodeValue(entry->value, encodingOf(side, keysOfSides(*row)), {.needsTree = false})
-                            .layers.last());
-        }
+    if (m_input.target == 0)
+        m_input.rules.words.swapSides();
+    for (FormatRules &formats : m_input.formats) {
+        if (!formats.secrets())
+            formats.setSecrets(std::make_shared<const SecretRules>());
     }
     QHash<QByteArray, SharedPair> byName;
     for (const SharedPair &row : std::as_const(m_input.rows))
         byName.insert(nameOf(*row), row);
-    const auto count = [this](const KeyPair &row, qint64 change) {
-        (row.there ? m_counts.different : m_counts.only[row.isReversed]) += change;
-    };
     for (const SharedPair &found : std::as_const(m_input.rows)) {
-        count(*found, -1);
-        const SharedPair row = isCancelled ? nullptr : renamed(found, byName);
-        if (row && isIgnored(*row)) {
-            ++m_counts.hidden;
-            m_uncertainNames.erase(row.get());
-        } else if (row) {
-            count(*row, 1);
-            m_rows += row;
+        if (isCancelled)
+            return;
+        --m_counts.corrections[size_t(kindOf(*found))];
+        if (const SharedPair row = renamed(found, byName)) {
+            m_keys.push_back(applyRules(row));
+            ++m_counts.corrections[size_t(m_keys.back().kind)];
         }
     }
+    for (const QByteArray &name : std::as_const(m_input.sameNames))
+        m_keys.push_back({.name = name});
+    std::ranges::stable_sort(m_keys, [](const ComparedKey &one, const ComparedKey &other) {
+        return compareNaturally(one.name, other.name) < 0;
+    });
+}
+
+QByteArray RuledComparison::targetKey(const ComparedKey &key) const
+{
+    return m_input.prefixes[m_input.target] + key.name;
 }
 
 /// Without its prefix.
 QByteArray RuledComparison::nameOf(const KeyPair &row) const
 {
     return row.source.key.sliced(m_input.prefixes[row.isReversed].size());
+}
+
+ComparedKey::Kind RuledComparison::kindOf(const KeyPair &row) const
+{
+    using enum ComparedKey::Kind;
+    return row.there ? Different : entryOfSide(row, m_input.target) ? OnlyInTarget : OnlyInSource;
 }
 
 /// A format that was chosen on one side holds for both.
@@ -115,13 +79,12 @@ Encoding RuledComparison::encodingOf(size_t side, const std::array<QByteArray, 2
     return own.isAutomatic() ? m_input.formats[1 - side].formatOf(keys[1 - side]).withKeysOf(own) : own;
 }
 
-RuledComparison::Sides RuledComparison::sidesOf(const KeyPair &row) const
+RuledSides RuledComparison::sidesOf(const KeyPair &row) const
 {
-    Sides sides{{encodingOf(0, keysOfSides(row)), encodingOf(1, keysOfSides(row))}, {}};
+    RuledSides sides{m_input.rules, {encodingOf(0, keysOfSides(row)), encodingOf(1, keysOfSides(row))}};
     for (const size_t side : {0, 1}) {
         if (const Entry *const entry = entryOfSide(row, side))
-            sides.values[side] = {entry->value, sides.encodings[side], sides.encodings[1 - side],
-                                  m_input.rules};
+            sides.values[side] = sides.read(side, entry->value);
     }
     return sides;
 }
@@ -142,7 +105,7 @@ SharedPair RuledComparison::renamed(const SharedPair &row, const QHash<QByteArra
     const bool isClear = words.hasOnlyOwnWords(side, name);
     if (!isClear || !other || other->there || other->isReversed == row->isReversed) {
         if (!isClear || other || !m_input.hasAllKeys)
-            m_uncertainNames.insert(pair.get());
+            m_uncertainNames.insert(pair);
         return pair;
     }
     if (row->isReversed)
@@ -156,51 +119,117 @@ SharedPair RuledComparison::renamed(const SharedPair &row, const QHash<QByteArra
     return pair;
 }
 
-/// Also counts what is ignored in the row, and keeps its outlines.
-bool RuledComparison::isIgnored(const KeyPair &row)
+ComparedKey RuledComparison::applyRules(const SharedPair &row)
 {
-    const IgnoreRules &rules = m_input.rules;
-    const std::array<QByteArray, 2> keys = keysOfSides(row);
-    const std::array names{keys[0].sliced(m_input.prefixes[0].size()),
-                           keys[1].sliced(m_input.prefixes[1].size())};
-    bool matchesPattern = false;
-    for (const QByteArray &key : {keys[0], keys[1], names[0], names[1]}) {
-        matchesPattern = matchesPattern || !rules.keys.ruleOf(key).pattern.isEmpty();
-        for (QString pattern; !(pattern = m_unmatchedPatterns.ruleOf(key).pattern).isEmpty();)
-            m_unmatchedPatterns.remove(pattern);
+    const size_t to = m_input.target;
+    ComparedKey key{.name = keysOfSides(*row)[to].sliced(m_input.prefixes[to].size()),
+                    .pair = row,
+                    .source = entryOfSide(*row, 1 - to),
+                    .target = entryOfSide(*row, to)};
+    const bool isIgnored = matchesPattern(*row);
+    const bool hasUnmatchedRules = !m_unmatchedFields.isEmpty() || !m_unmatchedWords.empty();
+    if (m_input.rules.concernValues() && (!isIgnored || hasUnmatchedRules)) {
+        const RuledSides sides = sidesOf(*row);
+        markMatchedRules(*row, sides);
+        if (isIgnored || (row->there && differsOnlyInIgnoredParts(*row, sides)))
+            return key;
+        key.promoted = promote(key, sides);
+        const bool keepsValue =
+            row->there && !key.promoted.refusal && key.promoted.value == key.target->value;
+        if (keepsValue && !row->hasOtherExpiry)
+            return key;
     }
-    m_counts.byPattern += matchesPattern;
-    const bool comparesValues = !matchesPattern && row.there && rules.concernValues();
-    if (!comparesValues && m_unmatchedFields.isEmpty())
-        return matchesPattern;
-    const Sides sides = sidesOf(row);
+    if (!isIgnored) {
+        key.kind = kindOf(*row);
+        prepareChange(key);
+    }
+    return key;
+}
+
+/// Also counts the match.
+bool RuledComparison::matchesPattern(const KeyPair &row)
+{
+    if (m_input.rules.keys.all().isEmpty())
+        return false;
+    const std::array<QByteArray, 2> keys = keysOfSides(row);
+    bool matches = false;
+    for (const size_t side : {0, 1}) {
+        for (const QByteArray &key : {keys[side], keys[side].sliced(m_input.prefixes[side].size())}) {
+            matches = matches || !m_input.rules.keys.ruleOf(key).pattern.isEmpty();
+            for (QString pattern; !(pattern = m_unmatchedPatterns.ruleOf(key).pattern).isEmpty();)
+                m_unmatchedPatterns.remove(pattern);
+        }
+    }
+    m_counts.byPattern += matches;
+    return matches;
+}
+
+void RuledComparison::markMatchedRules(const KeyPair &row, const RuledSides &sides)
+{
     m_unmatchedFields.removeIf([&sides](const FieldPath &path) {
         return sides.values[0].hasField(path) || sides.values[1].hasField(path);
     });
-    if (!comparesValues)
-        return matchesPattern;
-    std::array<QByteArray, 2> texts = sides.outlines();
-    const bool areAlike = rules.words.areAlike(texts);
-    const bool marksWords =
-        rules.words.hasOnlyOwnWords(0, texts[0]) && rules.words.hasOnlyOwnWords(1, texts[1]);
+    if (m_unmatchedWords.empty())
+        return;
+    for (const QByteArray &text :
+         {row.source.key, row.name, sides.values[0].text(), sides.values[1].text()}) {
+        for (const WordPairs::Match &match : m_input.rules.words.find(text)) {
+            std::erase_if(m_unmatchedWords, [&match](const WordPairs::Pair &pair) {
+                return pair[0] == match.text() || pair[1] == match.text();
+            });
+        }
+    }
+}
+
+/// For a key that both sides have. Also counts what is ignored in it.
+bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides)
+{
+    const WordPairs &words = m_input.rules.words;
+    const std::array<QByteArray, 2> texts = sides.outlines();
+    const bool areAlike = words.areAlike(texts);
+    const bool hasOwnWords = words.hasOnlyOwnWords(0, texts[0]) && words.hasOnlyOwnWords(1, texts[1]);
     const bool inFields = sides.differIn(false);
     const bool inSecrets = sides.differIn(true);
-    const bool inWords =
-        areAlike ? texts[0] != texts[1] : marksWords && rules.words.neutral(texts[0]) != texts[0];
+    const bool inWords = areAlike ? texts[0] != texts[1] : hasOwnWords && words.neutral(texts[0]) != texts[0];
     m_counts.inFields += inFields;
     m_counts.inSecrets += inSecrets;
-    m_counts.inWords += inWords || names[0] != names[1];
+    m_counts.inWords += inWords || nameOf(row) != row.name.sliced(m_input.prefixes[1].size());
+    if (row.hasOtherExpiry)
+        return false;
     if (!inFields && !inSecrets && !inWords)
-        return row.source.value == row.there->value && !row.hasOtherExpiry;
-    if (areAlike && !row.hasOtherExpiry && sides.values[0].format() == sides.values[1].format())
-        return true;
-    if (marksWords || areAlike)
-        texts = {rules.words.neutral(texts[0]), rules.words.neutral(texts[1])};
-    texts = {sides.values[0].laidOut(texts[0]), sides.values[1].laidOut(texts[1])};
-    if (!unmasksSecret(texts[0], row.source.value, sides.encodings[0]) &&
-        !unmasksSecret(texts[1], row.there->value, sides.encodings[1]))
-        m_outlines[&row] = texts;
-    return false;
+        return row.source.value == row.there->value;
+    return areAlike && sides.values[0].format() == sides.values[1].format();
+}
+
+PromotedValue RuledComparison::promote(const ComparedKey &key, const RuledSides &sides) const
+{
+    using enum PromotionRefusal::Cause;
+    if (m_uncertainNames.contains(key.pair))
+        return {.refusal = PromotionRefusal{UnknownName}};
+    if (key.source)
+        return sides.promote(m_input.target);
+    const RuledValue &deleted = sides.values[m_input.target];
+    if (!deleted.isUnderstood())
+        return {.refusal = PromotionRefusal{Unreadable}};
+    if (!deleted.parts().empty() || !deleted.fieldValues().isEmpty())
+        return {.refusal = PromotionRefusal{HasIgnoredParts}};
+    return {};
+}
+
+void RuledComparison::prepareChange(ComparedKey &key) const
+{
+    using enum PromotionRefusal::Cause;
+    if (!key.source && m_input.mayLackKeys)
+        key.promoted.refusal = PromotionRefusal{MayBeLost};
+    if (key.promoted.refusal)
+        return;
+    const auto written = std::make_shared<KeyPair>(*key.pair);
+    if (key.promoted.value)
+        (key.source == &key.pair->source ? written->source : *written->there).value = *key.promoted.value;
+    key.change = changesOfComparison({written}, m_input.target == 0, true, m_input.origin).value(0);
+    if (!key.change)
+        key.promoted = {
+            .refusal = PromotionRefusal{written->standing == KeyPair::Standing::Unfit ? Unfit : LeaseEnded}};
 }
 
 QStringList RuledComparison::unmatchedRules() const
@@ -210,75 +239,9 @@ QStringList RuledComparison::unmatchedRules() const
         texts += rule.pattern;
     for (const FieldPath &path : m_unmatchedFields)
         texts += QuerySubject{QuerySubject::Kind::Field, path}.text();
-    for (const QByteArray &pair : m_input.rules.words.unseenPairs())
-        texts += QString::fromUtf8(pair);
+    for (const WordPairs::Pair &pair : m_unmatchedWords)
+        texts += QString::fromUtf8(pair[0]) + u'=' + QString::fromUtf8(pair[1]);
     return texts;
-}
-
-const std::array<QByteArray, 2> *RuledComparison::outlinesOf(const KeyPair &row) const
-{
-    const auto found = m_outlines.find(&row);
-    return found == m_outlines.end() ? nullptr : &found->second;
-}
-
-RuledComparison::Promotion RuledComparison::promote(const QList<SharedPair> &rows, size_t to,
-                                                    bool deletes) const
-{
-    if (!m_input.rules.concernValues())
-        return {rows};
-    Promotion promotion;
-    for (const SharedPair &row : rows) {
-        if (!entryOfSide(*row, 1 - to) && !deletes)
-            continue;
-        KeyPair written = *row;
-        const std::optional<PromotionRefusal> refusal =
-            m_uncertainNames.contains(row.get()) ? PromotionRefusal{PromotionRefusal::Cause::UnknownName}
-                                                 : rewrite(written, to);
-        if (refusal)
-            promotion.refusals += PromotionRefusal{refusal->cause, refusal->detail, keysOfSides(*row)[to]};
-        else
-            promotion.rows += std::make_shared<const KeyPair>(std::move(written));
-    }
-    return promotion;
-}
-
-/// Replaces the value that is copied to the side `to` with the one that shall be written there.
-std::optional<PromotionRefusal> RuledComparison::rewrite(KeyPair &row, size_t to) const
-{
-    using enum PromotionRefusal::Cause;
-    const size_t from = 1 - to;
-    const WordPairs &words = m_input.rules.words;
-    Sides sides = sidesOf(row);
-    if (!sides.values[0].isUnderstood() || !sides.values[1].isUnderstood())
-        return PromotionRefusal{Unreadable};
-    for (const RuledValue &value : sides.values) {
-        for (const RuledValue::Part &part : value.parts()) {
-            if (!sides.values[0].find(part.id) || !sides.values[1].find(part.id))
-                return PromotionRefusal{part.isSecret ? UnmatchedSecret : UnmatchedField, part.field};
-        }
-    }
-    if (!entryOfSide(row, from))
-        return sides.values[to].fieldValues().isEmpty() ? std::nullopt : std::optional(PromotionRefusal());
-    if (const QByteArray word = words.ambiguousWord(sides.outlines(), from); !word.isEmpty())
-        return PromotionRefusal{AmbiguousWord, word};
-    const std::optional<QByteArray> value = sides.values[from].spliced(sides.values[to], words, to);
-    if (!value)
-        return PromotionRefusal{Unverified};
-
-    const RuledValue target =
-        std::exchange(sides.values[to], {*value, sides.encodings[to], sides.encodings[from], m_input.rules});
-    const RuledValue &result = sides.values[to];
-    const auto isKept = [&](const RuledValue::Part &part) {
-        const RuledValue::Part *const kept = result.find(part.id);
-        return kept && kept->datum == part.datum && result.bytesOf(*kept) == target.bytesOf(part);
-    };
-    const bool keepsFormat = result.format() == sides.values[from].format() &&
-                             (target.parts().empty() || result.format() == target.format());
-    if (!result.isUnderstood() || !keepsFormat || result.fieldValues() != target.fieldValues() ||
-        !std::ranges::all_of(target.parts(), isKept) || !words.areAlike(sides.outlines()))
-        return PromotionRefusal{Unverified};
-    (from == size_t(row.isReversed) ? row.source : *row.there).value = *value;
-    return std::nullopt;
 }
 
 } // namespace etcdscope

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/transfer/ignore/ignorerules.h"
+#include "core/transfer/ignore/promotion.h"
 #include "core/transfer/survey.h"
 
 #include <QHash>
@@ -9,92 +9,88 @@
 
 #include <array>
 #include <atomic>
-#include <map>
 #include <optional>
 #include <set>
+#include <vector>
 
 namespace etcdscope {
 
-/// Why a difference cannot be promoted without touching something that is ignored.
-struct PromotionRefusal
+/// A key of a comparison, and what staging it would do in the target.
+struct ComparedKey
 {
-    enum class Cause {
-        UnmatchedField,  ///< only one side has the field `detail`, or its place there is not certain
-        UnmatchedSecret, ///< the same for a secret; `detail` may be empty
-        Unreadable,
-        AmbiguousWord, ///< `detail` is the word
-        UnknownName,   ///< the key's counterpart under other words was not compared, or is not certain
-        Unverified,    ///< the value cannot be written, or would not be what was intended
-    };
+    enum class Kind { Different, OnlyInSource, OnlyInTarget, Same };
+    static constexpr size_t kindCount = 4;
 
-    Cause cause = Cause::Unverified;
-    QByteArray detail = {};
-    QByteArray key = {};
+    Kind kind = Kind::Same;
+    QByteArray name = {};          ///< in the target, without its prefix
+    SharedPair pair = {};          ///< null if both sides are equal without any rule
+    const Entry *source = nullptr; ///< both point into `pair`; null = that side lacks the key
+    const Entry *target = nullptr;
+    SharedChange change = {}; ///< null if the key is the Same or has a refusal
+    PromotedValue promoted = {};
 };
 
-/// The rows of a Survey under IgnoreRules. The side 0 is the survey's source. It never changes once it is
-/// made. Unless the rules are empty, make it and call promote() on a worker.
+/// The keys of a Survey under IgnoreRules, prepared for staging on one side. The side 0 is the survey's
+/// source. Make it on a worker. It never changes afterwards.
 class RuledComparison final
 {
 public:
     struct Input
     {
         QList<SharedPair> rows = {};
-        IgnoreRules rules = {};
+        IgnoreRules rules = {}; ///< the second word of each pair is that of the target
         std::array<QByteArray, 2> prefixes = {};
         std::array<FormatRules, 2> formats = {};
         bool hasAllKeys = true; ///< no query, selection or limit has kept a differing key out of `rows`
         bool comparesExpiry = true;
+        size_t target = 1;
+        QByteArrayList sameNames = {};
+        ValueOrigin origin = ValueOrigin::File;
+        bool mayLackKeys = false; ///< a side is salvaged, so nothing is deleted
     };
     struct Counts
     {
-        qint64 hidden = 0; ///< keys that differ, and have no row; counterparts count once
-        // Keys with an ignored difference of each kind, whether or not they have a row.
+        /// What to add to the counts of the survey, by ComparedKey::Kind. Counterparts count once.
+        std::array<qint64, ComparedKey::kindCount> corrections = {};
+        // Keys with an ignored difference of each kind, whether or not they have other differences.
         qint64 byPattern = 0;
         qint64 inFields = 0;
         qint64 inSecrets = 0;
         qint64 inWords = 0;
-        // What to add to the counts of the survey.
-        qint64 different = 0;
-        std::array<qint64, 2> only = {};
-    };
-    struct Promotion
-    {
-        QList<SharedPair> rows = {}; ///< for changesOfComparison(), with the names and values to write
-        QList<PromotionRefusal> refusals = {};
     };
 
     /// The result is useless once `isCancelled` is true.
     explicit RuledComparison(Input input, const std::atomic<bool> &isCancelled = false);
 
-    /// What still differs, with the real values. Keys whose names differ only in paired words share a row.
-    [[nodiscard]] const QList<SharedPair> &rows() const { return m_rows; }
+    /// In the natural order of their names. Keys whose names differ only in paired words are one key here.
+    [[nodiscard]] const std::vector<ComparedKey> &keys() const { return m_keys; }
     [[nodiscard]] const Counts &counts() const { return m_counts; }
+    /// The name of a key in the target, with its prefix.
+    [[nodiscard]] QByteArray targetKey(const ComparedKey &key) const;
     /// The key patterns, fields and word pairs that match nothing in any row of the input, as they are
     /// written.
     [[nodiscard]] QStringList unmatchedRules() const;
-    /// The texts to show for a row, with marks in place of what is ignored. Null = its real values.
-    [[nodiscard]] const std::array<QByteArray, 2> *outlinesOf(const KeyPair &row) const;
-    /// Prepares some of rows() for the side `to`. Each value is read back and checked.
-    [[nodiscard]] Promotion promote(const QList<SharedPair> &rows, size_t to, bool deletes) const;
 
 private:
-    struct Sides;
-
     [[nodiscard]] QByteArray nameOf(const KeyPair &row) const;
+    [[nodiscard]] ComparedKey::Kind kindOf(const KeyPair &row) const;
     [[nodiscard]] Encoding encodingOf(size_t side, const std::array<QByteArray, 2> &keys) const;
-    [[nodiscard]] Sides sidesOf(const KeyPair &row) const;
+    [[nodiscard]] RuledSides sidesOf(const KeyPair &row) const;
     [[nodiscard]] SharedPair renamed(const SharedPair &row, const QHash<QByteArray, SharedPair> &byName);
-    [[nodiscard]] bool isIgnored(const KeyPair &row);
-    [[nodiscard]] std::optional<PromotionRefusal> rewrite(KeyPair &row, size_t to) const;
+    [[nodiscard]] ComparedKey applyRules(const SharedPair &row);
+    [[nodiscard]] bool matchesPattern(const KeyPair &row);
+    void markMatchedRules(const KeyPair &row, const RuledSides &sides);
+    [[nodiscard]] bool differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides);
+    [[nodiscard]] PromotedValue promote(const ComparedKey &key, const RuledSides &sides) const;
+    void prepareChange(ComparedKey &key) const;
 
     Input m_input;
-    QList<SharedPair> m_rows;
+    std::vector<ComparedKey> m_keys;
     Counts m_counts;
-    std::map<const KeyPair *, std::array<QByteArray, 2>> m_outlines;
-    std::set<const KeyPair *> m_uncertainNames;
+    std::set<SharedPair> m_uncertainNames;
     FormatRules m_unmatchedPatterns;
     QList<FieldPath> m_unmatchedFields;
+    std::vector<WordPairs::Pair> m_unmatchedWords; // as they are written
 };
 
 } // namespace etcdscope

@@ -39,6 +39,12 @@ Datum treeOfText(const ValueText &shown)
     return coding.ok() ? std::move(tree) : Datum();
 }
 
+bool quotesEmptyText(TextSyntax syntax)
+{
+    using enum TextSyntax;
+    return syntax == Json || syntax == Yaml || syntax == Toml || syntax == Notation;
+}
+
 } // namespace
 
 /// Collects the parts of one text. They may overlap.
@@ -50,6 +56,7 @@ public:
     std::vector<SecretSpan> secrets = {};
     std::set<const Datum *> fields = {};
     std::vector<Part> parts = {};
+    std::vector<Member> members = {};
 
     /// With `isIgnored`, all of `node` is.
     void walk(const Datum &node, Part place, bool isIgnored)
@@ -59,6 +66,9 @@ public:
         while (place.span.end > node.begin &&
                QByteArrayView(" \r\n").contains(shown.text[place.span.end - 1]))
             --place.span.end; // a block of YAML reaches to the next token
+        const bool hasName = place.nameBegin >= 0;
+        const qsizetype begin = hasName ? place.nameBegin : place.span.begin;
+        members.push_back({place.id, {begin, std::max(begin, place.span.end)}, hasName, node.text});
         if (isIgnored && (node.isScalar() || (!place.isSecret && isInOnePiece(node)))) {
             place.datum = node;
             return parts.push_back(std::move(place));
@@ -168,12 +178,12 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
         m_shown = {decoded, decoded.layers.last(), decoder.syntax};
 
     Finder finder{m_shown, rules};
-    for (const Encoding &side : {encoding, ofOtherSide}) {
-        if (rules.secrets)
-            std::ranges::copy(side.secrets->secretsIn(side.key, {}, m_shown.text),
-                              std::back_inserter(finder.secrets));
-    }
-    finder.secrets = unitedSpans(std::move(finder.secrets));
+    std::vector<SecretSpan> secrets;
+    for (const Encoding &side : {encoding, ofOtherSide})
+        std::ranges::copy(side.secrets->secretsIn(side.key, {}, m_shown.text), std::back_inserter(secrets));
+    secrets = unitedSpans(std::move(secrets));
+    if (rules.secrets)
+        finder.secrets = secrets;
     visitIgnoredFields(decoded, rules, [&finder](const FieldPath &, const FieldTree::Node &node) {
         finder.fields.insert(node.datum);
     });
@@ -183,6 +193,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     for (const SecretSpan span : finder.secrets) // in comments, and in a text without fields
         finder.addPiece(span, {});
 
+    m_members = std::move(finder.members);
     std::ranges::stable_sort(finder.parts, {},
                              [](const Part &part) { return std::pair(part.span.begin, -part.span.end); });
     for (Part &part : finder.parts) {
@@ -191,6 +202,10 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
             continue;
         }
         part.id = rules.words.neutral(part.id);
+        const auto secret = std::ranges::upper_bound(secrets, part.span.begin, {}, &SecretSpan::end);
+        const bool isMasked = part.isSecret || (secret != secrets.end() && secret->begin < part.span.end);
+        part.canBeNamed =
+            !isMasked && part.datum && (part.datum->isNumber() || part.datum->kind == Datum::Kind::Boolean);
         m_byId.emplace(part.id, m_parts.size());
         m_parts.push_back(std::move(part));
     }
@@ -242,24 +257,24 @@ QByteArray RuledValue::outline(const RuledValue &other) const
     return result + text.sliced(done);
 }
 
-QByteArray RuledValue::laidOut(const QByteArray &outline) const
-{
-    const bool isOneLine = !m_isText && m_shown.syntax == TextSyntax::Notation;
-    const Datum tree = isOneLine ? treeOfText({.text = outline, .syntax = m_shown.syntax}) : Datum();
-    return tree.isScalar() ? outline : notationOf(tree);
-}
-
 std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words,
                                               size_t side) const
 {
     QByteArray text;
     qsizetype done = 0;
     for (const Part &part : m_parts) {
-        text += words.translated(m_shown.text.sliced(done, part.span.begin - done), side) +
-                target.bytesOf(*target.find(part.id));
+        text += words.translated(m_shown.text.sliced(done, part.span.begin - done), side);
+        if (const Part *const counterpart = find(part.id) ? target.find(part.id) : nullptr)
+            text += target.bytesOf(*counterpart);
+        else if (part.datum && quotesEmptyText(m_shown.syntax))
+            text += "\"\"";
         done = part.span.end;
     }
-    text += words.translated(m_shown.text.sliced(done), side);
+    return encoded(text + words.translated(m_shown.text.sliced(done), side));
+}
+
+std::optional<QByteArray> RuledValue::encoded(const QByteArray &text) const
+{
     if (text == m_shown.text)
         return m_shown.value.layers.first();
     if (!m_isText && !m_shown.isEditable)

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace etcdscope {
@@ -26,6 +27,15 @@ public:
         bool isSecret = false;
         qsizetype nameBegin = -1;        ///< of a field that is a member of a map
         std::optional<Datum> datum = {}; ///< empty for a piece of a string
+        bool canBeNamed = false;         ///< it is a number or a boolean, and no secret
+    };
+    /// The whole value or anything in it, except what lies inside of a Part.
+    struct Member
+    {
+        QByteArray id = {};   ///< as Part::id, but with the words of its side
+        SecretSpan span = {}; ///< from its name, if it has one
+        bool hasName = false;
+        std::string scalar = {};
     };
 
     /// A key that does not exist.
@@ -35,6 +45,10 @@ public:
                const IgnoreRules &rules);
 
     [[nodiscard]] const std::vector<Part> &parts() const { return m_parts; } ///< in order, without overlap
+    [[nodiscard]] const std::vector<Member> &members() const { return m_members; }
+    [[nodiscard]] const QByteArray &text() const { return m_shown.text; }
+    [[nodiscard]] TextSyntax syntax() const { return m_shown.syntax; }
+    [[nodiscard]] bool isText() const { return m_isText; } ///< false for a binary format
     [[nodiscard]] QByteArray bytesOf(const Part &part) const;
     /// Null unless exactly one part has this id.
     [[nodiscard]] const Part *find(const QByteArray &id) const;
@@ -48,10 +62,10 @@ public:
 
     /// The text with a mark in place of each part. Fields that `other` lacks are left out.
     [[nodiscard]] QByteArray outline(const RuledValue &other) const;
-    /// An outline for the screen.
-    [[nodiscard]] QByteArray laidOut(const QByteArray &outline) const;
-    /// Returns the value with the parts of `target`, which must have them all, and with the words of its
-    /// side. Empty if the format cannot be written.
+    /// Returns the value with another text. Empty if the format cannot be written.
+    [[nodiscard]] std::optional<QByteArray> encoded(const QByteArray &text) const;
+    /// Returns encoded() with the parts of `target` and the words of its side. A part that has no counterpart
+    /// there becomes empty.
     [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
                                                     size_t side) const;
 
@@ -60,6 +74,7 @@ private:
 
     ValueText m_shown;
     std::vector<Part> m_parts;
+    std::vector<Member> m_members;
     std::multimap<QByteArray, size_t> m_byId;
     QByteArrayList m_fieldValues;
     QSet<FieldPath> m_foundFields;

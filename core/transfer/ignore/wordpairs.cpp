@@ -12,22 +12,21 @@ bool isWordByte(char byte)
     return uchar(byte) >= 0x80 || std::isalnum(uchar(byte)) != 0;
 }
 
-size_t WordPairs::Match::side() const
-{
-    if (pair->lead[0] * pair->lead[1] >= 0)
-        return noSide;
-    return pair->lead[0] > 0 ? word : 1 - word;
-}
-
-bool WordPairs::add(const QByteArray &one, const QByteArray &other)
+bool WordPairs::add(const QByteArray &ofSide0, const QByteArray &ofSide1)
 {
     const auto isTaken = [&](const Pair &pair) {
-        return std::ranges::count(pair.words, one) + std::ranges::count(pair.words, other) > 0;
+        return std::ranges::count(pair, ofSide0) + std::ranges::count(pair, ofSide1) > 0;
     };
-    if (one.isEmpty() || other.isEmpty() || one == other || std::ranges::any_of(m_pairs, isTaken))
+    if (ofSide0.isEmpty() || ofSide1.isEmpty() || ofSide0 == ofSide1 || std::ranges::any_of(m_pairs, isTaken))
         return false;
-    m_pairs.push_back({{one, other}});
+    m_pairs.push_back({ofSide0, ofSide1});
     return true;
+}
+
+void WordPairs::swapSides()
+{
+    for (Pair &pair : m_pairs)
+        pair[0].swap(pair[1]);
 }
 
 std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
@@ -56,25 +55,6 @@ std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
     return matches;
 }
 
-void WordPairs::learn(size_t side, const QByteArray &text)
-{
-    for (const Match &match : find(text)) {
-        Pair &pair = m_pairs[size_t(match.pair - m_pairs.data())];
-        pair.lead[side] += match.word == 0 ? 1 : -1;
-        pair.isSeen = true;
-    }
-}
-
-QByteArrayList WordPairs::unseenPairs() const
-{
-    QByteArrayList unseen;
-    for (const Pair &pair : m_pairs) {
-        if (!pair.isSeen)
-            unseen += pair.words[0] + '=' + pair.words[1];
-    }
-    return unseen;
-}
-
 template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Spell spell) const
 {
     QByteArray result;
@@ -88,29 +68,26 @@ template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Sp
 
 QByteArray WordPairs::translated(const QByteArray &text, size_t toSide) const
 {
-    return respelled(text, [toSide](const Match &match) {
-        return match.pair->words[match.side() == 1 - toSide ? 1 - match.word : match.word];
-    });
+    return respelled(text, [toSide](const Match &match) { return (*match.pair)[toSide]; });
 }
 
 QByteArray WordPairs::neutral(const QByteArray &text) const
 {
-    return respelled(text, [](const Match &match) -> QByteArray {
-        return match.pair->words[0] + "↔" + match.pair->words[1];
-    });
+    return respelled(
+        text, [](const Match &match) -> QByteArray { return (*match.pair)[0] + "↔" + (*match.pair)[1]; });
 }
 
 bool WordPairs::areAlike(const std::array<QByteArray, 2> &texts) const
 {
     const auto fit = [](const Match &one, const Match &other) {
-        return one.word == other.word || one.side() == 0;
+        return one.side == other.side || one.side == 0;
     };
     return neutral(texts[0]) == neutral(texts[1]) && std::ranges::equal(find(texts[0]), find(texts[1]), fit);
 }
 
 bool WordPairs::hasOnlyOwnWords(size_t side, const QByteArray &text) const
 {
-    return std::ranges::all_of(find(text), [side](const Match &match) { return match.side() == side; });
+    return std::ranges::all_of(find(text), [side](const Match &match) { return match.side == side; });
 }
 
 QByteArray WordPairs::ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const
@@ -118,12 +95,12 @@ QByteArray WordPairs::ambiguousWord(const std::array<QByteArray, 2> &texts, size
     std::set<const Pair *> misplaced;
     for (const size_t side : {0, 1}) {
         for (const Match &match : find(texts[side])) {
-            if (match.side() != side)
+            if (match.side != side)
                 misplaced.insert(match.pair);
         }
     }
     for (const Match &match : find(texts[from])) {
-        if (match.side() != 1 - from && misplaced.contains(match.pair))
+        if (match.side != 1 - from && misplaced.contains(match.pair))
             return match.text();
     }
     return {};

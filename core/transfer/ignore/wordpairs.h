@@ -9,21 +9,31 @@
 
 namespace etcdscope {
 
-/// Words that stand for each other on the sides 0 and 1 of a comparison, such as `stg` and `prod`. Case
-/// matters. A word has no letter or digit next to it, so `db_prod` has the word `prod`, and `product` has
-/// not.
+/// Words that stand for each other on the sides 0 and 1 of a comparison, such as `stg` and `prod`. Each word
+/// belongs to one side. Case matters. A word has no letter or digit next to it, so `db_prod` has the word
+/// `prod`, and `product` has not.
 class WordPairs final
 {
 public:
-    /// The words may come in either order. Returns false if one is empty or is known already.
-    [[nodiscard]] bool add(const QByteArray &one, const QByteArray &other);
-    [[nodiscard]] bool isEmpty() const { return m_pairs.empty(); }
-    /// Takes note of a name or a value of this side. A pair is in use once each side has more of another one
-    /// of its words. Until then, its words are ambiguous.
-    void learn(size_t side, const QByteArray &text);
-    /// The pairs of which learn() has seen neither word, each as `stg=prod`.
-    [[nodiscard]] QByteArrayList unseenPairs() const;
+    using Pair = std::array<QByteArray, 2>; ///< by side
 
+    /// A word in a text. It is valid until the pairs change.
+    struct Match
+    {
+        qsizetype at = 0;
+        const Pair *pair = nullptr;
+        size_t side = 0; ///< to which the word belongs
+
+        [[nodiscard]] const QByteArray &text() const { return (*pair)[side]; }
+    };
+
+    /// Returns false if a word is empty or is known already.
+    [[nodiscard]] bool add(const QByteArray &ofSide0, const QByteArray &ofSide1);
+    void swapSides();
+    [[nodiscard]] bool isEmpty() const { return m_pairs.empty(); }
+    [[nodiscard]] const std::vector<Pair> &all() const { return m_pairs; }
+
+    [[nodiscard]] std::vector<Match> find(const QByteArray &text) const;
     [[nodiscard]] QByteArray translated(const QByteArray &text, size_t toSide) const;
     /// Has "stg↔prod" in place of both words.
     [[nodiscard]] QByteArray neutral(const QByteArray &text) const;
@@ -35,25 +45,6 @@ public:
     [[nodiscard]] QByteArray ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const;
 
 private:
-    static constexpr size_t noSide = 2;
-
-    struct Pair
-    {
-        std::array<QByteArray, 2> words;
-        std::array<qint64, 2> lead = {}; ///< by side: how much more often it has the first word
-        bool isSeen = false;
-    };
-    struct Match
-    {
-        qsizetype at = 0;
-        const Pair *pair = nullptr;
-        size_t word = 0;
-
-        [[nodiscard]] const QByteArray &text() const { return pair->words[word]; }
-        [[nodiscard]] size_t side() const;
-    };
-
-    [[nodiscard]] std::vector<Match> find(const QByteArray &text) const;
     template<class Spell> [[nodiscard]] QByteArray respelled(const QByteArray &text, Spell spell) const;
 
     std::vector<Pair> m_pairs;

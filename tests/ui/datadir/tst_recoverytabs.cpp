@@ -408,10 +408,10 @@ private slots:
 
         transfer({.kind = TransferRequest::Kind::Compare, .keys = &keys()});
         QVERIFY(shows("may have existed there") && click("differencesStart"));
-        ETCDSCOPE_SOON(shows("only right") && part("differencesRows"));
-        part<QAbstractItemView>("differencesRows")->selectAll();
-        QVERIFY(!part("differencesDelete") && click("differencesToRight"));
-        ETCDSCOPE_SOON(shows("Nothing was staged"));
+        ETCDSCOPE_SOON(part("differencesRows") && part("differencesStage"));
+        const QAbstractItemModel &rows = *part<QAbstractItemView>("differencesRows")->model();
+        QVERIFY(!rows.match(rows.index(0, 1), Qt::DisplayRole, u"Not deleted"_s).isEmpty());
+        QVERIFY(!part("differencesAll")->isEnabled() && !part("differencesStage")->isEnabled());
 
         const KeySpace *const salvaged = &keys();
         m_run->window->bringToFront(cluster);

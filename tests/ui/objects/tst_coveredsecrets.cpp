@@ -20,6 +20,7 @@
 #include <QClipboard>
 #include <QMetaProperty>
 #include <QObject>
+#include <QPlainTextEdit>
 #include <QString>
 #include <QTest>
 
@@ -107,13 +108,15 @@ private:
         auto *const tree = w->view->findChild<KeyTreeView *>();
         tree->setFocus();
         QTest::keyClick(tree, Qt::Key_Up);
-        QVERIFY(covers("keyCoveredRows"));
+        QVERIFY(covers("valueReader", "password: "));
         ETCDSCOPE_SOON(
             KeyTreeDelegate::cellText(tree->keys().indexOf(db).siblingAtColumn(KeyTreeModel::ValueColumn))
                 .contains(u"password: ••••••••"_s));
-        QVERIFY(!isRevealed() && w->click("keyShowValues"));
+        QVERIFY(!isRevealed() && w->part<QPlainTextEdit>("valueReader")->find(u"  password: "_s));
+        QTest::keyClick(w->part("valueReader"), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
         ETCDSCOPE_SOON(isRevealed()); // the sweep does see a password
-        QVERIFY(w->click("keyShowValues") && w->trigger("keys.history") && covers("historyRows"));
+        QTest::keyClick(w->part("valueReader"), Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
+        QVERIFY(!isRevealed() && w->trigger("keys.history") && covers("historyRows"));
     }
 
     void visitSearch()
@@ -142,7 +145,7 @@ private:
                 w->click("copyPreview") && w->select("copyRows", "/db") && covers("copyValueRows"));
         QVERIFY(goTo(folder) && w->trigger("keys.differences") &&
                 w->type("rightPrefix", "/registry/secrets/test/") && w->click("differencesStart") &&
-                w->select("differencesRows", "db|") && covers("differencesValueRows", "••••••••"));
+                w->select("differencesRows", "db|") && covers("reviewRows", "••••••••"));
     }
 
     void visitChanges()

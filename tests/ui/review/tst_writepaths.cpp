@@ -336,13 +336,8 @@ private:
     {
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
                 w->type("leftPrefix", "/bad/app/") && w->type("rightPrefix", "/app/") &&
-                w->click("differencesStart") && tells("differencesStatus", "13 different"));
-        const QList<QAbstractItemView *> lists = w->part("differences")->findChildren<QAbstractItemView *>();
-        for (QAbstractItemView *const list : lists) {
-            if (list->isVisible())
-                list->selectAll();
-        }
-        QVERIFY(w->click("differencesToRight"));
+                w->click("differencesStart") && tells("differencesDifferent", " 13") &&
+                w->click("differencesStage"));
         namesAll("stageProblems");
     }
 

@@ -19,6 +19,7 @@
 #include <QWidget>
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <vector>
 
@@ -66,17 +67,18 @@ public:
         }
     }
 
-    /// The visible part with this name. For a field of a collapsed form in Transfer, it presses Edit first.
+    /// The visible part with this name. For a field of a closed form in Transfer, it opens that form first.
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        for (const char *const page : {"copy", "differences"}) {
-            const auto *const forms =
-                visible<QWidget>(page)
-                    ? visible<QWidget>(page)->findChild<QWidget *>(QStringLiteral("transferForms"))
-                    : nullptr;
-            if (forms && forms->isHidden() && forms->findChild<T *>(QLatin1String(name))) {
-                if (auto *const edit = visible<QAbstractButton>(QByteArray(page).append("Edit").constData()))
-                    edit->click();
+        for (const auto &[page, form, opener] : {std::array{"copy", "transferForms", "copyEdit"},
+                                                 {"differences", "leftSidePanel", "leftSide"},
+                                                 {"differences", "rightSidePanel", "rightSide"},
+                                                 {"differences", "ignoreRulesPanel", "ignoreRules"}}) {
+            const QWidget *const shown = visible<QWidget>(page);
+            const auto *const fields = shown ? shown->findChild<QWidget *>(QLatin1String(form)) : nullptr;
+            if (fields && fields->isHidden() && fields->findChild<T *>(QLatin1String(name))) {
+                if (auto *const button = visible<QAbstractButton>(opener))
+                    button->click();
             }
         }
         return visible<T>(name);
@@ -170,6 +172,22 @@ public:
             }
         }
         return false;
+    }
+
+    /// Waits for the counts of Compare: different, only in the source, only in the target, and same.
+    [[nodiscard]] bool compares(const QByteArray &expected) const
+    {
+        QByteArrayList shown;
+        const auto areShown = [&] {
+            shown.clear();
+            for (const char *name : {"differencesDifferent", "differencesOnlySource", "differencesOnlyTarget",
+                                     "differencesSame"}) {
+                if (const auto *const filter = visible<QAbstractButton>(name))
+                    shown += filter->text().section(u' ', -1).toUtf8();
+            }
+            return shown.join(' ') == expected;
+        };
+        return wait(areShown) || (qInfo() << "Compare counts" << shown, false);
     }
 
     /// Confirms the sheet with this name, and waits until it has closed. Types the cluster's name only if

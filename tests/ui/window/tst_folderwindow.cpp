@@ -62,7 +62,7 @@ private slots:
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", "Folder") &&
                 w->type("fromFolder", QFile::encodeName(path("git"))) && w->click("copyPreview"));
-        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Copied"));
+        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 
@@ -81,7 +81,6 @@ private slots:
         QFETCH(const QByteArray, side);
         QFETCH(const QByteArray, opposite);
         const bool isLeft = side == "left";
-        const char *const toCluster = isLeft ? "differencesToRight" : "differencesToLeft";
         leaseWithKeys(*server, 600, {"/app/leased", "/app/leased2"});
         for (const char *command : {"put /app/db/port 1", "put /app/gone 1", "put /app/link 1",
                                     "put /app/linked/k 1", "put /beside 1"})
@@ -103,21 +102,20 @@ private slots:
                 QDir().rename(path("git/linked"), path("moved")) &&
                 QFile::link(path("moved"), path("git/linked")));
         QVERIFY(compare(side, opposite));
-        for (const char *count : {"1 same", "2 different", "1 only left", "1 only right", "2 not compared"})
-            QVERIFY2(tells("differencesStatus", count), count);
-        QVERIFY(w->row("differencesRows", "gone").contains(QByteArray("only " + opposite)));
-        QVERIFY(w->row("differencesRows", "50%").endsWith(isLeft ? "|new|–|" : "|–|new|"));
+        QVERIFY(w->compares("2 1 1 1") && tells("differencesOmissions", "2 key(s) not compared"));
+        QCOMPARE(w->part("differencesStage") != nullptr, isLeft);
+        QVERIFY(isLeft || (tells("differencesStatus", "Swap the sides") && w->click("differencesSwap")));
+        QVERIFY(w->select("differencesRows", "gone|only in source; check") &&
+                w->select("differencesRows", "50%.txt|new"));
         QVERIFY(w->part(QByteArray(side + "Skipped").constData()));
-        QVERIFY(!w->part(isLeft ? "differencesToLeft" : "differencesToRight"));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
-        w->part<QAbstractItemView>("differencesRows")->selectAll();
-        QVERIFY(w->click(toCluster) && apply());
+        QVERIFY(w->click("differencesStage") && apply());
         QVERIFY(contentsOf(*server) == expected);
         QCOMPARE(grantedFor(*server, "/app/leased"), 600);
 
-        QVERIFY(w->trigger("view.transfer") && tells("differencesStatus", "4 same") && w->click(toCluster) &&
-                tells("differencesMessage", "Nothing was staged"));
-        QVERIFY(w->click("differencesDelete") && w->click(toCluster) && apply());
+        QVERIFY(w->trigger("view.transfer") && w->compares("0 0 1 4") &&
+                !w->part("differencesStage")->isEnabled());
+        QVERIFY(w->click("differencesAll") && w->click("differencesStage") && apply());
         expected.erase("/app/gone");
         ETCDSCOPE_SOON(contentsOf(*server) == expected);
     }
@@ -125,7 +123,7 @@ private slots:
     void aPrefixWithoutItsSlashIsPointedOut()
     {
         openTransfer();
-        QVERIFY(compare("left", "right") && tells("differencesStatus", "same") &&
+        QVERIFY(compare("left", "right") && tells("differencesEmpty", "No keys") &&
                 !w->part("differencesMessage"));
         w->part<QLineEdit>("rightPrefix")->setText(u"/app"_s);
         QVERIFY(w->click("differencesStart") && tells("differencesMessage", "does not end with"));
@@ -138,8 +136,8 @@ private slots:
             QVERIFY(QFile::link(u"nowhere"_s, path("git/") + QString::number(i)));
         QVERIFY(QFile::link(u"nowhere"_s, path("git/z")));
         openTransfer();
-        QVERIFY(compare("left", "right") && tells("differencesStatus", "1 not compared"));
-        QVERIFY(!w->part("differencesDelete") && !w->says("differencesEmpty", "No keys"));
+        QVERIFY(compare("left", "right") && tells("differencesOmissions", "1 key(s) not compared"));
+        QVERIFY(!w->part("differencesStage") && !w->says("differencesEmpty", "No keys"));
         QVERIFY(w->part("leftFolder"));
         QTest::keyClick(&w->window, Qt::Key_O, Qt::AltModifier);
         QCOMPARE(w->window.focusWidget(), w->part("leftFolder"));
@@ -217,7 +215,7 @@ private slots:
         openTransfer();
         QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Skipped 1 empty director"));
         QCOMPARE(filesIn("git").join(u' '), u"_hidden a"_s);
-        QVERIFY(compare("left", "right") && tells("differencesStatus", "2 same") &&
+        QVERIFY(compare("left", "right") && w->compares("0 0 0 2") &&
                 tells("differencesEmpty", "No differences"));
     }
 };

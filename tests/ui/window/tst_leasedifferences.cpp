@@ -64,10 +64,9 @@ private slots:
         prepareBothSides();
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->choose("rightPlace", "destination") && w->click("differencesStart"));
-        QVERIFY(tells("differencesStatus", "1 same") && tells("differencesStatus", "3 different"));
-        QVERIFY(w->row("differencesRows", "longer|TTL differs|TTL 10 min").contains("|TTL 15 min"));
-        w->part<QAbstractItemView>("differencesRows")->selectAll();
-        QVERIFY(w->click("differencesToRight") && apply());
+        QVERIFY(w->compares("3 0 0 1") && w->select("differencesRows", "longer|TTL 15 min"));
+        QVERIFY(w->row("differencesRows", "longer|").contains("→ TTL 10 min"));
+        QVERIFY(w->click("differencesStage") && apply());
         verifyDestination();
     }
 

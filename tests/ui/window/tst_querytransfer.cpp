@@ -181,9 +181,7 @@ private slots:
         QVERIFY(w->click("transferDifferences") && w->type("rightPrefix", "/app/") &&
                 w->choose("leftPlace", "Folder") && w->type("leftFolder", QFile::encodeName(path("git"))) &&
                 w->type("leftQuery", "state = up") && w->click("differencesStart"));
-        for (const char *count : {"1 same", "2 different", "1 only left", "0 only right"})
-            QVERIFY2(tells("differencesStatus", count), count);
-        QVERIFY(!w->part("differencesDelete"));
+        QVERIFY(w->compares("2 1 0 1"));
 
         QVERIFY(w->click("transferExport") && w->type("exportQuery", "state = up") && startExport("git") &&
                 w->click("exportDelete") && w->click("exportProceed") &&
@@ -202,10 +200,7 @@ private slots:
                 w->choose("leftPlace", "source") && w->type("leftPrefix", "/a/") &&
                 w->choose("rightPlace", "destination") && w->type("rightPrefix", "/b/") &&
                 w->type("leftQuery", "state = up") && w->click("differencesStart"));
-        for (const char *count : {"1 same", "2 different", "1 only left", "1 only right"})
-            QVERIFY2(tells("differencesStatus", count), count);
-        w->part<QAbstractItemView>("differencesRows")->selectAll();
-        QVERIFY(w->click("differencesToRight") && apply());
+        QVERIFY(w->compares("2 1 1 1") && w->click("differencesStage") && apply());
         QCOMPARE(statesOf(*other, "/b/"),
                  "extra=up left=up neither=off only=up right=down same=up spare=down");
     }
@@ -219,17 +214,13 @@ private slots:
                 QDir().mkdir(path("git")) && w->type("exportPrefix", "/b/") && startExport("git") &&
                 tells("exportMessage", "Exported 5"));
         openOther();
-        const auto compares = [this] {
-            return w->click("differencesStart") &&
-                   tells("differencesStatus", "1 same · 1 different · 1 only left · 1 only right");
-        };
+        const auto compares = [this] { return w->click("differencesStart") && w->compares("1 1 1 1"); };
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}},
                 {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
         QVERIFY(tells("leftNote", "selected or filtered") && w->type("rightPrefix", "/b/") && compares());
         QVERIFY(w->choose("rightPlace", "Folder") && w->type("rightFolder", QFile::encodeName(path("git"))) &&
                 compares());
-        QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") &&
-                tells("differencesStatus", "1 same · 2 different · 2 only left · 2 only right"));
+        QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") && w->compares("2 2 2 1"));
 
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}}, {"/a/same"}, "/a/");
         QVERIFY(w->type("rightPrefix", "/b/") && w->click("differencesStart") &&
@@ -306,10 +297,11 @@ private slots:
         putStates(*server, "/a/new=down /a/spoiled=down /a/young=down");
         request(TransferRequest::Kind::Restore, {{u"state = down"_s}});
         QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
-                tells("copyWarning", "lacks 2 key(s) of those that match: /a/new, /a/young."));
+                tells("copyWarning",
+                      "2 matching key(s) are not in the snapshot and will be kept: /a/new, /a/young."));
         QVERIFY(w->click("copyStart") && tells("copyingEffect", "in source are copied: state is “down”.") &&
-                !w->says("copyingEffect", "Large copies") && w->confirm("copying", w->part("copyingTyped")) &&
-                tells("copyMessage", "Copied"));
+                !w->says("copyingEffect", "This may take several") &&
+                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=down other=on spoiled=off young=down");
         QVERIFY(tells("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
                 tells("copyEmpty", "No key of the snapshot matches"));
@@ -319,7 +311,8 @@ private slots:
         QVERIFY(w->says("copyEmpty", "The other keys are the same") &&
                 !w->says("copyEmpty", "No differences"));
         request(TransferRequest::Kind::Restore, {{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
-        QVERIFY(w->click("copyPreview") && tells("copyWarning", "lacks 1 key(s) of those selected: /a/new."));
+        QVERIFY(w->click("copyPreview") &&
+                tells("copyWarning", "1 selected key(s) are not in the source and will be kept: /a/new."));
         QVERIFY(w->says("copyEmpty", "Nothing to copy"));
     }
 

@@ -81,7 +81,7 @@ private slots:
         open({watchWorkspace()});
         QVERIFY(goTo("/a/db"));
         ETCDSCOPE_SOON(inTree("/a/db") == "host: one password: ••••••••");
-        ETCDSCOPE_SOON(isRevealed()); // in the editor
+        QVERIFY(textOf("valueText").contains("password: ") && !isRevealed());
         QVERIFY(goTo("/a/") && w->trigger("keys.watch") && w->select("watchList", "watching"));
         put("/a/db", "host: one\npassword: hunter3\n");
         QVERIFY(w->select("eventTable", "password: •••••••• → ••••••••"));
@@ -194,9 +194,9 @@ private slots:
         open({transferWorkspace()});
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->type("rightPrefix", "/b/") &&
                 w->click("differencesStart"));
-        QVERIFY(w->select("differencesRows", "|port: 8080 and 1 more|port: 8081 and 1 more"));
-        QVERIFY(w->select("differencesRows", "|data.password: ••••••••|"));
-        verifyCovered("differencesValueRows", "differencesValueShowValues");
+        QVERIFY(w->select("differencesRows", "|port: 8081 → 8080 and 1 more"));
+        QVERIFY(w->select("differencesRows", "|data.password: ••••••••"));
+        verifyCovered("reviewRows", "reviewShowValues");
     }
 
     void theKeysOfALeaseAreDecoded()

@@ -27,13 +27,14 @@ class TestIgnoreRules : public QObject
 
     static IgnoreRules usualRules()
     {
-        return IgnoreRules::read(u"cache/, */leader"_s, u"replicas, db.host, limits"_s, u"prod=stg"_s, true);
+        return IgnoreRules::read(u"cache/, */leader"_s, u"replicas, db.host, limits"_s, u"stg=prod"_s, true);
     }
 
-    /// The prefixes tell which word belongs to which side.
+    /// The word `prod` belongs to the side `to`, which is the target.
     static RuledComparison compare(const Keys &left, const Keys &right,
                                    const std::array<QByteArray, 2> &prefixes = {"/stg/", "/prod/"},
-                                   bool hasAllKeys = true)
+                                   size_t to = 1, bool hasAllKeys = true,
+                                   const IgnoreRules &rules = usualRules())
     {
         const auto entry = [&prefixes](size_t side, const Keys::value_type &key) {
             Entry made;
@@ -54,19 +55,21 @@ class TestIgnoreRules : public QObject
                 rows += std::make_shared<const KeyPair>(
                     KeyPair{.source = entry(1, key), .name = prefixes[0] + key.first, .isReversed = true});
         }
-        return RuledComparison({rows, usualRules(), prefixes, {}, hasAllKeys});
+        return RuledComparison({rows, rules, prefixes, {}, hasAllKeys, true, to});
     }
 
     /// A line for each write and each refusal.
-    static QByteArray promoted(const RuledComparison &comparison, size_t to, bool deletes = false)
+    static QByteArray promoted(const RuledComparison &comparison)
     {
-        const RuledComparison::Promotion promotion = comparison.promote(comparison.rows(), to, deletes);
-        const QByteArrayList causes{"field", "secret", "unreadable", "word", "name", "unverified"};
+        const QByteArrayList causes{"needs", "loses",      "unreadable", "word",
+                                    "name",  "unverified", "has parts"};
         QByteArrayList lines;
-        for (const SharedChange &change : changesOfComparison(promotion.rows, to == 0, deletes))
-            lines += change->write.key + '=' + change->write.valueAfter().value_or("deleted");
-        for (const PromotionRefusal &refusal : promotion.refusals)
-            lines += refusal.key + "=refused: " + causes[int(refusal.cause)];
+        for (const ComparedKey &key : comparison.keys()) {
+            if (key.change)
+                lines += key.change->write.key + '=' + key.change->write.valueAfter().value_or("deleted");
+            else if (key.promoted.refusal)
+                lines += comparison.targetKey(key) + "=refused: " + causes[int(key.promoted.refusal->cause)];
+        }
         return lines.isEmpty() ? "ignored" : lines.join('\n');
     }
 
@@ -98,7 +101,7 @@ class TestIgnoreRules : public QObject
                            {u"note"_s, u"%1\n%2 product stgx"_s.arg(text(rest), word)},
                            {u"users"_s, users},
                            {u"other"_s, any(rest)}};
-        if (shape.bounded(2) == 0)
+        if (shape.bounded(2) == 0 || (word == u"prod" && ignored.bounded(2) == 0))
             config[u"replicas"] = any(ignored);
         return config;
     }
@@ -153,9 +156,33 @@ private slots:
         row("part of a word", "k", "stgx", "prodx", "stgx");
         row("crossed words", "k", "x prod", "x stg", "x prod");
 
-        row("field of the source", "k", R"({"replicas":1,"b":2})", R"({"b":1})", "refused: field");
-        row("field of the target", "k", R"({"b":2})", R"({"replicas":1,"b":1})", "refused: field");
-        row("secret of the target", "k", R"({"b":2})", R"({"password":"x"})", "refused: secret");
+        row("field of the source", "k", R"({"replicas":1,"b":2})", R"({"b":1})", "refused: needs");
+        row("first field of the target", "k", R"({"b":2})", R"({"replicas":1,"b":1})",
+            R"({"replicas":1,"b":2})");
+        row("last field of the target", "k", "{\n  \"b\": 2\n}", "{\n  \"b\": 1,\n  \"limits\": [1]\n}",
+            "{\n  \"b\": 2,\n  \"limits\": [1]\n}");
+        row("only field of the target", "k", R"({"db":{},"b":2})", R"({"db":{"host":"z"},"b":1})",
+            R"({"db":{"host":"z"},"b":2})");
+        row("secret of the target", "k", R"({"b":2})", R"({"password":"x"})", R"({"password":"x","b":2})");
+        row("only a secret of the target", "k", R"({"b":2})", R"({"b":2,"password":"x"})", "ignored");
+        row("YAML of the target", "k", "a: 2 # two\r\nb: 1\r\n",
+            "a: 1\r\nlimits:\r\n  cpu: 4\r\nreplicas: 3 # many\r\nb: 1\r\n",
+            "a: 2 # two\r\nlimits:\r\n  cpu: 4\r\nreplicas: 3 # many\r\nb: 1\r\n");
+        row("YAML item of the target", "k.yaml", "u:\n- name: a\n  b: 2\n",
+            "u:\n- password: x\n  name: a\n  b: 1\n", "u:\n- password: x\n  name: a\n  b: 2\n");
+        row("TOML of the target", "k.toml", "[db]\nb = 2\n", "replicas = 3\n[db]\nb = 1\nhost = 'z'\n",
+            "replicas = 3\n[db]\nb = 2\nhost = 'z'\n");
+        row("INI of the target", "k.ini", "[db]\n[x]\nb = 2\n", "[db]\nhost = z\n[x]\nb = 1\n",
+            "[db]\nhost = z\n[x]\nb = 2\n");
+        row("properties of the target", "k.properties", "b=2", "b=1\ndb.host=z", "b=2\ndb.host=z");
+        row("env of the target", "k.env", "export B=2\n", "export B=1\nexport REPLICAS=3\n",
+            "export B=2\nexport REPLICAS=3\n");
+        row("XML of the target", "k.xml", "<c><db><b>2</b></db></c>",
+            "<c replicas='3'><db><b>1</b><host>z</host></db></c>",
+            "<c replicas='3'><db><b>2</b><host>z</host></db></c>");
+        row("gzip of the target", "k", packed(R"({"b":2})"), packed(R"({"replicas":3,"b":1})"),
+            packed(R"({"replicas":3,"b":2})"));
+        row("no place for the field", "k", R"({"b":2})", R"({"db":{"host":"z"},"b":1})", "refused: loses");
         row("broken", "k", R"({"replicas":1,,"b":2})", R"({"replicas":3,"b":1})", "refused: unreadable");
         row("both words", "k", "stg from prod 2", "prod from prod 1", "refused: word");
         row("a word that both have", "k", "stg stg prod 2", "prod prod stg 1", "refused: word");
@@ -163,7 +190,7 @@ private slots:
         row("nested JSON", "k", "{\"db\":\"{\\\"host\\\":1}\",\"b\":2}",
             "{\"db\":\"{\\\"host\\\":3}\",\"b\":1}", "refused: unverified");
         row("another item", "k", R"([{"u":"a","password":"x"},{"u":"b","password":"y"}])",
-            R"([{"u":"c","password":"p"},{"u":"b","password":"q"}])", "refused: secret");
+            R"([{"u":"c","password":"p"},{"u":"b","password":"q"}])", "refused: needs");
     }
 
     void promotesValues()
@@ -174,10 +201,8 @@ private slots:
         QFETCH(const QByteArray, expected);
         const QByteArray line =
             expected == "ignored" ? expected : QByteArray("/prod/" + key + '=' + expected);
-        const Keys stg{{key, source}, {"words", "stg stg"}};
-        const Keys prod{{key, target}, {"words", "prod prod"}};
-        QCOMPARE(promoted(compare(stg, prod), 1), line);
-        QCOMPARE(promoted(compare(prod, stg, {"/prod/", "/stg/"}), 0), line);
+        QCOMPARE(promoted(compare({{key, source}}, {{key, target}})), line);
+        QCOMPARE(promoted(compare({{key, target}}, {{key, source}}, {"/prod/", "/stg/"}, 0)), line);
     }
 
     void wordsPairTheNamesOfKeys()
@@ -185,36 +210,69 @@ private slots:
         const Keys left{{"stg/db", "2"}, {"stg/same", "1"}, {"stg/new", "at stg"}};
         const Keys right{{"prod/db", "1"}, {"prod/same", "1"}, {"prod/old", "1"}};
         const RuledComparison comparison = compare(left, right, {"/", "/"});
-        QCOMPARE(promoted(comparison, 1, true), "/prod/db=2\n/prod/new=at prod\n/prod/old=deleted");
-        QCOMPARE(promoted(comparison, 0), "/stg/db=1\n/stg/old=1");
-        QCOMPARE(comparison.counts().hidden, 1);
-        QCOMPARE(comparison.counts().different, 1);
-        QCOMPARE(comparison.counts().only, (std::array<qint64, 2>{-2, -2}));
+        QCOMPARE(promoted(comparison), "/prod/db=2\n/prod/new=at prod\n/prod/old=deleted");
+        QCOMPARE(promoted(compare(right, left, {"/", "/"}, 0)), promoted(comparison));
+        QCOMPARE(comparison.counts().corrections, (std::array<qint64, 4>{1, -2, -2, 1}));
         // A query may have left the counterparts out.
-        QCOMPARE(promoted(compare(left, right, {"/", "/"}, false), 1, true),
+        QCOMPARE(promoted(compare(left, right, {"/", "/"}, 1, false)),
                  "/prod/db=2\n/prod/new=refused: name\n/prod/old=refused: name");
     }
 
-    void refusesKeysOfOneSideWithIgnoredParts()
+    void theDataDoesNotDecideTheDirection()
     {
-        const RuledComparison comparison =
-            compare({{"a", R"({"password":"x"})"}}, {{"b", R"({"replicas":1})"}});
-        QCOMPARE(promoted(comparison, 1, true), "/prod/a=refused: secret\n/prod/b=refused: field");
-        QCOMPARE(promoted(compare({{"a", "prod"}}, {}, {"/", "/"}), 1), "/a=refused: word");
+        QCOMPARE(promoted(compare({{"url", "giftcards.stg.internal"}}, {}, {"/", "/"})),
+                 "/url=giftcards.prod.internal");
+        QCOMPARE(promoted(compare({{"a", "prod prod"}, {"b", "stg"}}, {{"c", "stg stg"}}, {"/", "/"})),
+                 "/a=prod prod\n/b=prod\n/c=deleted");
     }
 
-    void outlinesHideWhatIsIgnoredAndUnmaskNothing()
+    void aKeyWithIgnoredPartsIsNotDeleted()
     {
-        const RuledComparison comparison = compare({{"k", R"({"replicas":1,"a":"stg","b":2})"}},
-                                                   {{"k", R"({"replicas":3,"a":"prod","b":1})"}});
-        QCOMPARE(comparison.outlinesOf(*comparison.rows()[0])->at(1),
-                 R"({"replicas":"‹ignored›","a":"prod↔stg","b":1})");
-        KeyPair pair = *comparison.rows()[0];
-        pair.source.value = R"({"b":1,"env":[{"name":"PASSWORD","value":"hunter2"}]})";
-        pair.there->value = R"({"b":2,"env":[{"name":"TOKEN","value":"hunter3"}]})";
-        const RuledComparison unnamed(
-            {{std::make_shared<const KeyPair>(pair)}, IgnoreRules::read({}, u"env.name"_s, {}, false)});
-        QVERIFY(!unnamed.outlinesOf(*unnamed.rows()[0]));
+        QCOMPARE(promoted(compare({}, {{"b", R"({"replicas":1})"}})), "/prod/b=refused: has parts");
+    }
+
+    void aMissingValueIsEmptyInTheEdit_data()
+    {
+        QTest::addColumn<QByteArray>("key");
+        QTest::addColumn<QByteArray>("source");
+        QTest::addColumn<QByteArray>("edit");
+        const auto row = [](const char *key, const QByteArray &source, const QByteArray &edit) {
+            QTest::newRow(key) << QByteArray(key) << source << edit;
+        };
+        row("k.json", R"({"a":"x.stg","password":"hunter2"})", R"({"a":"x.prod","password":""})");
+        row("k.yaml", "a: stg\npassword: |\n  hunter2\nb: 1\n", "a: prod\npassword: \"\"\nb: 1\n");
+        row("k.toml", "password = 'hunter2'\n", "password = \"\"\n");
+        row("k.env", "A=stg\nDB_PASSWORD=hunter2\n", "A=prod\nDB_PASSWORD=\n");
+        row("k.xml", "<c><password>hunter2</password></c>", "<c><password></password></c>");
+        row("url", "pg://u:hunter2@db.stg/x", "pg://u:@db.prod/x");
+        row("db/password", "hunter2", "");
+        row("inside a field", R"({"limits":{"token":"hunter2"}})", R"({"limits":""})");
+    }
+
+    void aMissingValueIsEmptyInTheEdit()
+    {
+        QFETCH(const QByteArray, key);
+        QFETCH(const QByteArray, source);
+        QFETCH(const QByteArray, edit);
+        const RuledComparison comparison = compare({{key, source}}, {});
+        QCOMPARE(promoted(comparison), QByteArray("/prod/" + key + "=refused: needs"));
+        QCOMPARE(comparison.keys()[0].promoted.value.value_or("no edit"), edit);
+    }
+
+    void notesSayWhatTheRulesDidAndNameNoSecret()
+    {
+        const auto notesOf = [](const RuledComparison &comparison) {
+            QByteArrayList lines;
+            for (const PromotionNote &note : comparison.keys()[0].promoted.notes)
+                lines += QByteArray::number(note.line) + ':' + note.inSource + '>' + note.targetWord;
+            return lines.join(' ');
+        };
+        const Keys source{{"k.yaml", "replicas: 2\nb: 2\nat: db.stg\npassword: 1234\n"}};
+        const Keys target{{"k.yaml", "replicas: 6\nb: 1\nat: db.prod\npassword: 5678\n"}};
+        QCOMPARE(notesOf(compare(source, target)), "0:2> 2:stg>prod 3:>");
+        QCOMPARE(
+            notesOf(compare(source, target, {}, 1, true, IgnoreRules::read({}, u"password"_s, {}, false))),
+            "3:>");
     }
 
     void aFieldIsFoundBesideAShorterName()
@@ -227,7 +285,7 @@ private slots:
         pair.there->value.replace("shop.log", "prod.log").replace("INFO", "WARN");
         const RuledComparison comparison({{std::make_shared<const KeyPair>(pair)},
                                           IgnoreRules::read({}, u"log4j.appender.file.File"_s, {}, false)});
-        QCOMPARE(promoted(comparison, 1),
+        QCOMPARE(promoted(comparison),
                  "/log4j.properties=" + pair.source.value.replace("shop.log", "prod.log"));
         QCOMPARE(comparison.unmatchedRules(), QStringList());
     }
@@ -235,7 +293,7 @@ private slots:
     void namesTheRulesThatMatchNothing()
     {
         QCOMPARE(compare({{"k", "1"}}, {{"k", "2"}}, {"/", "/"}).unmatchedRules().join(u' '),
-                 u"*/leader cache/* replicas db.host limits prod=stg"_s);
+                 u"*/leader cache/* replicas db.host limits stg=prod"_s);
         // One key matches both patterns, and a key of one side counts too.
         const Keys left{{"cache/leader", R"({"limits":1})"}, {"new", R"({"replicas":1})"}};
         QCOMPARE(compare(left, {}).unmatchedRules(), QStringList{u"db.host"_s});
@@ -263,15 +321,15 @@ private slots:
             const Keys source{{"k", bytesOf(randomConfig(u"stg"_s, s[0], s[1], s[4]))}};
             const Keys target{{"k", bytesOf(randomConfig(u"prod"_s, s[2], s[3], s[4]))}};
             const size_t to = seed % 2;
-            const QByteArray line = to == 1 ? promoted(compare(source, target), 1)
-                                            : promoted(compare(target, source, {"/prod/", "/stg/"}), 0);
+            const QByteArray line = to == 1 ? promoted(compare(source, target))
+                                            : promoted(compare(target, source, {"/prod/", "/stg/"}, 0));
             const QByteArray value = line == "ignored" ? target.at("k") : line.mid(line.indexOf('=') + 1);
             const QJsonObject written =
                 isCbor ? QCborValue::fromCbor(value).taggedValue().toJsonValue().toObject()
                        : QJsonDocument::fromJson(value).object();
             QVERIFY2(written == randomConfig(u"prod"_s, s[2], s[1], s[4]),
                      QByteArray("seed " + QByteArray::number(seed) + ": " + line).constData());
-            QCOMPARE(promoted(compare(source, {{"k", value}}), 1), "ignored");
+            QCOMPARE(promoted(compare(source, {{"k", value}})), "ignored");
         }
     }
 };

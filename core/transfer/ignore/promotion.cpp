@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/ignore/promotion.h"
+
+#include "core/transfer/ignore/memberinsertion.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Whether `extended` has the members of `source`, and no others outside of the member `id`.
+bool addsOnlyMember(const RuledValue &source, const RuledValue &extended, const QByteArray &id,
+                    const WordPairs &words)
+{
+    const QByteArray below = id + '\n';
+    std::vector<RuledValue::Member> others = extended.members();
+    std::erase_if(others, [&](const RuledValue::Member &member) {
+        return words.neutral(member.id + '\n').startsWith(below);
+    });
+    const auto areEqual = [](const RuledValue::Member &one, const RuledValue::Member &other) {
+        return one.id == other.id && one.scalar == other.scalar;
+    };
+    return extended.isUnderstood() && extended.find(id) &&
+           std::ranges::equal(others, source.members(), areEqual);
+}
+
+/// Adds a field that only the target has to the source. Returns false if it has no place there.
+bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
+{
+    RuledValue &source = sides.values[1 - to];
+    for (const QByteArray &text : textsWithMember(source, sides.values[to], id, sides.rules.words)) {
+        const std::optional<QByteArray> value = source.encoded(text);
+        RuledValue extended = value ? sides.read(1 - to, *value) : RuledValue();
+        if (addsOnlyMember(source, extended, id, sides.rules.words)) {
+            source = std::move(extended);
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Empty if the target has a value for each ignored part of the source.
+std::optional<PromotionRefusal> missingValues(const RuledValue &source, const RuledValue &target)
+{
+    QByteArrayList fields;
+    for (const RuledValue::Part &part : source.parts()) {
+        if (!source.find(part.id) || !target.find(part.id))
+            fields += part.field;
+    }
+    if (fields.isEmpty())
+        return std::nullopt;
+    fields.removeAll(QByteArray());
+    fields.erase(std::unique(fields.begin(), fields.end()), fields.end());
+    return PromotionRefusal{PromotionRefusal::Cause::NeedsValue, fields.join(", ")};
+}
+
+/// Whether `result` is the source's value, except for the words and the ignored parts of the target.
+bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
+{
+    const RuledValue target = std::exchange(sides.values[to], result);
+    const auto isKept = [&](const RuledValue::Part &part) {
+        const RuledValue::Part *const kept = result.find(part.id);
+        return kept && kept->datum == part.datum && result.bytesOf(*kept) == target.bytesOf(part);
+    };
+    const bool keepsFormat = result.format() == sides.values[1 - to].format() &&
+                             (target.parts().empty() || result.format() == target.format());
+    const bool keepsParts =
+        result.fieldValues() == target.fieldValues() && std::ranges::all_of(target.parts(), isKept);
+    return result.isUnderstood() && keepsFormat && keepsParts && sides.rules.words.areAlike(sides.outlines());
+}
+
+std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, const RuledValue &result)
+{
+    if (!result.isText()) // its lines on screen are not those of the value
+        return {};
+    const RuledValue &source = sides.values[1 - to];
+    std::map<qsizetype, PromotionNote> byPlace;
+    std::set<const WordPairs::Pair *> replaced;
+    for (const WordPairs::Match &match : sides.rules.words.find(source.text())) {
+        if (match.side != to)
+            replaced.insert(match.pair);
+    }
+    for (const WordPairs::Match &match : sides.rules.words.find(result.text())) {
+        if (replaced.contains(match.pair))
+            byPlace[match.at] = {.inSource = (*match.pair)[1 - to], .targetWord = match.text()};
+    }
+    for (const RuledValue::Part &part : result.parts()) {
+        byPlace.erase(byPlace.lower_bound(part.span.begin), byPlace.lower_bound(part.span.end));
+        const RuledValue::Part *const own = source.find(part.id);
+        if (sides.values[to].find(part.id) && (!own || source.bytesOf(*own) != result.bytesOf(part)))
+            byPlace[part.span.begin] = {.inSource =
+                                            own && own->canBeNamed ? source.bytesOf(*own) : QByteArray()};
+    }
+    std::vector<PromotionNote> notes;
+    qsizetype line = 0;
+    qsizetype counted = 0;
+    for (auto &[place, note] : byPlace) {
+        line += std::count(result.text().cbegin() + counted, result.text().cbegin() + place, '\n');
+        counted = place;
+        note.line = line;
+        notes.push_back(note);
+    }
+    return notes;
+}
+
+} // namespace
+
+RuledValue RuledSides::read(size_t side, const QByteArray &value) const
+{
+    return {value, encodings[side], encodings[1 - side], rules};
+}
+
+std::array<QByteArray, 2> RuledSides::outlines() const
+{
+    return {values[0].outline(values[1]), values[1].outline(values[0])};
+}
+
+bool RuledSides::differIn(bool secrets) const
+{
+    std::array<QByteArrayList, 2> bytes;
+    for (const size_t side : {0, 1}) {
+        for (const RuledValue::Part &part : values[side].parts()) {
+            if (part.isSecret == secrets)
+                bytes[side] += values[side].bytesOf(part);
+        }
+    }
+    return bytes[0] != bytes[1];
+}
+
+PromotedValue RuledSides::promote(size_t to) const
+{
+    using enum PromotionRefusal::Cause;
+    const size_t from = 1 - to;
+    if (!values[0].isUnderstood() || !values[1].isUnderstood())
+        return {.refusal = PromotionRefusal{Unreadable}};
+    PromotedValue promoted{.refusal = missingValues(values[from], values[to])};
+    const auto refuse = [&promoted](const PromotionRefusal &refusal) {
+        promoted.refusal = promoted.refusal.value_or(refusal);
+    };
+    RuledSides extended = *this;
+    for (const RuledValue::Part &part : values[to].parts()) {
+        if (!extended.values[from].find(part.id) && !insertTargetPart(extended, to, part.id))
+            refuse({CannotKeep, part.field});
+    }
+    if (const QByteArray word = rules.words.ambiguousWord(outlines(), from); !word.isEmpty())
+        refuse({AmbiguousWord, word});
+    promoted.value = extended.values[from].spliced(values[to], rules.words, to);
+    if (!promoted.value)
+        return {.refusal = PromotionRefusal{Unverified}};
+    const RuledValue result = read(to, *promoted.value);
+    // Such a value may have ignored parts of the source in places that were not found, so it is not offered.
+    if (!promoted.refusal && !isFaithful(extended, to, result))
+        return {.refusal = PromotionRefusal{Unverified}};
+    promoted.notes = notesOfPromotion(*this, to, result);
+    return promoted;
+}
+
+} // namespace etcdscope

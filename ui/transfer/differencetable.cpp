@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/differencetable.h"
+
+#include "ui/transfer/checkmark.h"
+#include "ui/transfer/differencemodel.h"
+#include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/flatcells.h"
+#include "ui/widgets/headersort.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/textdirection.h"
+
+#include <QCheckBox>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int checkBoxIndent = 9; // beyond the style's margin of 3
+
+/// The style puts a check box at the very edge of its cell.
+QStyleOptionViewItem withIndentedBox(QStyleOptionViewItem option)
+{
+    option.rect =
+        QStyle::visualRect(option.direction, option.rect, option.rect.adjusted(checkBoxIndent, 0, 0, 0));
+    return option;
+}
+
+/// The end of a cell of the column Change. The link leaves half of the cell to the reason.
+QRect editLinkRect(const QRect &cell, const QString &link, const QWidget &view)
+{
+    const int width =
+        std::min(view.fontMetrics().horizontalAdvance(link) + 2 * flat::cellPadding, cell.width() / 2);
+    return QStyle::alignedRect(view.layoutDirection(), Qt::AlignRight,
+                               {link.isEmpty() ? 0 : width, cell.height()}, cell);
+}
+
+class DifferenceDelegate final : public QStyledItemDelegate
+{
+public:
+    DifferenceDelegate(const DifferenceModel &model, QObject *parent)
+        : QStyledItemDelegate(parent)
+        , m_model(model)
+    {
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+        if (index.column() == DifferenceModel::KeyColumn)
+            return paintKey(*painter, withIndentedBox(option), index);
+        const QString link = m_model.editText(m_model.keyAt(index.row()));
+        QStyleOptionViewItem part = option;
+        part.rect = editLinkRect(option.rect, link, *option.widget);
+        if (!link.isEmpty())
+            paintListCell(*painter, part, {.text = link, .tone = Tone::Information});
+        part.rect = QStyle::alignedRect(option.direction, Qt::AlignLeft,
+                                        option.rect.size() - QSize(part.rect.width(), 0), option.rect);
+        paintListCell(*painter, part, m_model.changeCell(index.row()));
+    }
+
+protected:
+    bool editorEvent(QEvent *event, QAbstractItemModel *model, const QStyleOptionViewItem &option,
+                     const QModelIndex &index) override
+    {
+        return QStyledItemDelegate::editorEvent(event, model, withIndentedBox(option), index);
+    }
+
+private:
+    /// The folders of a key are muted.
+    void paintKey(QPainter &painter, QStyleOptionViewItem option, const QModelIndex &index) const
+    {
+        initStyleOption(&option, index);
+        const QStyle &style = *option.widget->style();
+        QStyleOptionViewItem box = option;
+        box.rect = style.subElementRect(QStyle::SE_ItemViewItemCheckIndicator, &option, option.widget);
+        box.state = QStyle::State_Off;
+        if (index.flags().testFlag(Qt::ItemIsUserCheckable))
+            box.state |= QStyle::State_Enabled;
+        painter.save();
+        painter.setOpacity(box.state.testFlag(QStyle::State_Enabled) ? 1 : 0.5);
+        style.drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &box, &painter, option.widget);
+        painter.setOpacity(1);
+        paintCheckMark(painter, box.rect, option.checkState);
+
+        const QFontMetrics metrics(monospaceFont());
+        QRect room =
+            style.subElementRect(QStyle::SE_ItemViewItemText, &option, option.widget).adjusted(4, 0, -4, 0);
+        const QString text = metrics.elidedText(option.text, Qt::ElideMiddle, room.width());
+        const qsizetype nameBegin = text.lastIndexOf(u'/') + 1;
+        const auto behind =
+            option.state.testFlag(QStyle::State_Selected) ? QPalette::Highlight : QPalette::Base;
+        painter.setFont(monospaceFont());
+        painter.setPen(toneText(option.palette, Tone::Muted, behind));
+        drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
+                           text.first(nameBegin));
+        room.setLeft(room.left() + metrics.horizontalAdvance(text.first(nameBegin)));
+        painter.setPen(readable(option.palette.color(QPalette::Text), option.palette.color(behind)));
+        drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
+                           text.sliced(nameBegin));
+        painter.restore();
+    }
+
+    const DifferenceModel &m_model;
+};
+
+/// Its state comes from the rows, so a click does not change it.
+class AllRowsBox final : public QCheckBox
+{
+public:
+    using QCheckBox::QCheckBox;
+
+protected:
+    void nextCheckState() override {}
+    void paintEvent(QPaintEvent *event) override
+    {
+        QCheckBox::paintEvent(event);
+        QStyleOptionButton option;
+        initStyleOption(&option);
+        const int inset = hasFocus() ? 2 : 0; // the outline shows the focus
+        const QRect box = style()->subElementRect(QStyle::SE_CheckBoxIndicator, &option, this);
+        QPainter painter(this);
+        paintCheckMark(painter, box.adjusted(inset, inset, -inset, -inset), checkState());
+    }
+};
+
+/// Has a check box before the first title.
+class CheckableHeader final : public QHeaderView
+{
+public:
+    CheckableHeader()
+        : QHeaderView(Qt::Horizontal)
+        , box(new AllRowsBox(this))
+    {
+    }
+
+    QCheckBox *const box;
+
+protected:
+    void resizeEvent(QResizeEvent *event) override
+    {
+        QHeaderView::resizeEvent(event);
+        box->setGeometry(QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter,
+                                             box->sizeHint(),
+                                             rect().adjusted(checkBoxIndent + 3, 0, -checkBoxIndent - 3, 0)));
+    }
+    void paintSection(QPainter *painter, const QRect &area, int section) const override
+    {
+        if (section != 0)
+            return QHeaderView::paintSection(painter, area, section);
+        QStyleOptionHeaderV2 option;
+        initStyleOption(&option);
+        option.rect = area;
+        initStyleOptionForIndex(&option, section);
+        style()->drawControl(QStyle::CE_HeaderSection, &option, painter, this);
+        option.rect = QStyle::visualRect(layoutDirection(), area,
+                                         area.adjusted(box->width() + 2 * checkBoxIndent + 1, 0, 0, 0));
+        style()->drawControl(QStyle::CE_HeaderLabel, &option, painter, this);
+    }
+};
+
+} // namespace
+
+DifferenceTable::DifferenceTable(DifferenceModel &model, QWidget *parent)
+    : RowTable(model, {0, 0}, parent, new CheckableHeader)
+    , m_model(model)
+{
+    setObjectName(QStringLiteral("differencesRows"));
+    setAccessibleName(tr("Compared keys"));
+    setItemDelegate(new DifferenceDelegate(model, this));
+    setMouseTracking(true);
+    ColumnPolicy::of(*this)->setRules(
+        {{.min = 20, .max = ColumnRule::unlimited}, {.min = 36, .max = ColumnRule::unlimited}});
+    setContextMenuPolicy(Qt::ActionsContextMenu);
+    addAction((new HeaderSort(*this, *horizontalHeader()))->menuAction());
+
+    QCheckBox *const all = static_cast<CheckableHeader *>(horizontalHeader())->box;
+    all->setObjectName(QStringLiteral("differencesAll"));
+    all->setAccessibleName(tr("Check all shown keys"));
+    all->setToolTip(plainToolTip(all->accessibleName()));
+    all->setFocusPolicy(Qt::TabFocus);
+    connect(all, &QCheckBox::clicked, &model, &DifferenceModel::toggleAllChecks);
+    const auto showChecks = [all, &model] {
+        const DifferenceModel::Tally tally = model.tally();
+        all->setEnabled(tally.stageable > 0);
+        all->setCheckState(tally.checked == 0                 ? Qt::Unchecked
+                           : tally.checked == tally.stageable ? Qt::Checked
+                                                              : Qt::PartiallyChecked);
+    };
+    connect(&model, &DifferenceModel::checksChanged, this, showChecks);
+    connect(&model, &DifferenceModel::modelReset, this, showChecks);
+    connect(&model, &DifferenceModel::modelAboutToBeReset, this, [this] {
+        m_listed = m_model.comparison().result.get();
+        m_currentPlace.reset();
+        if (currentIndex().isValid())
+            m_currentPlace = m_model.placeOfRow(currentIndex().row());
+    });
+    connect(&model, &DifferenceModel::modelReset, this, &DifferenceTable::restoreCurrentRow);
+}
+
+void DifferenceTable::restoreCurrentRow()
+{
+    const bool isKnown = m_currentPlace && m_listed == m_model.comparison().result.get();
+    setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfPlace(*m_currentPlace), 0) : 0, 0));
+}
+
+std::vector<int> DifferenceTable::selectedRowNumbers() const
+{
+    QItemSelection ranges = selectionModel()->selection();
+    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    std::vector<int> rows;
+    for (const QItemSelectionRange &range : std::as_const(ranges)) {
+        const int last = range.bottom();
+        for (int row = std::max(range.top(), rows.empty() ? 0 : rows.back() + 1); row <= last; ++row)
+            rows.push_back(row);
+    }
+    return rows;
+}
+
+void DifferenceTable::keyPressEvent(QKeyEvent *event)
+{
+    const bool isPlain =
+        (event->modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier && currentIndex().isValid();
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (isPlain && event->key() == Qt::Key_Space)
+        m_model.toggleChecks(selectionModel()->hasSelection() ? selectedRowNumbers()
+                                                              : std::vector{currentIndex().row()});
+    else if (isPlain && isEnter && !m_model.editText(m_model.keyAt(currentIndex().row())).isEmpty())
+        emit editRequested(currentIndex().row());
+    else
+        RowTable::keyPressEvent(event);
+}
+
+bool DifferenceTable::hasLinkAt(const QPoint &position) const
+{
+    const QModelIndex cell = indexAt(position);
+    if (cell.column() != DifferenceModel::ChangeColumn)
+        return false;
+    const QRect link = editLinkRect(visualRect(cell), m_model.editText(m_model.keyAt(cell.row())), *this);
+    return !link.isEmpty() && link.contains(position);
+}
+
+void DifferenceTable::mouseMoveEvent(QMouseEvent *event)
+{
+    viewport()->setCursor(hasLinkAt(event->pos()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    RowTable::mouseMoveEvent(event);
+}
+
+void DifferenceTable::mouseReleaseEvent(QMouseEvent *event)
+{
+    const bool isClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier &&
+                         selectedRowNumbers().size() == 1;
+    RowTable::mouseReleaseEvent(event);
+    if (isClick && hasLinkAt(event->pos()))
+        emit editRequested(rowAt(event->pos().y()));
+}
+
+} // namespace etcdscope

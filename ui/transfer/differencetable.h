@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/rowtable.h"
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class DifferenceModel;
+
+/// The rows of a DifferenceModel. Space checks the selected rows, and the box in the header all rows. The
+/// current key stays current when the rows are filtered or sorted.
+class DifferenceTable final : public RowTable
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(DifferenceTable)
+
+public:
+    /// `model` is borrowed.
+    DifferenceTable(DifferenceModel &model, QWidget *parent);
+
+    /// From top to bottom.
+    [[nodiscard]] std::vector<int> selectedRowNumbers() const;
+
+signals:
+    /// The user has clicked the link of this row, or pressed Enter on a row that has one.
+    void editRequested(int row);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+
+private:
+    [[nodiscard]] bool hasLinkAt(const QPoint &position) const;
+    void restoreCurrentRow();
+
+    DifferenceModel &m_model;
+    std::optional<size_t> m_currentPlace; // while the model is reset
+    const void *m_listed = nullptr;       // the comparison in which that place counts; only compared
+};
+
+} // namespace etcdscope

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/dropdown.h"
+
+#include "ui/widgets/flatshapes.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/widgets/textdirection.h"
+#include "ui/workspace/environmentbadge.h"
+
+#include <QApplication>
+#include <QFrame>
+#include <QKeyEvent>
+#include <QStyleOptionButton>
+#include <QStylePainter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int dropDownPadding = 8;
+constexpr int dropDownArrow = 8;
+
+} // namespace
+
+DropDown::DropDown(const QString &name, const QWidgetList &parts, QWidget &page, QWidget *parent)
+    : QPushButton(parent)
+    , m_panel(new QFrame(&page))
+    , m_first(parts.first())
+{
+    setObjectName(name);
+    setAutoDefault(true); // Enter presses it while it has the focus
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    m_panel->setObjectName(name + QLatin1String("Panel"));
+    m_panel->setAttribute(Qt::WA_NoMousePropagation);
+    m_panel->hide();
+    auto *const column = new QVBoxLayout(m_panel);
+    column->setContentsMargins(16, 12, 16, 12);
+    for (QWidget *const part : parts)
+        column->addWidget(part);
+    m_panel->installEventFilter(this);
+    page.installEventFilter(this);
+    connect(this, &QPushButton::clicked, this, [this] { setOpen(!isOpen()); });
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *focus) {
+        if (isOpen() && isElsewhere(focus))
+            setOpen(false);
+    });
+}
+
+void DropDown::setContent(const QString &role, const QString &title, const QString &detail,
+                          const Environment &environment)
+{
+    m_title = title;
+    m_detail = detail;
+    const QString words = role.arg(QString(title + u' ' + detail).trimmed());
+    setText(withPlainAmpersands(words));
+    setToolTip(plainToolTip(words));
+    delete m_badge;
+    m_badge = new EnvironmentBadge(environment, this);
+    m_badge->setAttribute(Qt::WA_TransparentForMouseEvents);
+    placeBadge();
+    updateGeometry();
+}
+
+bool DropDown::isOpen() const
+{
+    return !m_panel->isHidden();
+}
+
+void DropDown::setOpen(bool opens)
+{
+    if (opens == isOpen())
+        return;
+    if (!opens) {
+        qApp->removeEventFilter(this);
+        if (m_panel->isAncestorOf(window()->focusWidget()))
+            setFocus(Qt::OtherFocusReason);
+        return m_panel->hide();
+    }
+    m_panel->show();
+    m_panel->raise();
+    placePanel();
+    orderTabsByLayout(*m_panel);
+    m_first->setFocus(Qt::OtherFocusReason);
+    qApp->installEventFilter(this); // not every click moves the focus
+}
+
+/// Popups and dialogs of the form are other windows.
+bool DropDown::isElsewhere(const QWidget *widget) const
+{
+    return widget && widget->window() == window() && widget != this && !m_panel->isAncestorOf(widget);
+}
+
+bool DropDown::eventFilter(QObject *watched, QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::MouseButtonPress && isElsewhere(qobject_cast<QWidget *>(watched))) {
+        setOpen(false);
+    } else if (watched == m_panel && type == QEvent::Paint) {
+        QPainter painter(m_panel);
+        flat::drawBox(painter, m_panel->rect(), palette().color(QPalette::Window),
+                      palette().color(QPalette::Mid));
+    } else if (watched == m_panel && type == QEvent::KeyPress &&
+               static_cast<QKeyEvent *>(event)->key() == Qt::Key_Escape) {
+        setOpen(false);
+        return true;
+    } else if ((watched == m_panel && type == QEvent::LayoutRequest) ||
+               (watched == m_panel->parent() && type == QEvent::Resize)) {
+        placePanel();
+    }
+    return false;
+}
+
+void DropDown::placePanel()
+{
+    constexpr int panelDigits = 72;
+    const QWidget &page = *m_panel->parentWidget();
+    const int panelWidth = std::min(panelDigits * fontMetrics().horizontalAdvance(u'0'), page.width());
+    const int left = std::clamp(page.mapFromGlobal(mapToGlobal(QPoint())).x(), 0, page.width() - panelWidth);
+    const int wanted =
+        m_panel->hasHeightForWidth() ? m_panel->heightForWidth(panelWidth) : m_panel->sizeHint().height();
+    m_panel->setGeometry(left, 0, panelWidth, std::min(wanted, page.height()));
+}
+
+void DropDown::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous())
+        setOpen(false);
+}
+
+QFont DropDown::titleFont() const
+{
+    QFont made = font();
+    made.setBold(!isFlat());
+    return made;
+}
+
+int DropDown::badgeWidth() const
+{
+    return m_badge && !m_badge->isHidden() ? m_badge->sizeHint().width() + dropDownPadding : 0;
+}
+
+void DropDown::placeBadge()
+{
+    if (m_badge)
+        m_badge->setGeometry(QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter,
+                                                 m_badge->sizeHint(),
+                                                 rect().adjusted(dropDownPadding, 0, -dropDownPadding, 0)));
+}
+
+void DropDown::resizeEvent(QResizeEvent *)
+{
+    placeBadge();
+}
+
+QSize DropDown::sizeHint() const
+{
+    const int detail =
+        m_detail.isEmpty() ? 0 : QFontMetrics(monospaceFont()).horizontalAdvance(m_detail) + dropDownPadding;
+    const int title = QFontMetrics(titleFont()).horizontalAdvance(m_title) + 2;
+    return {badgeWidth() + title + detail + dropDownArrow + 3 * dropDownPadding,
+            QPushButton::sizeHint().height()};
+}
+
+QSize DropDown::minimumSizeHint() const
+{
+    return {std::min(sizeHint().width(), badgeWidth() + 70), sizeHint().height()};
+}
+
+void DropDown::paintEvent(QPaintEvent *)
+{
+    QStylePainter painter(this);
+    QStyleOptionButton option;
+    initStyleOption(&option);
+    if (!isFlat() || hasFocus() || underMouse())
+        painter.drawPrimitive(QStyle::PE_PanelButtonCommand, option);
+    const auto placed = [this](const QRect &area) {
+        return QStyle::visualRect(layoutDirection(), rect(), area);
+    };
+    const QColor colour = palette().color(QPalette::ButtonText);
+    const QRect arrow(width() - dropDownPadding - dropDownArrow, 0, dropDownArrow, height());
+    flat::drawArrow(painter, placed(arrow), Qt::DownArrow, colour);
+    QRect room(QPoint(dropDownPadding + badgeWidth(), 0),
+               QPoint(arrow.left() - dropDownPadding, height() - 1));
+    painter.setPen(colour);
+    for (const auto &[words, font] : {std::pair{m_title, titleFont()}, {m_detail, monospaceFont()}}) {
+        const QFontMetrics metrics(font);
+        const QString shown = metrics.elidedText(words, Qt::ElideMiddle, room.width());
+        painter.setFont(font);
+        drawInOwnDirection(painter, placed(room), Qt::AlignLeft | Qt::AlignVCenter, shown);
+        room.setLeft(room.left() + metrics.horizontalAdvance(shown) + dropDownPadding);
+    }
+}
+
+} // namespace etcdscope
