@@ -137,6 +137,8 @@ void CodeEditor::keyPressedWhileLoading(const QKeyEvent &event)
         m_whenLoaded = [this] { moveCursor(QTextCursor::End, QTextCursor::KeepAnchor); };
     else if (event.matches(QKeySequence::SelectAll))
         m_whenLoaded = [this] { selectAll(); };
+    else if (event.matches(QKeySequence::MoveToStartOfDocument)) // in an empty editor, the cursor stays
+        m_whenLoaded = {};
 }
 
 /// A soft break is nothing that could be deleted: the key means what is beyond it.
