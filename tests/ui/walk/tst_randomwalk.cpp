@@ -449,6 +449,11 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         run("view.changes");
         awaitReview();
         auto *const list = visible<GroupedList>("stageList");
+        // A value from a table cell or a replacement does not return as an edit. Undo brings it back.
+        for (const SharedChange &change : keys().stage().changes()) {
+            if (!change->write.isTyped && (change->write.key == key || change->write.partner == key))
+                unwritten.forgive(change->write.value);
+        }
         if (list && list->select(key) && run("changes.drop"))
             count("unstage");
     }
