@@ -2,10 +2,9 @@
 #include "ui/transfer/namespace/planview.h"
 
 #include "ui/text/format.h"
+#include "ui/transfer/checkmark.h"
 #include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/listcell.h"
 #include "ui/widgets/palette.h"
@@ -46,7 +45,9 @@ public:
             look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
             QStyledItemDelegate::paint(painter, look, index);
             initStyleOption(&look, index);
-            return paintTick(*painter, look);
+            const QRect box = look.widget->style()->subElementRect(QStyle::SE_ItemViewItemCheckIndicator,
+                                                                   &look, look.widget);
+            return paintCheckMark(*painter, box, look.checkState);
         }
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         look.displayAlignment = index.column() == PlanModel::CountColumn ? Qt::AlignRight : Qt::AlignLeft;
@@ -54,23 +55,6 @@ public:
     }
 
 private:
-    /// Covers the style's box, whose "partly" is a grey square that looks disabled.
-    static void paintTick(QPainter &painter, const QStyleOptionViewItem &option)
-    {
-        if (option.checkState == Qt::Unchecked)
-            return;
-        const QRect box = option.widget->style()->subElementRect(QStyle::SE_ItemViewItemCheckIndicator,
-                                                                 &option, option.widget);
-        const QPalette accent = QApplication::palette(); // that of a list has the pale tint
-        const QColor mark = accent.color(QPalette::Active, QPalette::HighlightedText);
-        const QColor fill = accent.color(QPalette::Active, QPalette::Highlight);
-        flat::drawBox(painter, box, fill, fill);
-        if (option.checkState == Qt::Checked)
-            paintGlyph(painter, box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
-        else
-            painter.fillRect(box.left() + 3, box.center().y(), box.width() - 6, 2, mark);
-    }
-
     const PlanModel &m_model;
 };
 
