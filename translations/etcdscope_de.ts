@@ -658,10 +658,6 @@
         <translation>Diese Sitzung ist auf %1 beschränkt. Andere Schlüssel werden übersprungen.</translation>
     </message>
     <message>
-        <source>Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.</source>
-        <translation>Gilt nur für Schlüssel, die mit „%1“ beginnen. Schlüssel wie „%2“ und „%3“ sind nicht betroffen.</translation>
-    </message>
-    <message>
         <source>This user may not read the key, so its value cannot be checked first. Deleting it cannot be undone.</source>
         <translation>Dieser Benutzer darf den Schlüssel nicht lesen, daher lässt sich sein Wert nicht vorab prüfen. Das Löschen lässt sich nicht rückgängig machen.</translation>
     </message>
@@ -692,10 +688,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Select the remaining keys again. Until then: %1</source>
-        <translation>Gestoppt, da die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Wählen Sie die übrigen Schlüssel erneut aus. Bis dahin: %1</translation>
     </message>
     <message>
         <source>%1. Waiting for the cluster: %2</source>
@@ -730,10 +722,6 @@
         <translation>Vom Cluster abgelehnt:</translation>
     </message>
     <message>
-        <source>%1 unknown (no response)</source>
-        <translation>%1 unbekannt (keine Antwort)</translation>
-    </message>
-    <message>
         <source>The response for %1 was lost, but the writes were verified.</source>
         <translation>Die Antwort für %1 ging verloren, das Schreiben wurde aber bestätigt.</translation>
     </message>
@@ -752,6 +740,155 @@
     <message>
         <source>Already deleted or expired:</source>
         <translation>Bereits gelöscht oder abgelaufen:</translation>
+    </message>
+    <message>
+        <source>%1 unconfirmed (no response)</source>
+        <translation>%1 unbestätigt (keine Antwort)</translation>
+    </message>
+    <message>
+        <source>Keys like “%1” and “%2” are not affected.</source>
+        <translation>Schlüssel wie „%1“ und „%2“ sind nicht betroffen.</translation>
+    </message>
+    <message>
+        <source>Deleted %1</source>
+        <translation>%1 gelöscht</translation>
+    </message>
+    <message>
+        <source>Duplicated %1</source>
+        <translation>%1 dupliziert</translation>
+    </message>
+    <message>
+        <source>Renamed %1</source>
+        <translation>%1 umbenannt</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
+        <translation>Gestoppt, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. %1 Wählen Sie die übrigen Schlüssel erneut aus.</translation>
+    </message>
+</context>
+<context>
+    <name>ChangeSummary</name>
+    <message>
+        <source>encoding (%1 → %2)</source>
+        <translation>Kodierung (%1 → %2)</translation>
+    </message>
+    <message>
+        <source>line endings (%1 → %2)</source>
+        <translation>Zeilenenden (%1 → %2)</translation>
+    </message>
+    <message>
+        <source>byte order mark</source>
+        <translation>Byte Order Mark</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>Kommentare</translation>
+    </message>
+    <message>
+        <source>field order</source>
+        <translation>Reihenfolge der Felder</translation>
+    </message>
+    <message>
+        <source>whitespace</source>
+        <translation>Leerraum</translation>
+    </message>
+    <message>
+        <source>quoting or notation</source>
+        <translation>Anführungszeichen oder Schreibweise</translation>
+    </message>
+    <message>
+        <source>final newline</source>
+        <translation>Zeilenumbruch am Ende</translation>
+    </message>
+    <message>
+        <source>Kubernetes bookkeeping</source>
+        <translation>Verwaltungsdaten von Kubernetes</translation>
+    </message>
+    <message>
+        <source>formatting</source>
+        <translation>Formatierung</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Keine Änderungen</translation>
+    </message>
+    <message>
+        <source>Value changed</source>
+        <translation>Wert geändert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>%Ln Zeile geändert</numerusform>
+            <numerusform>%Ln Zeilen geändert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln field(s) changed</source>
+        <translation>
+            <numerusform>%Ln Feld geändert</numerusform>
+            <numerusform>%Ln Felder geändert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No fields changed</source>
+        <translation>Keine Felder geändert</translation>
+    </message>
+    <message>
+        <source>Also changed: %1</source>
+        <translation>Außerdem geändert: %1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the items of a list</comment>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) added</source>
+        <translation>
+            <numerusform>%Ln Secret hinzugefügt</numerusform>
+            <numerusform>%Ln Secrets hinzugefügt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) changed</source>
+        <translation>
+            <numerusform>%Ln Secret geändert</numerusform>
+            <numerusform>%Ln Secrets geändert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) deleted</source>
+        <translation>
+            <numerusform>%Ln Secret gelöscht</numerusform>
+            <numerusform>%Ln Secrets gelöscht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>secret added</source>
+        <translation>Secret hinzugefügt</translation>
+    </message>
+    <message>
+        <source>secret changed</source>
+        <translation>Secret geändert</translation>
+    </message>
+    <message>
+        <source>secret deleted</source>
+        <translation>Secret gelöscht</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <comment>a field</comment>
+        <translation>hinzugefügt</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <comment>a field</comment>
+        <translation>entfernt</translation>
     </message>
 </context>
 <context>
@@ -787,10 +924,6 @@
     <message>
         <source>Deleted %1</source>
         <translation>%1 gelöscht</translation>
-    </message>
-    <message>
-        <source>Applied staged changes to %1</source>
-        <translation>Vorgemerktes angewendet: %1</translation>
     </message>
     <message>
         <source>Changed %1</source>
@@ -866,14 +999,6 @@
     <message>
         <source>This key no longer exists.</source>
         <translation>Dieser Schlüssel existiert nicht mehr.</translation>
-    </message>
-    <message>
-        <source>Nothing was written, and everything stays staged.</source>
-        <translation>Nichts wurde geschrieben, alles bleibt vorgemerkt.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 changes were written. The rest stays staged.</source>
-        <translation>%1 von %2 Änderungen wurden geschrieben. Der Rest bleibt vorgemerkt.</translation>
     </message>
     <message numerus="yes">
         <source>Applied %Ln change(s) at %1.</source>
@@ -965,10 +1090,6 @@
         <translation>Wert unverändert</translation>
     </message>
     <message>
-        <source>This key already exists, written at %1.</source>
-        <translation>Dieser Schlüssel existiert bereits, geschrieben bei %1.</translation>
-    </message>
-    <message>
         <source>The lease of this key changed at %1.</source>
         <translation>Die Lease dieses Schlüssels wurde bei %1 geändert.</translation>
     </message>
@@ -983,28 +1104,6 @@
     <message>
         <source>Other clients keep writing these keys. Try again.</source>
         <translation>Andere Clients schreiben diese Schlüssel ständig. Versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>%1 was modified concurrently.</source>
-        <translation>%1 wurde inzwischen geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified concurrently.</source>
-        <translation>
-            <numerusform>%1 und %Ln weiterer Schlüssel wurden inzwischen geändert.</numerusform>
-            <numerusform>%1 und %Ln weitere Schlüssel wurden inzwischen geändert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Applied %Ln change(s), verified by reading the keys after a lost response.</source>
-        <translation>
-            <numerusform>%Ln Änderung angewendet, nach verlorener Antwort durch Lesen bestätigt.</numerusform>
-            <numerusform>%Ln Änderungen angewendet, nach verlorener Antwort durch Lesen bestätigt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Canceled. Everything stays staged.</source>
-        <translation>Abgebrochen. Alles bleibt vorgemerkt.</translation>
     </message>
     <message numerus="yes">
         <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
@@ -1040,6 +1139,47 @@
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>This key already exists. It was written at %1.</source>
+        <translation>Dieser Schlüssel existiert bereits. Er wurde bei %1 geschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 was modified in the meantime.</source>
+        <translation>%1 wurde inzwischen geändert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 und %Ln weiterer Schlüssel wurden inzwischen geändert.</numerusform>
+            <numerusform>%1 und %Ln weitere Schlüssel wurden inzwischen geändert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) staged for deletion had already been deleted.</source>
+        <translation>
+            <numerusform>%Ln zum Löschen vorgemerkter Schlüssel war bereits gelöscht.</numerusform>
+            <numerusform>%Ln zum Löschen vorgemerkte Schlüssel waren bereits gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was written. Your changes are still staged.</source>
+        <translation>Nichts wurde geschrieben. Ihre Änderungen sind weiterhin vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 changes were written. The others are still staged.</source>
+        <translation>%1 von %2 Änderungen wurden geschrieben. Die übrigen sind weiterhin vorgemerkt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s). The response was lost, so this was verified by reading the keys.</source>
+        <translation>
+            <numerusform>%Ln Änderung angewendet. Die Antwort ging verloren, deshalb wurde das durch Lesen der Schlüssel geprüft.</numerusform>
+            <numerusform>%Ln Änderungen angewendet. Die Antwort ging verloren, deshalb wurde das durch Lesen der Schlüssel geprüft.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Canceled. Your changes are still staged.</source>
+        <translation>Abgebrochen. Ihre Änderungen sind weiterhin vorgemerkt.</translation>
     </message>
 </context>
 <context>
@@ -2585,31 +2725,6 @@ Hilfe: &apos;%1 --help&apos;
 <context>
     <name>DiffRows</name>
     <message>
-        <source>%1–%2</source>
-        <translation>%1–%2</translation>
-    </message>
-    <message>
-        <source>new line %1</source>
-        <translation>neue Zeile %1</translation>
-    </message>
-    <message>
-        <source>new lines %1</source>
-        <translation>neue Zeilen %1</translation>
-    </message>
-    <message>
-        <source>removed line %1</source>
-        <translation>entfernte Zeile %1</translation>
-    </message>
-    <message>
-        <source>removed lines %1</source>
-        <translation>entfernte Zeilen %1</translation>
-    </message>
-    <message>
-        <source>lines %1 → %2</source>
-        <comment>line numbers before and after</comment>
-        <translation>Zeilen %1 → %2</translation>
-    </message>
-    <message>
         <source>%1 more not shown</source>
         <translation>%1 weitere nicht gezeigt</translation>
     </message>
@@ -2618,16 +2733,23 @@ Hilfe: &apos;%1 --help&apos;
         <translation>%1 unverändert</translation>
     </message>
     <message>
-        <source>%1 (formatted from %2)</source>
-        <translation>%1 (formatiert aus %2)</translation>
-    </message>
-    <message>
         <source>no newline at end</source>
         <translation>kein Zeilenumbruch am Ende</translation>
     </message>
     <message>
         <source>Only the first %1 lines of the diff are shown.</source>
         <translation>Nur die ersten %1 Zeilen des Diffs werden angezeigt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln unveränderte Zeile</numerusform>
+            <numerusform>%Ln unveränderte Zeilen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>formatted from %1</source>
+        <translation>formatiert aus %1</translation>
     </message>
 </context>
 <context>
@@ -6453,6 +6575,38 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>This is neither a snapshot nor a file of keys.</source>
         <translation>Das ist weder ein Snapshot noch eine Datei mit Schlüsseln.</translation>
     </message>
+    <message>
+        <source>Line %1 has $(…) or backticks, but an import runs no commands. Write out the value, or put it in single quotes.</source>
+        <translation>Zeile %1 enthält $(…) oder Backticks, aber ein Import führt keine Befehle aus. Schreiben Sie den Wert aus, oder setzen Sie ihn in einfache Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 uses a shell variable, whose value is unknown. Write out the value, or put it in single quotes.</source>
+        <translation>Zeile %1 verwendet eine Shell-Variable, deren Wert unbekannt ist. Schreiben Sie den Wert aus, oder setzen Sie ihn in einfache Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a pipe, but an import runs no commands. Write the value after the key, in single quotes.</source>
+        <translation>Zeile %1 enthält eine Pipe, aber ein Import führt keine Befehle aus. Schreiben Sie den Wert in einfachen Anführungszeichen hinter den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a redirection or a “&gt;” prompt. Remove it, and write the value after the key.</source>
+        <translation>Zeile %1 enthält eine Umleitung oder den Prompt „&gt;“. Entfernen Sie das, und schreiben Sie den Wert hinter den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Line %1 has the character %2, which a shell may interpret. Put the text in plain single quotes (&apos;).</source>
+        <translation>Zeile %1 enthält das Zeichen %2, das eine Shell auswerten kann. Setzen Sie den Text in gerade einfache Anführungszeichen (&apos;).</translation>
+    </message>
+    <message>
+        <source>Line %1 is not an etcdctl put command. Remove it, or start it with #.</source>
+        <translation>Zeile %1 ist kein Befehl etcdctl put. Entfernen Sie sie, oder beginnen Sie sie mit #.</translation>
+    </message>
+    <message>
+        <source>Line %1 needs exactly one key and one value. Put quotes around text that contains spaces.</source>
+        <translation>Zeile %1 braucht genau einen Schlüssel und einen Wert. Setzen Sie Text mit Leerzeichen in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has an invalid or unsupported option. Remove it, or put -- before a key or value that starts with a dash.</source>
+        <translation>Zeile %1 enthält eine ungültige oder nicht unterstützte Option. Entfernen Sie sie, oder schreiben Sie -- vor einen Schlüssel oder Wert, der mit einem Minus beginnt.</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6521,14 +6675,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>, </source>
         <translation>, </translation>
     </message>
-    <message>
-        <source>The file has keys without values, as from --keys-only. Missing keys are created empty, and existing keys keep their values.</source>
-        <translation>Die Datei hat Schlüssel ohne Werte, wie von --keys-only. Fehlende werden leer angelegt, vorhandene behalten ihren Wert.</translation>
-    </message>
-    <message>
-        <source>etcd had more keys than the file has, as after --limit.</source>
-        <translation>etcd hatte mehr Schlüssel, als die Datei enthält, wie nach --limit.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
         <translation>
@@ -6539,14 +6685,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Not imported from the file: %1.</source>
         <translation>Aus der Datei nicht importiert: %1.</translation>
-    </message>
-    <message>
-        <source>Line %1 has \n, \t or \\, which are imported as they stand. jq and MySQL write them as escapes.</source>
-        <translation>Zeile %1 enthält \n, \t oder \\; das wird unverändert importiert. jq und MySQL schreiben so Escapes.</translation>
-    </message>
-    <message>
-        <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
-        <translation>In Zeile %1 beginnt # einen Kommentar oder ein Backslash ein Escape, wie bei Docker Compose. docker run lässt beides im Wert.</translation>
     </message>
     <message numerus="yes">
         <source>Skipped %Ln title row(s) above the header.</source>
@@ -6592,6 +6730,30 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Columns not imported: %1.</source>
         <translation>Nicht importierte Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>etcdctl put commands</source>
+        <translation>etcdctl-put-Befehle</translation>
+    </message>
+    <message>
+        <source>They are not run, and their connection options are ignored.</source>
+        <translation>Sie werden nicht ausgeführt, und ihre Verbindungsoptionen werden ignoriert.</translation>
+    </message>
+    <message>
+        <source>The file has keys without values, probably because of --keys-only. New keys are created empty, and existing keys keep their values.</source>
+        <translation>Die Datei enthält Schlüssel ohne Werte, vermutlich wegen --keys-only. Neue Schlüssel werden leer erstellt, vorhandene behalten ihre Werte.</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
+        <translation>Die Datei ist unvollständig: etcd hat weitere Schlüssel gemeldet, vermutlich wegen --limit.</translation>
+    </message>
+    <message>
+        <source>Line %1 has \n, \t or \\, which are imported literally. jq and MySQL use them as escapes.</source>
+        <translation>Zeile %1 enthält \n, \t oder \\, die wörtlich importiert werden. jq und MySQL verwenden sie als Escapes.</translation>
+    </message>
+    <message>
+        <source>In line %1, # starts a comment or a backslash starts an escape, as in Docker Compose. docker run would keep them in the value.</source>
+        <translation>In Zeile %1 beginnt # einen Kommentar oder ein Backslash ein Escape, wie bei Docker Compose. docker run würde sie im Wert belassen.</translation>
     </message>
 </context>
 <context>
@@ -7808,6 +7970,33 @@ Lease %2, dezimal %3</translation>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.</translation>
+    </message>
+</context>
+<context>
+    <name>MaskView</name>
+    <message>
+        <source>This line has a masked secret. %1 shows it.</source>
+        <translation>Diese Zeile enthält ein maskiertes Secret. %1 zeigt es.</translation>
+    </message>
+    <message>
+        <source>This line has no masked secret.</source>
+        <translation>Diese Zeile enthält kein maskiertes Secret.</translation>
+    </message>
+    <message>
+        <source>Show Secret</source>
+        <translation>Secret zeigen</translation>
+    </message>
+    <message>
+        <source>Copy Secret</source>
+        <translation>Secret kopieren</translation>
+    </message>
+    <message>
+        <source>Show All Secrets</source>
+        <translation>Alle Secrets zeigen</translation>
+    </message>
+    <message>
+        <source>Hide Secrets</source>
+        <translation>Secrets maskieren</translation>
     </message>
 </context>
 <context>
@@ -12283,10 +12472,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Um %1 stand der Cluster zwischen %2 und %3. Der frühere Stand wird verwendet.</translation>
     </message>
     <message>
-        <source>A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”</source>
-        <translation>Eine Zahl oder eine Zeit wie „14:00“, „gestern 14:00“ oder „vor 10 min“</translation>
-    </message>
-    <message>
         <source>etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.</source>
         <translation>etcd speichert keine Zeitstempel, und dieser Tab hat noch keine erfasst. Geben Sie eine Zahl ein.</translation>
     </message>
@@ -12301,6 +12486,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>A snapshot has no timestamps. Enter a number.</source>
         <translation>Ein Snapshot enthält keine Zeitstempel. Geben Sie eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>A number, or a time such as “14:00”, “yesterday” or “2 h”</source>
+        <translation>Eine Zahl oder eine Zeit wie „14:00“, „gestern“ oder „2 h“</translation>
     </message>
 </context>
 <context>
@@ -14093,10 +14282,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
             <numerusform>%Ln ablaufende Schlüssel werden übersprungen.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>“Conflicting” means that the destination&apos;s key is newer than the source or than an earlier preview.</source>
-        <translation>„Im Konflikt“ heißt: Der Schlüssel im Ziel ist neuer als die Quelle oder als eine frühere Vorschau.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln empty directories will become keys.</source>
         <translation>
@@ -14123,13 +14308,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>
             <numerusform>%Ln ablaufender Schlüssel im Ziel wird dauerhaft.</numerusform>
             <numerusform>%Ln ablaufende Schlüssel im Ziel werden dauerhaft.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
-        <translation>
-            <numerusform>Das Zeichen U+FFFD steht in %Ln Wert. Die v2-API sendet es statt Bytes, die kein UTF-8 sind; die ursprünglichen Bytes sind nicht lesbar.</numerusform>
-            <numerusform>Das Zeichen U+FFFD steht in %Ln Werten. Die v2-API sendet es statt Bytes, die kein UTF-8 sind; die ursprünglichen Bytes sind nicht lesbar.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -14166,18 +14344,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The keys keep their prefix “%1”.</source>
         <translation>Die Schlüssel behalten ihr Präfix „%1“.</translation>
     </message>
-    <message>
-        <source>The copies get the prefix “%1”.</source>
-        <translation>Die Kopien bekommen das Präfix „%1“.</translation>
-    </message>
-    <message>
-        <source>The copies lose the prefix “%1”.</source>
-        <translation>Die Kopien verlieren das Präfix „%1“.</translation>
-    </message>
-    <message>
-        <source>The copies get the prefix “%2” in place of “%1”.</source>
-        <translation>Die Kopien bekommen das Präfix „%2“ statt „%1“.</translation>
-    </message>
     <message numerus="yes">
         <source>Copied %Ln key(s).</source>
         <translation>
@@ -14195,20 +14361,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The copy from %1 is not finished.</source>
         <translation>Das Kopieren aus %1 ist nicht fertig.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It has written %Ln key(s).</source>
-        <translation>
-            <numerusform>Bisher wurde %Ln Schlüssel geschrieben.</numerusform>
-            <numerusform>Bisher wurden %Ln Schlüssel geschrieben.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It has written at least %Ln key(s).</source>
-        <translation>
-            <numerusform>Bisher wurde mindestens %Ln Schlüssel geschrieben.</numerusform>
-            <numerusform>Bisher wurden mindestens %Ln Schlüssel geschrieben.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>The cluster refused %Ln key(s).</source>
@@ -14230,20 +14382,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>
             <numerusform>%Ln Schlüssel wird ausgelassen, weil die TTL der Lease nicht in der Datei steht. Mit „Ohne TTL kopieren“ werden solche Schlüssel importiert.</numerusform>
             <numerusform>%Ln Schlüssel werden ausgelassen, weil die TTL der Lease nicht in der Datei steht. Mit „Ohne TTL kopieren“ werden solche Schlüssel importiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>%Ln Treffer fehlt im Snapshot: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
-            <numerusform>%Ln Treffer fehlen im Snapshot: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>%Ln ausgewählter Schlüssel fehlt in der Quelle: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
-            <numerusform>%Ln ausgewählte Schlüssel fehlen in der Quelle: %1. Eine Kopie löscht nie Schlüssel.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -14339,8 +14477,73 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Konflikte unbekannt</translation>
     </message>
     <message>
-        <source>It is not known whether they were changed after the source was written.</source>
-        <translation>Ob sie nach dem Schreiben der Quelle geändert wurden, ist unbekannt.</translation>
+        <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
+        <translation>Ein Schlüssel steht im Konflikt, wenn er im Ziel geändert wurde, nachdem die Quelle gelesen wurde, oder nach einer früheren Vorschau.</translation>
+    </message>
+    <message>
+        <source>Some of them may be newer than the file.</source>
+        <translation>Einige davon können neuer sein als die Datei.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln passender Schlüssel ist nicht im Snapshot und bleibt erhalten: %1.</numerusform>
+            <numerusform>%Ln passende Schlüssel sind nicht im Snapshot und bleiben erhalten: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected key(s) are not in the source and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln ausgewählter Schlüssel ist nicht in der Quelle und bleibt erhalten: %1.</numerusform>
+            <numerusform>%Ln ausgewählte Schlüssel sind nicht in der Quelle und bleiben erhalten: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) contain U+FFFD, which the v2 API sends instead of invalid UTF-8. The original bytes cannot be read.</source>
+        <translation>
+            <numerusform>%Ln Wert enthält U+FFFD, das die v2-API statt ungültigem UTF-8 sendet. Die ursprünglichen Bytes lassen sich nicht lesen.</numerusform>
+            <numerusform>%Ln Werte enthalten U+FFFD, das die v2-API statt ungültigem UTF-8 sendet. Die ursprünglichen Bytes lassen sich nicht lesen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is added.</source>
+        <translation>Das Präfix „%1“ wird vorangestellt.</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is removed.</source>
+        <translation>Das Präfix „%1“ wird entfernt.</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is replaced with “%2”.</source>
+        <translation>Das Präfix „%1“ wird durch „%2“ ersetzt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln Schlüssel importiert.</numerusform>
+            <numerusform>%Ln Schlüssel importiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported at least %Ln key(s).</source>
+        <translation>
+            <numerusform>Mindestens %Ln Schlüssel importiert.</numerusform>
+            <numerusform>Mindestens %Ln Schlüssel importiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>Bisher %Ln Schlüssel geschrieben.</numerusform>
+            <numerusform>Bisher %Ln Schlüssel geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>Bisher mindestens %Ln Schlüssel geschrieben.</numerusform>
+            <numerusform>Bisher mindestens %Ln Schlüssel geschrieben.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15576,6 +15779,13 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
     <message>
         <source>Try &apos;%1 %2 --help&apos;.</source>
         <translation>Versuchen Sie „%1 %2 --help“.</translation>
+    </message>
+</context>
+<context>
+    <name>ViewHint</name>
+    <message>
+        <source>This view is read-only.</source>
+        <translation>Diese Ansicht ist schreibgeschützt.</translation>
     </message>
 </context>
 <context>
@@ -16931,13 +17141,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>In %Ln Batches an&amp;wenden…</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</source>
-        <translation>
-            <numerusform>Wird in %Ln Batch angewendet; andere Clients können ein Teilergebnis sehen. Scheitert ein Batch, bleiben frühere geschrieben und der Rest vorgemerkt.</numerusform>
-            <numerusform>Wird in %Ln Batches angewendet; andere Clients können ein Teilergebnis sehen. Scheitert ein Batch, bleiben frühere geschrieben und der Rest vorgemerkt.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first batch, and again as they are written.</source>
         <translation>Eine Transaktion fasst höchstens %1 Operationen und %2. Alle Schlüssel werden vor dem ersten Batch geprüft, und noch einmal beim Schreiben.</translation>
@@ -16949,6 +17152,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Checking keys… %1 of %2</source>
         <translation>Schlüssel werden geprüft… %1 von %2</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone, and the remaining changes stay staged.</source>
+        <translation>
+            <numerusform>Wird in %Ln Teil angewendet, andere Clients können also ein Teilergebnis sehen. Schlägt einer fehl, werden die früheren nicht zurückgenommen, und die übrigen Änderungen bleiben vorgemerkt.</numerusform>
+            <numerusform>Wird in %Ln Teilen angewendet, andere Clients können also ein Teilergebnis sehen. Schlägt einer fehl, werden die früheren nicht zurückgenommen, und die übrigen Änderungen bleiben vorgemerkt.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17104,10 +17322,6 @@ Nicht verfügbar: %2</translation>
         <translation>Besuch, %1</translation>
     </message>
     <message>
-        <source>Enter a revision, or a time such as “14:00”.</source>
-        <translation>Geben Sie eine Revision oder eine Uhrzeit wie „14:00“ ein.</translation>
-    </message>
-    <message>
         <source>Compare with a Snapshot or an Export</source>
         <translation>Mit einem Snapshot oder Export vergleichen</translation>
     </message>
@@ -17128,6 +17342,18 @@ Nicht verfügbar: %2</translation>
         <source>Visits are turned off for this connection.</source>
         <translation>Für diese Verbindung sind Besuche ausgeschaltet.</translation>
     </message>
+    <message>
+        <source>Enter a revision, or a time such as “14:00”, “yesterday” or “2 h”.</source>
+        <translation>Geben Sie eine Revision ein oder eine Zeit wie „14:00“, „gestern“ oder „2 h“.</translation>
+    </message>
+    <message>
+        <source>etcd stores no timestamps, and Etcdscope has recorded them only since %1. Earlier changes are not listed. To see them, enter a lower revision.</source>
+        <translation>etcd speichert keine Zeitstempel, und Etcdscope zeichnet sie erst seit %1 auf. Frühere Änderungen fehlen in der Liste. Geben Sie eine niedrigere Revision ein, um sie zu sehen.</translation>
+    </message>
+    <message>
+        <source>Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so it may include earlier changes.</source>
+        <translation>Etcdscope war zu dieser Zeit nicht verbunden. Die Liste beginnt bei %1, der letzten davor bekannten, und kann deshalb frühere Änderungen enthalten.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BaselineFile</name>
@@ -17140,23 +17366,23 @@ Nicht verfügbar: %2</translation>
         <translation>%1 enthält nur die Schlüssel, die mit %2 beginnen.</translation>
     </message>
     <message>
-        <source>It has no values, as after etcdctl get --keys-only.</source>
-        <translation>Die Datei enthält keine Werte, wie nach etcdctl get --keys-only.</translation>
-    </message>
-    <message>
         <source>The file is from another cluster.</source>
         <translation>Die Datei stammt aus einem anderen Cluster.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel fehlt in der Datei, ist aber älter als sie und wird nicht aufgeführt.</numerusform>
-            <numerusform>%Ln Schlüssel fehlen in der Datei, sind aber älter als sie und werden nicht aufgeführt.</numerusform>
-        </translation>
+    <message>
+        <source>It has no values, probably because it was made with --keys-only.</source>
+        <translation>Sie enthält keine Werte, vermutlich weil sie mit --keys-only erstellt wurde.</translation>
     </message>
     <message>
-        <source>The file has a higher revision than these keys, but is shown as “Then”.</source>
-        <translation>Die Datei hat eine höhere Revision als diese Schlüssel, wird aber als „Damals“ gezeigt.</translation>
+        <source>The file is newer than these keys, but its values are shown under “Then”.</source>
+        <translation>Die Datei ist neuer als diese Schlüssel, ihre Werte stehen aber unter „Damals“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) are not in the file, but are not listed because they have not changed since the export.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel fehlt in der Datei, wird aber nicht aufgelistet, weil er seit dem Export unverändert ist.</numerusform>
+            <numerusform>%Ln Schlüssel fehlen in der Datei, werden aber nicht aufgelistet, weil sie seit dem Export unverändert sind.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17427,6 +17653,14 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ChangeSummaryLabel</name>
+    <message>
+        <source>%1 more</source>
+        <comment>changed fields</comment>
+        <translation>%1 weitere</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangesSincePage</name>
     <message>
         <source>Filter keys</source>
@@ -17469,32 +17703,12 @@ Nicht verfügbar: %2</translation>
         <translation>Seit wann?</translation>
     </message>
     <message>
-        <source>Enter a revision above, or choose a snapshot or an export.</source>
-        <translation>Geben Sie oben eine Revision ein, oder wählen Sie einen Snapshot oder Export.</translation>
-    </message>
-    <message>
         <source>Choose File…</source>
         <translation>Datei wählen…</translation>
     </message>
     <message>
         <source>Not compared</source>
         <translation>Nicht verglichen</translation>
-    </message>
-    <message>
-        <source>This visit does not apply</source>
-        <translation>Dieser Besuch gilt hier nicht</translation>
-    </message>
-    <message>
-        <source>This revision does not apply</source>
-        <translation>Diese Revision gilt nicht mehr</translation>
-    </message>
-    <message>
-        <source>It was a visit to another cluster, whose revisions mean something else.</source>
-        <translation>Der Besuch galt einem anderen Cluster, dessen Revisionen etwas anderes bedeuten.</translation>
-    </message>
-    <message>
-        <source>The cluster was restored or replaced since then, so its revisions mean something else.</source>
-        <translation>Der Cluster wurde seitdem wiederhergestellt oder ersetzt, daher bedeuten seine Revisionen etwas anderes.</translation>
     </message>
     <message>
         <source>Compare with a snapshot or an export instead.</source>
@@ -17540,42 +17754,9 @@ Nicht verfügbar: %2</translation>
         <source>Compared at %1.</source>
         <translation>Verglichen bei %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>Show %Ln key(s) on leases</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
-            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The history before %1 is compacted.</source>
         <translation>Der Verlauf vor %1 ist kompaktiert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
-        <translation>
-            <numerusform>Der alte Wert von %Ln Schlüssel ist unbekannt und lässt sich nicht zurückholen.</numerusform>
-            <numerusform>Der alte Wert von %Ln Schlüsseln ist unbekannt und lässt sich nicht zurückholen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys that were deleted before then may be missing from the list.</source>
-        <translation>Davor gelöschte Schlüssel können in der Liste fehlen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel wurde davor gelöscht, sein Name ist unbekannt.</numerusform>
-            <numerusform>%Ln Schlüssel wurden davor gelöscht, ihre Namen sind unbekannt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
-        <translation>Ohne den Status des Servers ist eine Wiederherstellung seit diesem Besuch nicht auszuschließen.</translation>
-    </message>
-    <message>
-        <source>“Now” is revision %1. Keys have changed since.</source>
-        <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
     </message>
     <message>
         <source>All Keys</source>
@@ -17584,10 +17765,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only the keys that this connection shows are compared.</source>
         <translation>Verglichen werden nur die Schlüssel, die diese Verbindung zeigt.</translation>
-    </message>
-    <message>
-        <source>Keys marked “?” may have existed before, so All does not check them.</source>
-        <translation>Schlüssel mit „?“ gab es vielleicht schon, daher hakt „Alle“ sie nicht an.</translation>
     </message>
     <message>
         <source>%1 has another lease</source>
@@ -17599,6 +17776,75 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel gelöscht</numerusform>
             <numerusform>%Ln Schlüssel gelöscht</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
+        <translation>Geben Sie oben eine Revision oder eine Zeit wie „gestern“ oder „2 h“ ein, oder wählen Sie einen Snapshot oder einen Export.</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this visit</source>
+        <translation>Kein Vergleich mit diesem Besuch möglich</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this revision</source>
+        <translation>Kein Vergleich mit dieser Revision möglich</translation>
+    </message>
+    <message>
+        <source>That visit was to a different cluster.</source>
+        <translation>Dieser Besuch galt einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
+        <translation>Der Cluster wurde seitdem wiederhergestellt oder ersetzt, deshalb passen die Revisionsnummern nicht mehr.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
+            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before the compaction may be missing from the list.</source>
+        <translation>Schlüssel, die vor der Kompaktierung gelöscht wurden, können in der Liste fehlen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde vor der Kompaktierung gelöscht und kann nicht aufgelistet werden.</numerusform>
+            <numerusform>%Ln Schlüssel wurden vor der Kompaktierung gelöscht und können nicht aufgelistet werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
+        <translation>Schlüssel mit „?“ gab es möglicherweise schon vorher, deshalb hakt „Alle“ sie nicht an.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
+        <translation>Der Status des Servers ist nicht verfügbar, deshalb bliebe eine Wiederherstellung seit diesem Besuch unbemerkt.</translation>
+    </message>
+    <message>
+        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
+        <translation>Änderungen vor %1 haben keine Zeit: etcd speichert keine, und Etcdscope war noch nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
+        <translation>Einige Änderungen haben keine Zeit: etcd speichert keine, und Etcdscope hat sie nicht beobachtet.</translation>
+    </message>
+    <message>
+        <source>Deletions have no time, because etcd returns no metadata for a deleted key.</source>
+        <translation>Löschungen haben keine Zeit, weil etcd zu einem gelöschten Schlüssel keine Metadaten liefert.</translation>
+    </message>
+    <message>
+        <source>Keys have changed since this list was made at revision %1.</source>
+        <translation>Seit diese Liste bei Revision %1 erstellt wurde, haben sich Schlüssel geändert.</translation>
     </message>
 </context>
 <context>
@@ -17701,6 +17947,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
         <translation>Die vorherigen Werte werden von diesem Rechner gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Changes Since…</source>
+        <translation>Änderungen seit…</translation>
+    </message>
+    <message>
+        <source>See what any client has changed since a time or a revision</source>
+        <translation>Zeigt, was alle Clients seit einer Zeit oder Revision geändert haben</translation>
     </message>
 </context>
 <context>
@@ -18274,6 +18528,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>At most %1 of lines can be changed at once.</source>
         <translation>Höchstens %1 an Zeilen lassen sich auf einmal ändern.</translation>
+    </message>
+    <message>
+        <source>This character cannot be typed beside masks. Paste it instead.</source>
+        <translation>Dieses Zeichen lässt sich neben Masken nicht tippen. Fügen Sie es stattdessen ein.</translation>
     </message>
 </context>
 <context>
@@ -19536,10 +19794,6 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie ein anderes Präfix oder eine ältere Revision ein.</translation>
     </message>
     <message>
-        <source>Import a file, or copy keys into this cluster</source>
-        <translation>Datei importieren oder Schlüssel in diesen Cluster kopieren</translation>
-    </message>
-    <message>
         <source>At most %1 and %2 can be staged.</source>
         <translation>Höchstens %1 und %2 lassen sich vormerken.</translation>
     </message>
@@ -19738,14 +19992,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Werte werden bei Revision %1 gelesen.</translation>
     </message>
     <message>
-        <source>Large copies use several transactions. You can stop, resume and undo the copy until this tab is closed.</source>
-        <translation>Große Kopien brauchen mehrere Transaktionen. Bis dieser Tab geschlossen wird, können Sie anhalten, fortsetzen und rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Large copies use several transactions. You can stop, resume and undo the copy.</source>
-        <translation>Große Kopien brauchen mehrere Transaktionen. Sie können anhalten, fortsetzen und rückgängig machen.</translation>
-    </message>
-    <message>
         <source>Open the snapshot to restore these keys from.</source>
         <translation>Öffnen Sie den Snapshot, aus dem diese Schlüssel wiederhergestellt werden sollen.</translation>
     </message>
@@ -19788,6 +20034,56 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reading file…</source>
         <translation>Datei wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Paste Text</source>
+        <translation>Text einfügen</translation>
+    </message>
+    <message>
+        <source>Import a file or pasted text, or copy keys into this cluster</source>
+        <translation>Eine Datei oder eingefügten Text importieren, oder Schlüssel in diesen Cluster kopieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln Key(s)…</source>
+        <translation>
+            <numerusform>%Ln Schlüssel importieren…</numerusform>
+            <numerusform>%Ln Schlüssel importieren…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
+        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen, bis dieser Tab geschlossen wird.</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it.</source>
+        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Import Anyway</source>
+        <translation>Trotzdem importieren</translation>
+    </message>
+    <message>
+        <source>Import text from the clipboard, such as etcdctl put commands or .env lines</source>
+        <translation>Text aus der Zwischenablage importieren, etwa etcdctl-put-Befehle oder .env-Zeilen</translation>
+    </message>
+    <message>
+        <source>The clipboard has no text. Copy etcdctl put commands or .env lines first.</source>
+        <translation>Die Zwischenablage enthält keinen Text. Kopieren Sie zuerst etcdctl-put-Befehle oder .env-Zeilen.</translation>
+    </message>
+    <message>
+        <source>(pasted text)</source>
+        <translation>(eingefügter Text)</translation>
     </message>
 </context>
 <context>
@@ -19858,12 +20154,12 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht vorgemerkt: Eine vorgemerkte Umbenennung gibt diesen Namen einem anderen Schlüssel. Entfernen Sie sie in „Änderungen“, oder löschen Sie diesen Schlüssel jetzt.</translation>
     </message>
     <message>
-        <source>Its value (%2) was written at %1. If it changes first, nothing is deleted.</source>
-        <translation>Sein Wert (%2) wurde bei %1 geschrieben. Ändert er sich vorher, wird nichts gelöscht.</translation>
-    </message>
-    <message>
         <source>Delete Anyway</source>
         <translation>Trotzdem löschen</translation>
+    </message>
+    <message>
+        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
+        <translation>%2, zuletzt geändert bei %1. Ändert sich der Schlüssel inzwischen, wird er nicht gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -19905,18 +20201,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alles in den Verzeichnissen wird gelöscht, auch wenn es nach %1 geändert wurde. Dazu gehören versteckte Schlüssel (Namen mit „_“ am Anfang), die sich nicht wiederherstellen lassen.</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed or created since then are skipped and listed.</source>
-        <translation>Vorschau bei %1. Seither geänderte oder angelegte Schlüssel werden übersprungen und aufgelistet.</translation>
-    </message>
-    <message>
-        <source>Preview at %1. Keys changed or created since then are skipped.</source>
-        <translation>Vorschau bei %1. Seither geänderte oder angelegte Schlüssel werden übersprungen.</translation>
-    </message>
-    <message>
-        <source>With a lease: %1. The leases are kept.</source>
-        <translation>Mit Lease: %1. Die Leases bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>You can undo this in Changes.</source>
         <translation>Sie können das in „Änderungen“ rückgängig machen.</translation>
     </message>
@@ -19931,10 +20215,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Directories are deleted last. A directory with hidden keys (names starting with “_”) or new keys is kept.</source>
         <translation>Verzeichnisse werden zuletzt gelöscht. Eines mit versteckten (Namen mit „_“ am Anfang) oder neuen Schlüsseln bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>This takes several steps. Other clients may see a partial result.</source>
-        <translation>Das braucht mehrere Schritte. Andere Clients können ein Teilergebnis sehen.</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -19974,10 +20254,6 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Schlüssel passt bei %1.</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed since then are skipped, and later matches are kept.</source>
-        <translation>Vorschau bei %1. Seither geänderte Schlüssel werden übersprungen, spätere Treffer bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>Keys are deleted in batches. Other clients may see a partial result.</source>
         <translation>Die Schlüssel werden in Blöcken gelöscht. Andere Clients können ein Teilergebnis sehen.</translation>
     </message>
@@ -20003,16 +20279,8 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>The number of keys with a lease is not known. The leases are kept.</source>
-        <translation>Wie viele Schlüssel eine Lease haben, ist nicht bekannt. Die Leases bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>Each directory is deleted atomically.</source>
         <translation>Jedes Verzeichnis wird atomar gelöscht.</translation>
-    </message>
-    <message>
-        <source>Deleted in one transaction, unless keys change in the meantime.</source>
-        <translation>Wird in einer Transaktion gelöscht, sofern sich inzwischen kein Schlüssel ändert.</translation>
     </message>
     <message>
         <source>Delete Anyway</source>
@@ -20021,6 +20289,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Interpreted as: %1.</source>
         <translation>Interpretiert als: %1.</translation>
+    </message>
+    <message>
+        <source>Keys that change in the meantime are skipped.</source>
+        <translation>Schlüssel, die sich inzwischen ändern, werden übersprungen.</translation>
+    </message>
+    <message>
+        <source>Some of the keys may have a lease. The leases are not revoked.</source>
+        <translation>Einige Schlüssel haben möglicherweise eine Lease. Die Leases werden nicht widerrufen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have a lease, which is not revoked.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel hat eine Lease, die nicht widerrufen wird.</numerusform>
+            <numerusform>%Ln Schlüssel haben Leases, die nicht widerrufen werden.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20062,6 +20345,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Click the diff that you want to copy first.</source>
         <translation>Klicken Sie zuerst auf den Diff, den Sie kopieren möchten.</translation>
+    </message>
+    <message>
+        <source>Copy Diff</source>
+        <translation>Diff kopieren</translation>
+    </message>
+    <message>
+        <source>Copies a unified diff, with secrets masked.</source>
+        <translation>Kopiert einen Unified Diff mit maskierten Secrets.</translation>
     </message>
 </context>
 <context>
@@ -20199,40 +20490,153 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::DiffView</name>
     <message>
-        <source>before</source>
-        <translation>vorher</translation>
-    </message>
-    <message>
-        <source>after</source>
-        <translation>nachher</translation>
-    </message>
-    <message>
-        <source>Alt+Down and Alt+Up move between changes.</source>
-        <translation>Alt+Ab und Alt+Auf springen zwischen Änderungen.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 are identical.</source>
-        <translation>%1 und %2 sind identisch.</translation>
-    </message>
-    <message>
-        <source>Bytes: −%1 (%2), +%3 (%4)</source>
-        <translation>Bytes: −%1 (%2), +%3 (%4)</translation>
-    </message>
-    <message>
-        <source>Lines: −%1 (%2), +%3 (%4)</source>
-        <translation>Zeilen: −%1 (%2), +%3 (%4)</translation>
-    </message>
-    <message>
-        <source>%1. Approximate, because the value is large.</source>
-        <translation>%1. Näherung, da der Wert groß ist.</translation>
-    </message>
-    <message>
-        <source>No difference</source>
-        <translation>Kein Unterschied</translation>
-    </message>
-    <message>
         <source>Diff</source>
         <translation>Diff</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceModel</name>
+    <message>
+        <source>Needs a value</source>
+        <translation>Braucht einen Wert</translation>
+    </message>
+    <message>
+        <source>Needs a value (%1)</source>
+        <translation>Braucht einen Wert (%1)</translation>
+    </message>
+    <message>
+        <source>Would lose a secret</source>
+        <translation>Würde ein Secret verlieren</translation>
+    </message>
+    <message>
+        <source>Would lose an ignored value (%1)</source>
+        <translation>Würde einen ignorierten Wert verlieren (%1)</translation>
+    </message>
+    <message>
+        <source>Unclear whether to replace “%1”</source>
+        <translation>Unklar, ob „%1“ ersetzt werden soll</translation>
+    </message>
+    <message>
+        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
+        <translation>Nicht lesbar; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
+        <translation>Existiert vielleicht unter dem gepaarten Namen; vergleichen Sie das ganze Präfix oder schalten Sie die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
+        <translation>Die ignorierten Werte lassen sich nicht erhalten; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Has ignored values; turn off the ignore rules to delete it</source>
+        <translation>Enthält ignorierte Werte; schalten Sie zum Löschen die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Not deleted, because the salvaged data may have lost it</source>
+        <translation>Wird nicht gelöscht, weil er in den geretteten Daten verloren sein kann</translation>
+    </message>
+    <message>
+        <source>Only one side can store this name or value</source>
+        <translation>Nur eine Seite kann diesen Namen oder Wert speichern</translation>
+    </message>
+    <message>
+        <source>Its lease has expired or is unknown</source>
+        <translation>Die Lease ist abgelaufen oder unbekannt</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>will be deleted</source>
+        <translation>wird gelöscht</translation>
+    </message>
+    <message>
+        <source>only in %1; check to delete</source>
+        <translation>nur in %1; zum Löschen anhaken</translation>
+    </message>
+    <message>
+        <source>only in %1</source>
+        <translation>nur in %1</translation>
+    </message>
+    <message>
+        <source>ignored</source>
+        <translation>ignoriert</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>Edit for %1…</source>
+        <translation>Für %1 bearbeiten…</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>bleibt</translation>
+    </message>
+    <message>
+        <source>kept (%1 has %2)</source>
+        <translation>bleibt (%1 hat %2)</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceTable</name>
+    <message>
+        <source>Compared keys</source>
+        <translation>Verglichene Schlüssel</translation>
+    </message>
+    <message>
+        <source>Check all shown keys</source>
+        <translation>Alle angezeigten Schlüssel anhaken</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceView</name>
+    <message>
+        <source>Select keys that differ to see their changes.</source>
+        <translation>Wählen Sie abweichende Schlüssel aus, um ihre Änderungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>What changes in %1</source>
+        <translation>Was sich in %1 ändert</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>Abweichend</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>Nur in der Quelle</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>Nur in %1</translation>
+    </message>
+    <message>
+        <source>Only in target</source>
+        <translation>Nur im Ziel</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Gleich</translation>
+    </message>
+    <message>
+        <source>No keys are shown</source>
+        <translation>Keine Schlüssel angezeigt</translation>
+    </message>
+    <message>
+        <source>Turn on a filter above to see its keys.</source>
+        <translation>Schalten Sie oben einen Filter ein, um seine Schlüssel zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -20242,40 +20646,8 @@ Nicht verfügbar: %2</translation>
         <translation>Vergleichen</translation>
     </message>
     <message>
-        <source>&amp;Left</source>
-        <translation>&amp;Links</translation>
-    </message>
-    <message>
-        <source>Left &amp;prefix</source>
-        <translation>Linkes &amp;Präfix</translation>
-    </message>
-    <message>
-        <source>&amp;Right</source>
-        <translation>&amp;Rechts</translation>
-    </message>
-    <message>
-        <source>Right prefi&amp;x</source>
-        <translation>Rechtes Präfi&amp;x</translation>
-    </message>
-    <message>
         <source>Compare two folders or clusters</source>
         <translation>Zwei Ordner oder Cluster vergleichen</translation>
-    </message>
-    <message>
-        <source>%1 same</source>
-        <translation>%1 gleich</translation>
-    </message>
-    <message>
-        <source>%1 only left</source>
-        <translation>%1 nur links</translation>
-    </message>
-    <message>
-        <source>%1 only right</source>
-        <translation>%1 nur rechts</translation>
-    </message>
-    <message>
-        <source>%1 are listed</source>
-        <translation>%1 aufgelistet</translation>
     </message>
     <message>
         <source>No keys</source>
@@ -20290,24 +20662,12 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Seite hat einen Schlüssel mit ihrem Präfix.</translation>
     </message>
     <message>
-        <source>Select the keys to copy first.</source>
-        <translation>Wählen Sie zuerst die zu kopierenden Schlüssel.</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
         <translation>Beide Seiten haben dieselben Namen und Werte, und dieselben Schlüssel laufen ab.</translation>
     </message>
     <message>
-        <source>%1 different</source>
-        <translation>%1 verschieden</translation>
-    </message>
-    <message>
         <source>Only one side can be a folder of files.</source>
         <translation>Nur eine Seite kann ein Ordner mit Dateien sein.</translation>
-    </message>
-    <message>
-        <source>%1 not compared (skipped files)</source>
-        <translation>%1 nicht verglichen (ausgelassene Dateien)</translation>
     </message>
     <message>
         <source>No differences found</source>
@@ -20338,34 +20698,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
     </message>
     <message>
-        <source>Left: %1</source>
-        <translation>Links: %1</translation>
-    </message>
-    <message>
-        <source>Right: %1</source>
-        <translation>Rechts: %1</translation>
-    </message>
-    <message>
-        <source>Side by Side</source>
-        <translation>Nebeneinander</translation>
-    </message>
-    <message>
-        <source>Stage on Left</source>
-        <translation>Links vormerken</translation>
-    </message>
-    <message>
-        <source>Stage in %1</source>
-        <translation>In %1 vormerken</translation>
-    </message>
-    <message>
-        <source>Stage on Right</source>
-        <translation>Rechts vormerken</translation>
-    </message>
-    <message>
-        <source>Also stage &amp;deletions of selected keys missing on the other side</source>
-        <translation>Ausgewählte Schlüssel ohne Gegenstück z&amp;um Löschen vormerken</translation>
-    </message>
-    <message>
         <source>The prefix “%1” does not end with “/”, so file names are appended to it directly and all keys that start with it are compared.</source>
         <translation>Das Präfix „%1“ endet nicht mit „/“; Dateinamen werden direkt angehängt, und alle Schlüssel mit diesem Anfang werden verglichen.</translation>
     </message>
@@ -20374,36 +20706,97 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel, die auf dieser Seite fehlen, können dort existiert haben.</translation>
     </message>
     <message>
-        <source>To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
-        <translation>Öffnen Sie einen anderen Cluster oder Snapshot zum Vergleich in einem weiteren Tab. Eine Seite kann ein Ordner mit Dateien sein.</translation>
+        <source>Pick Changes…</source>
+        <translation>Änderungen auswählen…</translation>
     </message>
     <message>
-        <source>Keys that correspond to skipped files were not compared.</source>
-        <translation>Schlüssel zu übersprungenen Dateien wurden nicht verglichen.</translation>
+        <source>Co&amp;nnection</source>
+        <translation>Verbi&amp;ndung</translation>
     </message>
     <message>
-        <source>Past revisions are read-only.</source>
-        <translation>Frühere Revisionen sind schreibgeschützt.</translation>
+        <source>&amp;Prefix</source>
+        <translation>&amp;Präfix</translation>
     </message>
     <message>
-        <source>Nothing was staged: the cluster cannot store these files, or the keys have no file and deletions are turned off.</source>
-        <translation>Nichts vorgemerkt: Der Cluster kann diese Dateien nicht speichern, oder die Schlüssel haben keine Datei und Löschen ist ausgeschaltet.</translation>
+        <source>Swap source and target</source>
+        <translation>Quelle und Ziel vertauschen</translation>
     </message>
     <message>
-        <source>Nothing was staged: these keys cannot be copied in this direction, and deletions are turned off.</source>
-        <translation>Nichts vorgemerkt: Diese Schlüssel lassen sich nicht in diese Richtung kopieren, und Löschen ist ausgeschaltet.</translation>
+        <source>Source: %1</source>
+        <translation>Quelle: %1</translation>
     </message>
     <message>
-        <source>Applying the ignore rules…</source>
-        <translation>Ignorierregeln werden angewendet…</translation>
+        <source>Target: %1</source>
+        <translation>Ziel: %1</translation>
     </message>
     <message>
-        <source>%1 ignored</source>
-        <translation>%1 ignoriert</translation>
+        <source>A folder of files is never changed here. Swap the sides to stage its files.</source>
+        <translation>Ein Ordner mit Dateien wird hier nie geändert. Vertauschen Sie die Seiten, um seine Dateien vorzumerken.</translation>
     </message>
     <message>
-        <source>Side by Side stages changes without the ignore rules. Turn them off first.</source>
-        <translation>„Nebeneinander“ merkt Änderungen ohne die Ignorierregeln vor. Schalten Sie diese zuerst aus.</translation>
+        <source>Snapshots and past revisions are read-only. Swap the sides to stage their values.</source>
+        <translation>Snapshots und frühere Revisionen sind schreibgeschützt. Vertauschen Sie die Seiten, um ihre Werte vorzumerken.</translation>
+    </message>
+    <message>
+        <source>Choose a source and a target above. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
+        <translation>Wählen Sie oben eine Quelle und ein Ziel. Öffnen Sie einen anderen Cluster oder einen Snapshot zum Vergleichen in einem weiteren Tab. Eine Seite kann ein Ordner mit Dateien sein.</translation>
+    </message>
+    <message>
+        <source>Preparing the changes…</source>
+        <translation>Änderungen werden vorbereitet…</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply the staged changes.</source>
+        <translation>Geschrieben wird erst, wenn Sie die vorgemerkten Änderungen anwenden.</translation>
+    </message>
+    <message>
+        <source>Some keys were not compared.</source>
+        <translation>Einige Schlüssel wurden nicht verglichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) not compared, because files were skipped.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde nicht verglichen, weil Dateien übersprungen wurden.</numerusform>
+            <numerusform>%Ln Schlüssel wurden nicht verglichen, weil Dateien übersprungen wurden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln file(s) in the folder.</source>
+        <translation>
+            <numerusform>%Ln Datei im Ordner wurde übersprungen.</numerusform>
+            <numerusform>%Ln Dateien im Ordner wurden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the first %1 differences are listed. Choose a longer prefix to see the others.</source>
+        <translation>Nur die ersten %1 Unterschiede sind aufgeführt. Wählen Sie ein längeres Präfix, um die übrigen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 equal keys are listed.</source>
+        <translation>Nur die ersten %1 gleichen Schlüssel sind aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>Erneut vergleichen</translation>
+    </message>
+    <message>
+        <source>Stage %1 in %2</source>
+        <translation>%1 in %2 vormerken</translation>
+    </message>
+    <message>
+        <source>Check the keys to stage first.</source>
+        <translation>Haken Sie zuerst die Schlüssel an, die vorgemerkt werden sollen.</translation>
+    </message>
+    <message>
+        <source>Single changes are staged without the ignore rules. Turn them off first.</source>
+        <translation>Einzelne Änderungen werden ohne die Ignorierregeln vorgemerkt. Schalten Sie diese zuerst aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln marked key(s) still need an edit.</source>
+        <translation>
+            <numerusform>%Ln markierter Schlüssel muss noch bearbeitet werden.</numerusform>
+            <numerusform>%Ln markierte Schlüssel müssen noch bearbeitet werden.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20585,6 +20978,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show &amp;Whitespace</source>
         <translation>Leer&amp;raum anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EditorMasks</name>
+    <message>
+        <source>The copied text has secrets in the clear.</source>
+        <translation>Der kopierte Text enthält Secrets im Klartext.</translation>
     </message>
 </context>
 <context>
@@ -22325,6 +22725,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
+    <message>
+        <source>Copy Cell</source>
+        <translation>Zelle kopieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GroupedListModel</name>
@@ -22558,22 +22962,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Ignorierregel „%1“ ist ungültig. Schreiben Sie ein Feld wie db.host und ein Wortpaar wie stg=prod, jedes Wort in nur einem Paar.</translation>
     </message>
     <message>
-        <source>keys: %1</source>
-        <translation>Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>fields: %1</source>
-        <translation>Felder: %1</translation>
-    </message>
-    <message>
-        <source>words: %1</source>
-        <translation>Wörter: %1</translation>
-    </message>
-    <message>
-        <source>secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
         <source>%1 by pattern</source>
         <translation>%1 nach Muster</translation>
     </message>
@@ -22593,47 +22981,36 @@ Nicht verfügbar: %2</translation>
         <source>Ignored: %1.</source>
         <translation>Ignoriert: %1.</translation>
     </message>
-    <message>
-        <source>The ignored field “%1” has no clear counterpart on the other side.</source>
-        <translation>Das ignorierte Feld „%1“ hat auf der anderen Seite kein eindeutiges Gegenstück.</translation>
-    </message>
-    <message>
-        <source>A secret has no clear counterpart on the other side.</source>
-        <translation>Ein Secret hat auf der anderen Seite kein eindeutiges Gegenstück.</translation>
-    </message>
-    <message>
-        <source>A value cannot be parsed, so its ignored parts cannot be found.</source>
-        <translation>Ein Wert lässt sich nicht parsen, daher sind seine ignorierten Teile nicht zu finden.</translation>
-    </message>
-    <message>
-        <source>It is not clear whether “%1” should be replaced with its paired word.</source>
-        <translation>Es ist unklar, ob „%1“ durch das andere Wort des Paars ersetzt werden soll.</translation>
-    </message>
-    <message>
-        <source>It is not clear which key is its counterpart under the word pairs.</source>
-        <translation>Es ist unklar, welcher Schlüssel nach den Wortpaaren sein Gegenstück ist.</translation>
-    </message>
-    <message>
-        <source>The value cannot be written with its ignored parts unchanged.</source>
-        <translation>Der Wert lässt sich nicht so schreiben, dass seine ignorierten Teile unverändert bleiben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
-        <translation>
-            <numerusform>%Ln Schlüssel lässt sich mit den Ignorierregeln nicht vormerken:</numerusform>
-            <numerusform>%Ln Schlüssel lassen sich mit den Ignorierregeln nicht vormerken:</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stage fewer keys at a time to see the other reasons.</source>
-        <translation>Merken Sie weniger Schlüssel auf einmal vor, um die übrigen Gründe zu sehen.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
         <translation>
             <numerusform>%Ln Ignorierregel passt in den abweichenden Schlüsseln auf nichts: %1. Prüfen Sie vor dem Vormerken die Schreibweise.</numerusform>
             <numerusform>%Ln Ignorierregeln passen in den abweichenden Schlüsseln auf nichts: %1. Prüfen Sie vor dem Vormerken die Schreibweise.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Ignore rules</source>
+        <translation>Ignorierregeln</translation>
+    </message>
+    <message>
+        <source>Ignore rules (%1)</source>
+        <translation>Ignorierregeln (%1)</translation>
+    </message>
+    <message>
+        <source>Ignore rules (off)</source>
+        <translation>Ignorierregeln (aus)</translation>
+    </message>
+    <message>
+        <source>Answer the question above to see the differences.</source>
+        <translation>Beantworten Sie die Frage oben, um die Unterschiede zu sehen.</translation>
+    </message>
+    <message>
+        <source>Which word belongs to %1: “%2” or “%3”? The other one belongs to %4.</source>
+        <translation>Welches Wort gehört zu %1: „%2“ oder „%3“? Das andere gehört zu %4.</translation>
+    </message>
+    <message>
+        <source>The first word belongs to %1, and the second to %2.</source>
+        <translation>Das erste Wort gehört zu %1, das zweite zu %2.</translation>
     </message>
 </context>
 <context>
@@ -23261,10 +23638,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Copy or cut keys in this window first.</source>
-        <translation>Kopieren Sie zuerst Schlüssel in diesem Fenster, oder schneiden Sie sie aus.</translation>
-    </message>
-    <message>
         <source>Commands are not available for a snapshot.</source>
         <translation>Für einen Snapshot gibt es keine Befehle.</translation>
     </message>
@@ -23816,6 +24189,22 @@ Nicht verfügbar: %2</translation>
         <source>Show &amp;Hidden Keys</source>
         <translation>Versteckte Schlüssel zei&amp;gen</translation>
     </message>
+    <message>
+        <source>Copy or cut keys first, or copy etcdctl put commands or .env lines.</source>
+        <translation>Kopieren Sie zuerst Schlüssel oder schneiden Sie sie aus, oder kopieren Sie etcdctl-put-Befehle oder .env-Zeilen.</translation>
+    </message>
+    <message>
+        <source>Removed from favorites.</source>
+        <translation>Aus den Favoriten entfernt.</translation>
+    </message>
+    <message>
+        <source>Added to favorites. For a copy, choose Key → Duplicate.</source>
+        <translation>Zu den Favoriten hinzugefügt. Für eine Kopie wählen Sie Schlüssel → Duplizieren.</translation>
+    </message>
+    <message>
+        <source>Added to favorites.</source>
+        <translation>Zu den Favoriten hinzugefügt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -24012,18 +24401,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Ln %1, Col %2</source>
         <translation>Z. %1, Sp. %2</translation>
-    </message>
-    <message>
-        <source>Indent: tabs</source>
-        <translation>Einzug: Tabs</translation>
-    </message>
-    <message>
-        <source>Spaces: %1</source>
-        <translation>Leerzeichen: %1</translation>
-    </message>
-    <message>
-        <source>Mixed line endings</source>
-        <translation>Gemischte Zeilenenden</translation>
     </message>
     <message numerus="yes">
         <source>%Ln line(s) changed</source>
@@ -28430,26 +28807,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ziel</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>Left</source>
-        <translation>Links</translation>
-    </message>
-    <message>
-        <source>Right</source>
-        <translation>Rechts</translation>
-    </message>
-    <message>
-        <source>only right</source>
-        <translation>nur rechts</translation>
-    </message>
-    <message>
-        <source>only left</source>
-        <translation>nur links</translation>
-    </message>
-    <message>
         <source>(empty directory)</source>
         <translation>(leeres Verzeichnis)</translation>
     </message>
@@ -28466,10 +28823,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 · − Ziel, + Quelle</translation>
     </message>
     <message>
-        <source>%1 · − left, + right</source>
-        <translation>%1 · − links, + rechts</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>a lease, a value</comment>
         <translation>%1 · %2</translation>
@@ -28481,18 +28834,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>no TTL</source>
         <translation>keine TTL</translation>
-    </message>
-    <message>
-        <source>value differs</source>
-        <translation>Wert verschieden</translation>
-    </message>
-    <message>
-        <source>TTL differs</source>
-        <translation>TTL verschieden</translation>
-    </message>
-    <message>
-        <source>value and TTL differ</source>
-        <translation>Wert und TTL verschieden</translation>
     </message>
     <message>
         <source>will be created</source>
@@ -28531,20 +28872,12 @@ Nicht verfügbar: %2</translation>
         <translation>übersprungen: TTL unbekannt</translation>
     </message>
     <message>
-        <source>%1 · − right, + left</source>
-        <translation>%1 · − rechts, + links</translation>
-    </message>
-    <message>
         <source>Destination key</source>
         <translation>Zielschlüssel</translation>
     </message>
     <message>
         <source>Action</source>
         <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Diff</source>
-        <translation>Diff</translation>
     </message>
     <message>
         <source>lease expired</source>
@@ -28899,6 +29232,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Use Entire Prefix</source>
         <translation>Ganzes Präfix verwenden</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Auswählen…</translation>
+    </message>
+    <message>
+        <source>(filtered)</source>
+        <translation>(gefiltert)</translation>
     </message>
 </context>
 <context>
@@ -30125,10 +30466,6 @@ Nicht verfügbar: %2</translation>
         <translation>Bei %1 sind keine Schlüssel mehr übrig.</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed since then are skipped and listed. Existing keys are never overwritten.</source>
-        <translation>Vorschau bei %1. Seither geänderte Schlüssel werden übersprungen und aufgelistet. Vorhandene Schlüssel werden nie überschrieben.</translation>
-    </message>
-    <message>
         <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation>Das lässt sich weder rückgängig machen noch vormerken: Die Werte sind zu groß zum Aufbewahren.</translation>
     </message>
@@ -30248,6 +30585,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Checking new names…</source>
         <translation>Neue Namen werden geprüft…</translation>
+    </message>
+    <message>
+        <source>The copy gets the saved value.</source>
+        <translation>Die Kopie erhält den gespeicherten Wert.</translation>
+    </message>
+    <message>
+        <source>The copies get the saved values.</source>
+        <translation>Die Kopien erhalten die gespeicherten Werte.</translation>
+    </message>
+    <message>
+        <source>Your unsaved edits are not included.</source>
+        <translation>Ihre ungespeicherten Änderungen sind nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>Your staged changes are not included.</source>
+        <translation>Ihre vorgemerkten Änderungen sind nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>Keys that change in the meantime are skipped. Existing keys are never overwritten.</source>
+        <translation>Schlüssel, die sich inzwischen ändern, werden übersprungen. Vorhandene Schlüssel werden nie überschrieben.</translation>
     </message>
 </context>
 <context>
@@ -31321,10 +31678,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>%1 · only its holder may write the key of a lock</source>
-        <translation>%1 · den Schlüssel einer Sperre darf nur ihr Inhaber schreiben</translation>
-    </message>
-    <message>
         <source>%1 created · %2 changed · %3 or more deleted</source>
         <translation>%1 erstellt · %2 geändert · %3 oder mehr gelöscht</translation>
     </message>
@@ -31335,6 +31688,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>These rows are always in the order of their keys.</source>
         <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 · lock keys cannot be rolled back</source>
+        <translation>%1 · kein Rollback für Schlüssel von Sperren</translation>
     </message>
 </context>
 <context>
@@ -31514,13 +31871,16 @@ Nicht verfügbar: %2</translation>
         <source>Keys %1–%2 of %3</source>
         <translation>Schlüssel %1–%2 von %3</translation>
     </message>
+    <message numerus="yes">
+        <source>Copies the diff of %Ln key(s), with secrets masked.</source>
+        <translation>
+            <numerusform>Kopiert den Diff von %Ln Schlüssel mit maskierten Secrets.</numerusform>
+            <numerusform>Kopiert den Diff aller %Ln Schlüssel mit maskierten Secrets.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReviewSection</name>
-    <message>
-        <source>Diff</source>
-        <translation>Diff</translation>
-    </message>
     <message>
         <source>Merge Both</source>
         <translation>Beide abgleichen</translation>
@@ -31672,6 +32032,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>Die neue Zeile ist noch nicht vorgemerkt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RowTextView</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Zeile %1: %2</translation>
     </message>
 </context>
 <context>
@@ -31843,22 +32210,6 @@ Nicht verfügbar: %2</translation>
         <translation>In %1 speichern</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Changes: %1</source>
-        <translation>Änderungen: %1</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>nichts</translation>
-    </message>
-    <message>
-        <source>your edit</source>
-        <translation>Ihre Änderung</translation>
-    </message>
-    <message>
         <source>Save Anyway</source>
         <translation>Trotzdem speichern</translation>
     </message>
@@ -31887,12 +32238,36 @@ Nicht verfügbar: %2</translation>
         <translation>Speichern überschreibt diese Änderung.</translation>
     </message>
     <message>
-        <source>Saving creates it again.</source>
-        <translation>Speichern legt ihn neu an.</translation>
+        <source>Alt+Down and Alt+Up move between changes.</source>
+        <translation>Alt+Ab und Alt+Auf springen zwischen Änderungen.</translation>
     </message>
     <message>
-        <source>To give it its lease or a TTL, choose Stage.</source>
-        <translation>Um ihm seine Lease oder eine TTL zu geben, wählen Sie „Vormerken“.</translation>
+        <source>No difference</source>
+        <translation>Kein Unterschied</translation>
+    </message>
+    <message>
+        <source>Unified</source>
+        <translation>Einspaltig</translation>
+    </message>
+    <message>
+        <source>Side by Side</source>
+        <translation>Nebeneinander</translation>
+    </message>
+    <message>
+        <source>Saving recreates the key.</source>
+        <translation>Beim Speichern wird der Schlüssel neu erstellt.</translation>
+    </message>
+    <message>
+        <source>To keep its lease or set a TTL, choose Stage instead.</source>
+        <translation>Um die Lease zu behalten oder eine TTL zu setzen, wählen Sie stattdessen „Vormerken“.</translation>
+    </message>
+    <message>
+        <source>Review changes</source>
+        <translation>Änderungen prüfen</translation>
+    </message>
+    <message>
+        <source>New key</source>
+        <translation>Neuer Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -32277,13 +32652,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Secrets are masked again when you select something else.</source>
         <translation>Secrets werden wieder maskiert, wenn Sie etwas anderes auswählen.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::SecretCover</name>
-    <message>
-        <source>Secret with masked values</source>
-        <translation>Secret mit maskierten Werten</translation>
     </message>
 </context>
 <context>
@@ -33486,10 +33854,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Änderungen sind nicht mehr vorgemerkt.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>A row and its indexes only change together.</source>
-        <translation>Eine Zeile und ihre Indizes ändern sich nur gemeinsam.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln value(s) kept as unsaved edits.</source>
         <translation>
@@ -33573,6 +33937,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No staged changes</source>
         <translation>Keine vorgemerkten Änderungen</translation>
+    </message>
+    <message>
+        <source>A row and its index entries are always unstaged together.</source>
+        <translation>Eine Zeile und ihre Indexeinträge werden immer zusammen herausgenommen.</translation>
     </message>
 </context>
 <context>
@@ -33724,16 +34092,16 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>filtered</source>
-        <translation>gefiltert</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln file(s) skipped</source>
         <translation>
             <numerusform>%Ln Datei übersprungen</numerusform>
             <numerusform>%Ln Dateien übersprungen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Show Changes</source>
+        <translation>Änderungen anzeigen</translation>
     </message>
 </context>
 <context>
@@ -35865,10 +36233,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nichts wurde vorgemerkt.</translation>
     </message>
     <message>
-        <source>Apply also writes what was staged before.</source>
-        <translation>„Anwenden“ schreibt auch, was zuvor vorgemerkt wurde.</translation>
-    </message>
-    <message>
         <source>Lock keys are not recreated, because no client would release them.</source>
         <translation>Schlüssel von Sperren werden nicht wieder angelegt, weil kein Client sie freigeben würde.</translation>
     </message>
@@ -35885,10 +36249,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Lease des Schlüssels ist abgelaufen.</translation>
     </message>
     <message>
-        <source>The key was modified concurrently.</source>
-        <translation>Der Schlüssel wurde inzwischen geändert.</translation>
-    </message>
-    <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
         <translation>Es ist unbekannt, welche Lease diese Änderung ihren Schlüsseln gab. Vorhandene Schlüssel behalten ihre Lease.</translation>
     </message>
@@ -35902,6 +36262,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Verifying writes…</source>
         <translation>Schreibvorgänge werden geprüft…</translation>
+    </message>
+    <message>
+        <source>The key was modified in the meantime.</source>
+        <translation>Der Schlüssel wurde inzwischen geändert.</translation>
+    </message>
+    <message>
+        <source>Apply also writes the changes that you staged earlier.</source>
+        <translation>„Anwenden“ schreibt auch die Änderungen, die Sie zuvor vorgemerkt haben.</translation>
     </message>
 </context>
 <context>
@@ -36344,16 +36712,16 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ValueBar</name>
     <message>
-        <source>Shows the value in another format without changing it.</source>
-        <translation>Zeigt den Wert in einem anderen Format, ohne ihn zu ändern.</translation>
-    </message>
-    <message>
         <source>Format: %1</source>
         <translation>Format: %1</translation>
     </message>
     <message>
         <source>Value actions</source>
         <translation>Wertaktionen</translation>
+    </message>
+    <message>
+        <source>Format, character set and line endings</source>
+        <translation>Format, Zeichensatz und Zeilenenden</translation>
     </message>
 </context>
 <context>
@@ -36424,6 +36792,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Expand JSON in Strings</source>
         <translation>JSON in Strings aufklappen</translation>
+    </message>
+    <message>
+        <source>Masked value</source>
+        <translation>Maskierter Wert</translation>
+    </message>
+    <message>
+        <source>Show the secret first.</source>
+        <translation>Lassen Sie zuerst das Secret anzeigen.</translation>
+    </message>
+    <message>
+        <source>Mixed Line Endings</source>
+        <translation>Gemischte Zeilenenden</translation>
+    </message>
+    <message>
+        <source>Line Endings: %1</source>
+        <translation>Zeilenenden: %1</translation>
+    </message>
+    <message>
+        <source>Indent: tabs</source>
+        <translation>Einzug: Tabs</translation>
+    </message>
+    <message>
+        <source>Spaces: %1</source>
+        <translation>Leerzeichen: %1</translation>
+    </message>
+    <message>
+        <source>To edit this object, choose Edit Anyway below.</source>
+        <translation>Um dieses Objekt zu bearbeiten, wählen Sie unten „Trotzdem ändern“.</translation>
+    </message>
+    <message>
+        <source>This view is read-only. Edit the value in Text or Hex.</source>
+        <translation>Diese Ansicht ist schreibgeschützt. Bearbeiten Sie den Wert unter „Text“ oder „Hex“.</translation>
     </message>
 </context>
 <context>
@@ -36531,6 +36931,14 @@ Nicht verfügbar: %2</translation>
         <source>The regular expression timed out.</source>
         <translation>Timeout beim regulären Ausdruck.</translation>
     </message>
+    <message>
+        <source>%1 replaced outside secrets</source>
+        <translation>%1 außerhalb von Secrets ersetzt</translation>
+    </message>
+    <message>
+        <source>No match outside secrets</source>
+        <translation>Kein Treffer außerhalb von Secrets</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueNote</name>
@@ -36617,6 +37025,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Pasted line endings were converted to match the value.</source>
         <translation>Eingefügte Zeilenenden wurden an den Wert angepasst.</translation>
+    </message>
+    <message>
+        <source>This value is masked. To edit it, choose Show Secret (%1).</source>
+        <translation>Dieser Wert ist maskiert. Um ihn zu bearbeiten, wählen Sie „Secret zeigen“ (%1).</translation>
+    </message>
+    <message>
+        <source>Show Secret</source>
+        <translation>Secret zeigen</translation>
+    </message>
+    <message>
+        <source>After this edit, a masked secret is no longer recognized. The review and other views will show it.</source>
+        <translation>Nach dieser Änderung wird ein maskiertes Secret nicht mehr erkannt. Der Diff und andere Ansichten werden es zeigen.</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,44 @@
     </message>
 </context>
 <context>
+    <name>ChangeSummary</name>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>%Ln line changed</numerusform>
+            <numerusform>%Ln lines changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln field(s) changed</source>
+        <translation>
+            <numerusform>%Ln field changed</numerusform>
+            <numerusform>%Ln fields changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) added</source>
+        <translation>
+            <numerusform>%Ln secret added</numerusform>
+            <numerusform>%Ln secrets added</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) changed</source>
+        <translation>
+            <numerusform>%Ln secret changed</numerusform>
+            <numerusform>%Ln secrets changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) deleted</source>
+        <translation>
+            <numerusform>%Ln secret deleted</numerusform>
+            <numerusform>%Ln secrets deleted</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ChangeText</name>
     <message numerus="yes">
         <source>%n line(s)</source>
@@ -42,24 +80,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified concurrently.</source>
-        <translation>
-            <numerusform>%1 and %Ln other key were modified concurrently.</numerusform>
-            <numerusform>%1 and %Ln other keys were modified concurrently.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Applied %Ln change(s), verified by reading the keys after a lost response.</source>
-        <translation>
-            <numerusform>Applied %Ln change, verified by reading the key after a lost response.</numerusform>
-            <numerusform>Applied %Ln changes, verified by reading the keys after a lost response.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
         <translation>
             <numerusform>No response: the outcome of %Ln change is not known until the cluster responds. Applying again is safe.</numerusform>
             <numerusform>No response: the outcome of %Ln changes is not known until the cluster responds. Applying again is safe.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 and %Ln other key were modified in the meantime.</numerusform>
+            <numerusform>%1 and %Ln other keys were modified in the meantime.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) staged for deletion had already been deleted.</source>
+        <translation>
+            <numerusform>%Ln key staged for deletion had already been deleted.</numerusform>
+            <numerusform>%Ln keys staged for deletion had already been deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s). The response was lost, so this was verified by reading the keys.</source>
+        <translation>
+            <numerusform>Applied %Ln change. The response was lost, so this was verified by reading the keys.</numerusform>
+            <numerusform>Applied %Ln changes. The response was lost, so this was verified by reading the keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -105,6 +150,16 @@
         <translation>
             <numerusform>%Ln lease fills %1. It remains until it expires or is revoked.</numerusform>
             <numerusform>%Ln leases fill %1. They remain until they expire or are revoked.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>DiffRows</name>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln unchanged line</numerusform>
+            <numerusform>%Ln unchanged lines</numerusform>
         </translation>
     </message>
 </context>
@@ -908,13 +963,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
-        <translation>
-            <numerusform>The character U+FFFD is in %Ln value. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</numerusform>
-            <numerusform>The character U+FFFD is in %Ln values. The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln key(s) will be skipped, because the destination cannot store the name or the value.</source>
         <translation>
             <numerusform>%Ln key will be skipped, because the destination cannot store the name or the value.</numerusform>
@@ -943,20 +991,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>It has written %Ln key(s).</source>
-        <translation>
-            <numerusform>It has written %Ln key.</numerusform>
-            <numerusform>It has written %Ln keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It has written at least %Ln key(s).</source>
-        <translation>
-            <numerusform>It has written at least %Ln key.</numerusform>
-            <numerusform>It has written at least %Ln keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The cluster refused %Ln key(s).</source>
         <translation>
             <numerusform>The cluster refused %Ln key.</numerusform>
@@ -968,20 +1002,6 @@
         <translation>
             <numerusform>%Ln key will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
             <numerusform>%Ln keys will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>The snapshot lacks %Ln key of those that match: %1. A copy never deletes keys.</numerusform>
-            <numerusform>The snapshot lacks %Ln keys of those that match: %1. A copy never deletes keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>The source lacks %Ln key of those selected: %1. A copy never deletes keys.</numerusform>
-            <numerusform>The source lacks %Ln keys of those selected: %1. A copy never deletes keys.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1017,6 +1037,55 @@
         <translation>
             <numerusform>%Ln key exceeds etcd’s default request limit of %1 bytes, and may be refused: %2, with %3 bytes.</numerusform>
             <numerusform>%Ln keys exceed etcd’s default request limit of %1 bytes, and may be refused. The first is %2, with %3 bytes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln matching key is not in the snapshot and will be kept: %1.</numerusform>
+            <numerusform>%Ln matching keys are not in the snapshot and will be kept: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected key(s) are not in the source and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln selected key is not in the source and will be kept: %1.</numerusform>
+            <numerusform>%Ln selected keys are not in the source and will be kept: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) contain U+FFFD, which the v2 API sends instead of invalid UTF-8. The original bytes cannot be read.</source>
+        <translation>
+            <numerusform>%Ln value contains U+FFFD, which the v2 API sends instead of invalid UTF-8. The original bytes cannot be read.</numerusform>
+            <numerusform>%Ln values contain U+FFFD, which the v2 API sends instead of invalid UTF-8. The original bytes cannot be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %Ln key(s).</source>
+        <translation>
+            <numerusform>Imported %Ln key.</numerusform>
+            <numerusform>Imported %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported at least %Ln key(s).</source>
+        <translation>
+            <numerusform>Imported at least %Ln key.</numerusform>
+            <numerusform>Imported at least %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>%Ln key written so far.</numerusform>
+            <numerusform>%Ln keys written so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>At least %Ln key written so far.</numerusform>
+            <numerusform>At least %Ln keys written so far.</numerusform>
         </translation>
     </message>
 </context>
@@ -1182,20 +1251,20 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</source>
+        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone, and the remaining changes stay staged.</source>
         <translation>
-            <numerusform>Applied in %Ln batch, so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</numerusform>
-            <numerusform>Applied in %Ln batches, so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</numerusform>
+            <numerusform>Applied in %Ln batch, so other clients may see a partial result. If a batch fails, the earlier ones are not undone, and the remaining changes stay staged.</numerusform>
+            <numerusform>Applied in %Ln batches, so other clients may see a partial result. If a batch fails, the earlier ones are not undone, and the remaining changes stay staged.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>etcdscope::BaselineFile</name>
     <message numerus="yes">
-        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
+        <source>%Ln key(s) are not in the file, but are not listed because they have not changed since the export.</source>
         <translation>
-            <numerusform>%Ln key that the file lacks is older than it, and is not listed.</numerusform>
-            <numerusform>%Ln keys that the file lacks are older than it, and are not listed.</numerusform>
+            <numerusform>%Ln key is not in the file, but is not listed because it has not changed since the export.</numerusform>
+            <numerusform>%Ln keys are not in the file, but are not listed because they have not changed since the export.</numerusform>
         </translation>
     </message>
 </context>
@@ -1212,31 +1281,31 @@
 <context>
     <name>etcdscope::ChangesSincePage</name>
     <message numerus="yes">
-        <source>Show %Ln key(s) on leases</source>
-        <translation>
-            <numerusform>Show %Ln key on leases</numerusform>
-            <numerusform>Show %Ln keys on leases</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
-        <translation>
-            <numerusform>The old value of %Ln key cannot be known or rolled back.</numerusform>
-            <numerusform>The old values of %Ln keys cannot be known or rolled back.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
-        <translation>
-            <numerusform>%Ln key was deleted before then, and its name cannot be known.</numerusform>
-            <numerusform>%Ln keys were deleted before then, and their names cannot be known.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln key(s) deleted</source>
         <translation>
             <numerusform>%Ln key deleted</numerusform>
             <numerusform>%Ln keys deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>Show %Ln key with a lease</numerusform>
+            <numerusform>Show %Ln keys with a lease</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>%Ln key cannot be rolled back, because the previous value is no longer available.</numerusform>
+            <numerusform>%Ln keys cannot be rolled back, because the previous value is no longer available.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln key was deleted before the compaction and cannot be listed.</numerusform>
+            <numerusform>%Ln keys were deleted before the compaction and cannot be listed.</numerusform>
         </translation>
     </message>
 </context>
@@ -1428,6 +1497,20 @@
             <numerusform>Copy %Ln Keys</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Import %Ln Key(s)…</source>
+        <translation>
+            <numerusform>Import %Ln Key…</numerusform>
+            <numerusform>Import %Ln Keys…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>Import %Ln key into %1?</numerusform>
+            <numerusform>Import %Ln keys into %1?</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DecryptionAction</name>
@@ -1436,6 +1519,16 @@
         <translation>
             <numerusform>Decrypting with the %Ln key in %1. Keys stay in memory until this tab is closed.</numerusform>
             <numerusform>Decrypting with the %Ln keys in %1. Keys stay in memory until this tab is closed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DeleteSheet</name>
+    <message numerus="yes">
+        <source>%Ln key(s) have a lease, which is not revoked.</source>
+        <translation>
+            <numerusform>%Ln key has a lease, which is not revoked.</numerusform>
+            <numerusform>%Ln keys have leases, which are not revoked.</numerusform>
         </translation>
     </message>
 </context>
@@ -1453,6 +1546,30 @@
         <translation>
             <numerusform>Copied the diff of %Ln key</numerusform>
             <numerusform>Copied the diff of %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferencesPage</name>
+    <message numerus="yes">
+        <source>%Ln key(s) not compared, because files were skipped.</source>
+        <translation>
+            <numerusform>%Ln key was not compared, because files were skipped.</numerusform>
+            <numerusform>%Ln keys were not compared, because files were skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln file(s) in the folder.</source>
+        <translation>
+            <numerusform>Skipped %Ln file in the folder.</numerusform>
+            <numerusform>Skipped %Ln files in the folder.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln marked key(s) still need an edit.</source>
+        <translation>
+            <numerusform>%Ln marked key still needs an edit.</numerusform>
+            <numerusform>%Ln marked keys still need an edit.</numerusform>
         </translation>
     </message>
 </context>
@@ -1603,13 +1720,6 @@
 </context>
 <context>
     <name>etcdscope::IgnoreForm</name>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
-        <translation>
-            <numerusform>%Ln key cannot be staged with the ignore rules:</numerusform>
-            <numerusform>%Ln keys cannot be staged with the ignore rules:</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
         <translation>
@@ -2156,6 +2266,16 @@
         <translation>
             <numerusform>Stage Rollback of %Ln Key</numerusform>
             <numerusform>Stage Rollback of %Ln Keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReviewPage</name>
+    <message numerus="yes">
+        <source>Copies the diff of %Ln key(s), with secrets masked.</source>
+        <translation>
+            <numerusform>Copies the diff of %Ln key, with secrets masked.</numerusform>
+            <numerusform>Copies the diff of all %Ln keys, with secrets masked.</numerusform>
         </translation>
     </message>
 </context>

@@ -657,10 +657,6 @@
         <translation>本会话仅限于 %1，其他键将被跳过。</translation>
     </message>
     <message>
-        <source>Applies only to keys starting with “%1”. Keys like “%2” and “%3” are not affected.</source>
-        <translation>仅作用于以“%1”开头的键。“%2”和“%3”这样的键不受影响。</translation>
-    </message>
-    <message>
         <source>This user may not read the key, so its value cannot be checked first. Deleting it cannot be undone.</source>
         <translation>此用户无权读取该键，因此无法先检查其值。删除后无法撤销。</translation>
     </message>
@@ -691,10 +687,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Select the remaining keys again. Until then: %1</source>
-        <translation>集群数据已被替换（例如从备份恢复），操作已停止。请重新选择剩余的键。停止前的结果：%1</translation>
     </message>
     <message>
         <source>%1. Waiting for the cluster: %2</source>
@@ -729,10 +721,6 @@
         <translation>被集群拒绝：</translation>
     </message>
     <message>
-        <source>%1 unknown (no response)</source>
-        <translation>%1结果未知（无响应）</translation>
-    </message>
-    <message>
         <source>The response for %1 was lost, but the writes were verified.</source>
         <translation>%1的响应丢失，但经检查已处理完成。</translation>
     </message>
@@ -751,6 +739,150 @@
     <message>
         <source>Already deleted or expired:</source>
         <translation>已被删除或已过期：</translation>
+    </message>
+    <message>
+        <source>%1 unconfirmed (no response)</source>
+        <translation>%1 未确认（无响应）</translation>
+    </message>
+    <message>
+        <source>Keys like “%1” and “%2” are not affected.</source>
+        <translation>“%1”和“%2”之类的键不受影响。</translation>
+    </message>
+    <message>
+        <source>Deleted %1</source>
+        <translation>已删除 %1</translation>
+    </message>
+    <message>
+        <source>Duplicated %1</source>
+        <translation>已创建 %1 的副本</translation>
+    </message>
+    <message>
+        <source>Renamed %1</source>
+        <translation>已重命名 %1</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
+        <translation>集群数据已被替换（例如从备份恢复），操作已停止。%1 请重新选择其余的键。</translation>
+    </message>
+</context>
+<context>
+    <name>ChangeSummary</name>
+    <message>
+        <source>encoding (%1 → %2)</source>
+        <translation>编码（%1 → %2）</translation>
+    </message>
+    <message>
+        <source>line endings (%1 → %2)</source>
+        <translation>换行符（%1 → %2）</translation>
+    </message>
+    <message>
+        <source>byte order mark</source>
+        <translation>字节顺序标记</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>注释</translation>
+    </message>
+    <message>
+        <source>field order</source>
+        <translation>字段顺序</translation>
+    </message>
+    <message>
+        <source>whitespace</source>
+        <translation>空白</translation>
+    </message>
+    <message>
+        <source>quoting or notation</source>
+        <translation>引号或写法</translation>
+    </message>
+    <message>
+        <source>final newline</source>
+        <translation>末尾换行</translation>
+    </message>
+    <message>
+        <source>Kubernetes bookkeeping</source>
+        <translation>Kubernetes 管理数据</translation>
+    </message>
+    <message>
+        <source>formatting</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>没有更改</translation>
+    </message>
+    <message>
+        <source>Value changed</source>
+        <translation>值已更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>%Ln 行已更改</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln field(s) changed</source>
+        <translation>
+            <numerusform>%Ln 个字段已更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No fields changed</source>
+        <translation>没有字段更改</translation>
+    </message>
+    <message>
+        <source>Also changed: %1</source>
+        <translation>其他更改：%1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <translation>已更改：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the items of a list</comment>
+        <translation>、</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) added</source>
+        <translation>
+            <numerusform>已添加 %Ln 个机密</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) changed</source>
+        <translation>
+            <numerusform>已更改 %Ln 个机密</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln secret(s) deleted</source>
+        <translation>
+            <numerusform>已删除 %Ln 个机密</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>secret added</source>
+        <translation>机密已添加</translation>
+    </message>
+    <message>
+        <source>secret changed</source>
+        <translation>机密已更改</translation>
+    </message>
+    <message>
+        <source>secret deleted</source>
+        <translation>机密已删除</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <comment>a field</comment>
+        <translation>已添加</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <comment>a field</comment>
+        <translation>已移除</translation>
     </message>
 </context>
 <context>
@@ -786,10 +918,6 @@
     <message>
         <source>Deleted %1</source>
         <translation>删除了 %1</translation>
-    </message>
-    <message>
-        <source>Applied staged changes to %1</source>
-        <translation>对 %1 应用了暂存的变更</translation>
     </message>
     <message>
         <source>Changed %1</source>
@@ -864,14 +992,6 @@
     <message>
         <source>This key no longer exists.</source>
         <translation>此键已不存在。</translation>
-    </message>
-    <message>
-        <source>Nothing was written, and everything stays staged.</source>
-        <translation>未写入任何内容，所有变更仍在暂存中。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 changes were written. The rest stays staged.</source>
-        <translation>已写入 %1 项变更，共 %2 项。其余仍在暂存中。</translation>
     </message>
     <message numerus="yes">
         <source>Applied %Ln change(s) at %1.</source>
@@ -960,10 +1080,6 @@
         <translation>值不变</translation>
     </message>
     <message>
-        <source>This key already exists, written at %1.</source>
-        <translation>此键已存在，写入于%1。</translation>
-    </message>
-    <message>
         <source>The lease of this key changed at %1.</source>
         <translation>此键在%1 换了租约。</translation>
     </message>
@@ -978,26 +1094,6 @@
     <message>
         <source>Other clients keep writing these keys. Try again.</source>
         <translation>其他客户端正在不断写入这些键。请重试。</translation>
-    </message>
-    <message>
-        <source>%1 was modified concurrently.</source>
-        <translation>%1 在此期间已被修改。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified concurrently.</source>
-        <translation>
-            <numerusform>%1 及另外 %Ln 个键在此期间已被修改。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Applied %Ln change(s), verified by reading the keys after a lost response.</source>
-        <translation>
-            <numerusform>已应用 %Ln 项变更。有响应丢失，此结果是读取键后确认的。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Canceled. Everything stays staged.</source>
-        <translation>已取消。所有变更仍保持暂存。</translation>
     </message>
     <message numerus="yes">
         <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
@@ -1032,6 +1128,44 @@
     <message>
         <source>Save</source>
         <translation>保存</translation>
+    </message>
+    <message>
+        <source>This key already exists. It was written at %1.</source>
+        <translation>此键已存在，写入于%1。</translation>
+    </message>
+    <message>
+        <source>%1 was modified in the meantime.</source>
+        <translation>%1 在此期间已被修改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 和另外 %Ln 个键在此期间已被修改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) staged for deletion had already been deleted.</source>
+        <translation>
+            <numerusform>%Ln 个暂存待删除的键已被删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was written. Your changes are still staged.</source>
+        <translation>未写入任何内容。你的变更仍处于暂存状态。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 changes were written. The others are still staged.</source>
+        <translation>已写入 %2 项变更中的 %1 项。其余仍处于暂存状态。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s). The response was lost, so this was verified by reading the keys.</source>
+        <translation>
+            <numerusform>已应用 %Ln 项变更。响应丢失，已通过读取键加以确认。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Canceled. Your changes are still staged.</source>
+        <translation>已取消。你的变更仍处于暂存状态。</translation>
     </message>
 </context>
 <context>
@@ -2572,31 +2706,6 @@ Try &apos;%1 --help&apos;.
 <context>
     <name>DiffRows</name>
     <message>
-        <source>%1–%2</source>
-        <translation>%1–%2</translation>
-    </message>
-    <message>
-        <source>new line %1</source>
-        <translation>新增第 %1 行</translation>
-    </message>
-    <message>
-        <source>new lines %1</source>
-        <translation>新增第 %1 行</translation>
-    </message>
-    <message>
-        <source>removed line %1</source>
-        <translation>删除第 %1 行</translation>
-    </message>
-    <message>
-        <source>removed lines %1</source>
-        <translation>删除第 %1 行</translation>
-    </message>
-    <message>
-        <source>lines %1 → %2</source>
-        <comment>line numbers before and after</comment>
-        <translation>行 %1 → %2</translation>
-    </message>
-    <message>
         <source>%1 more not shown</source>
         <translation>另有 %1 未显示</translation>
     </message>
@@ -2605,16 +2714,22 @@ Try &apos;%1 --help&apos;.
         <translation>未改动：%1</translation>
     </message>
     <message>
-        <source>%1 (formatted from %2)</source>
-        <translation>%1（由 %2 格式化）</translation>
-    </message>
-    <message>
         <source>no newline at end</source>
         <translation>末尾没有换行符</translation>
     </message>
     <message>
         <source>Only the first %1 lines of the diff are shown.</source>
         <translation>只显示差异的前 %1 行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged line(s)</source>
+        <translation>
+            <numerusform>%Ln 行未更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>formatted from %1</source>
+        <translation>由 %1 格式化而来</translation>
     </message>
 </context>
 <context>
@@ -6427,6 +6542,38 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>This is neither a snapshot nor a file of keys.</source>
         <translation>这既不是快照，也不是包含键的文件。</translation>
     </message>
+    <message>
+        <source>Line %1 has $(…) or backticks, but an import runs no commands. Write out the value, or put it in single quotes.</source>
+        <translation>第 %1 行含有 $(…) 或反引号，但导入不会执行命令。请直接写出值，或用单引号括起来。</translation>
+    </message>
+    <message>
+        <source>Line %1 uses a shell variable, whose value is unknown. Write out the value, or put it in single quotes.</source>
+        <translation>第 %1 行使用了 shell 变量，其值未知。请直接写出值，或用单引号括起来。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a pipe, but an import runs no commands. Write the value after the key, in single quotes.</source>
+        <translation>第 %1 行含有管道，但导入不会执行命令。请把值写在键之后，并用单引号括起来。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a redirection or a “&gt;” prompt. Remove it, and write the value after the key.</source>
+        <translation>第 %1 行含有重定向或“&gt;”提示符。请将其删除，并把值写在键之后。</translation>
+    </message>
+    <message>
+        <source>Line %1 has the character %2, which a shell may interpret. Put the text in plain single quotes (&apos;).</source>
+        <translation>第 %1 行含有字符 %2，shell 可能会解释它。请用半角单引号（&apos;）把文本括起来。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not an etcdctl put command. Remove it, or start it with #.</source>
+        <translation>第 %1 行不是 etcdctl put 命令。请删除该行，或在行首加上 #。</translation>
+    </message>
+    <message>
+        <source>Line %1 needs exactly one key and one value. Put quotes around text that contains spaces.</source>
+        <translation>第 %1 行必须恰好有一个键和一个值。含空格的文本请加引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 has an invalid or unsupported option. Remove it, or put -- before a key or value that starts with a dash.</source>
+        <translation>第 %1 行含有无效或不支持的选项。请将其删除，或在以短横线开头的键或值之前加上 --。</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6495,14 +6642,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>, </source>
         <translation>、</translation>
     </message>
-    <message>
-        <source>The file has keys without values, as from --keys-only. Missing keys are created empty, and existing keys keep their values.</source>
-        <translation>文件中的键没有值，像是 --keys-only 的输出。缺少的键将以空值创建，已存在的键保留原值。</translation>
-    </message>
-    <message>
-        <source>etcd had more keys than the file has, as after --limit.</source>
-        <translation>etcd 中的键比文件中的多，像是使用了 --limit。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
         <translation>
@@ -6512,14 +6651,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Not imported from the file: %1.</source>
         <translation>文件中未导入的内容：%1。</translation>
-    </message>
-    <message>
-        <source>Line %1 has \n, \t or \\, which are imported as they stand. jq and MySQL write them as escapes.</source>
-        <translation>第 %1 行含有 \n、\t 或 \\，将按原样导入。jq 和 MySQL 用它们表示转义。</translation>
-    </message>
-    <message>
-        <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
-        <translation>第 %1 行中，# 被当作注释的开头或反斜杠被当作转义符，与 Docker Compose 相同。docker run 会把两者保留在值中。</translation>
     </message>
     <message numerus="yes">
         <source>Skipped %Ln title row(s) above the header.</source>
@@ -6562,6 +6693,30 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Columns not imported: %1.</source>
         <translation>未导入的列：%1。</translation>
+    </message>
+    <message>
+        <source>etcdctl put commands</source>
+        <translation>etcdctl put 命令</translation>
+    </message>
+    <message>
+        <source>They are not run, and their connection options are ignored.</source>
+        <translation>这些命令不会被执行，其连接选项将被忽略。</translation>
+    </message>
+    <message>
+        <source>The file has keys without values, probably because of --keys-only. New keys are created empty, and existing keys keep their values.</source>
+        <translation>文件中的键没有值，可能是因为使用了 --keys-only。新键将以空值创建，已有的键保留原值。</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
+        <translation>文件不完整：etcd 报告还有更多的键，可能是因为使用了 --limit。</translation>
+    </message>
+    <message>
+        <source>Line %1 has \n, \t or \\, which are imported literally. jq and MySQL use them as escapes.</source>
+        <translation>第 %1 行含有 \n、\t 或 \\，将按字面导入。jq 和 MySQL 把它们用作转义序列。</translation>
+    </message>
+    <message>
+        <source>In line %1, # starts a comment or a backslash starts an escape, as in Docker Compose. docker run would keep them in the value.</source>
+        <translation>在第 %1 行中，# 开始注释，或反斜杠开始转义，与 Docker Compose 一致。docker run 则会把它们保留在值中。</translation>
     </message>
 </context>
 <context>
@@ -7759,6 +7914,33 @@ Lease %2, in decimal %3</source>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
 退出状态：0；出错或有对象没有清单时为 2。</translation>
+    </message>
+</context>
+<context>
+    <name>MaskView</name>
+    <message>
+        <source>This line has a masked secret. %1 shows it.</source>
+        <translation>此行有一个已遮盖的机密。按 %1 可显示。</translation>
+    </message>
+    <message>
+        <source>This line has no masked secret.</source>
+        <translation>此行没有已遮盖的机密。</translation>
+    </message>
+    <message>
+        <source>Show Secret</source>
+        <translation>显示机密</translation>
+    </message>
+    <message>
+        <source>Copy Secret</source>
+        <translation>复制机密</translation>
+    </message>
+    <message>
+        <source>Show All Secrets</source>
+        <translation>显示所有机密</translation>
+    </message>
+    <message>
+        <source>Hide Secrets</source>
+        <translation>遮盖机密</translation>
     </message>
 </context>
 <context>
@@ -12202,10 +12384,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 时集群位于%2 和%3 之间。将使用较早的一个。</translation>
     </message>
     <message>
-        <source>A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”</source>
-        <translation>数字，或“14:00”、“昨天 14:00”、“10 分钟前”这样的时间</translation>
-    </message>
-    <message>
         <source>etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.</source>
         <translation>etcd 不存储时间戳，此标签页也还没有记录任何时间。请输入数字。</translation>
     </message>
@@ -12220,6 +12398,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>A snapshot has no timestamps. Enter a number.</source>
         <translation>快照不包含时间戳。请输入数字。</translation>
+    </message>
+    <message>
+        <source>A number, or a time such as “14:00”, “yesterday” or “2 h”</source>
+        <translation>数字，或“14:00”“昨天”“2 小时”之类的时间</translation>
     </message>
 </context>
 <context>
@@ -13985,10 +14167,6 @@ The certificate claims, without proof: %3</source>
             <numerusform>将跳过 %Ln 个会过期的键。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>“Conflicting” means that the destination&apos;s key is newer than the source or than an earlier preview.</source>
-        <translation>“冲突”表示目标中的键比来源或之前的预览更新。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln empty directories will become keys.</source>
         <translation>
@@ -14011,12 +14189,6 @@ The certificate claims, without proof: %3</source>
         <source>%Ln expiring key(s) in the destination will become permanent.</source>
         <translation>
             <numerusform>目标中 %Ln 个会过期的键将变为永久键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The character U+FFFD is in %Ln value(s). The v2 API sends it in place of bytes that are not UTF-8, and the original bytes cannot be read.</source>
-        <translation>
-            <numerusform>%Ln 个值含有字符 U+FFFD。v2 API 用它代替非 UTF-8 的字节，原始字节无法读取。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -14051,18 +14223,6 @@ The certificate claims, without proof: %3</source>
         <source>The keys keep their prefix “%1”.</source>
         <translation>键保留前缀“%1”。</translation>
     </message>
-    <message>
-        <source>The copies get the prefix “%1”.</source>
-        <translation>副本将加上前缀“%1”。</translation>
-    </message>
-    <message>
-        <source>The copies lose the prefix “%1”.</source>
-        <translation>副本将去掉前缀“%1”。</translation>
-    </message>
-    <message>
-        <source>The copies get the prefix “%2” in place of “%1”.</source>
-        <translation>副本将使用前缀“%2”代替“%1”。</translation>
-    </message>
     <message numerus="yes">
         <source>Copied %Ln key(s).</source>
         <translation>
@@ -14078,18 +14238,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The copy from %1 is not finished.</source>
         <translation>从 %1 的复制尚未完成。</translation>
-    </message>
-    <message numerus="yes">
-        <source>It has written %Ln key(s).</source>
-        <translation>
-            <numerusform>已写入 %Ln 个键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>It has written at least %Ln key(s).</source>
-        <translation>
-            <numerusform>已写入至少 %Ln 个键。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>The cluster refused %Ln key(s).</source>
@@ -14109,18 +14257,6 @@ The certificate claims, without proof: %3</source>
         <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
         <translation>
             <numerusform>文件中没有租约的 TTL，将跳过 %Ln 个键。要导入这些键，请选择“不带 TTL 复制”。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>匹配的键中有 %Ln 个不在快照中：%1。复制从不删除键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The source lacks %Ln key(s) of those selected: %1. A copy never deletes keys.</source>
-        <translation>
-            <numerusform>选中的键中有 %Ln 个不在来源中：%1。复制从不删除键。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -14211,8 +14347,66 @@ The certificate claims, without proof: %3</source>
         <translation>冲突未知</translation>
     </message>
     <message>
-        <source>It is not known whether they were changed after the source was written.</source>
-        <translation>无法得知它们是否在来源写出之后被修改过。</translation>
+        <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
+        <translation>如果目标中的键在读取来源之后或上次预览之后被修改，即视为冲突。</translation>
+    </message>
+    <message>
+        <source>Some of them may be newer than the file.</source>
+        <translation>其中一些可能比文件更新。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln 个匹配的键不在快照中，将被保留：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln selected key(s) are not in the source and will be kept: %1.</source>
+        <translation>
+            <numerusform>%Ln 个选中的键不在来源中，将被保留：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) contain U+FFFD, which the v2 API sends instead of invalid UTF-8. The original bytes cannot be read.</source>
+        <translation>
+            <numerusform>%Ln 个值含有 U+FFFD，v2 API 用它代替无效的 UTF-8。原始字节无法读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is added.</source>
+        <translation>将添加前缀“%1”。</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is removed.</source>
+        <translation>将去掉前缀“%1”。</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” is replaced with “%2”.</source>
+        <translation>前缀“%1”将替换为“%2”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %Ln key(s).</source>
+        <translation>
+            <numerusform>已导入 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported at least %Ln key(s).</source>
+        <translation>
+            <numerusform>至少已导入 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>目前已写入 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln key(s) written so far.</source>
+        <translation>
+            <numerusform>目前至少已写入 %Ln 个键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15440,6 +15634,13 @@ Exit status: 0, or 2 after an error.</source>
     <message>
         <source>Try &apos;%1 %2 --help&apos;.</source>
         <translation>请尝试“%1 %2 --help”。</translation>
+    </message>
+</context>
+<context>
+    <name>ViewHint</name>
+    <message>
+        <source>This view is read-only.</source>
+        <translation>此视图为只读。</translation>
     </message>
 </context>
 <context>
@@ -16783,12 +16984,6 @@ Not available: %2</source>
             <numerusform>分 %Ln 批应用(&amp;A)…</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</source>
-        <translation>
-            <numerusform>将分 %Ln 批写入。其他客户端可能看到不完整的结果。若某批失败，已写入的批次会保留，其余仍在暂存中。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first batch, and again as they are written.</source>
         <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在第一批之前检查，写入时再检查一次。</translation>
@@ -16800,6 +16995,20 @@ Not available: %2</source>
     <message>
         <source>Checking keys… %1 of %2</source>
         <translation>正在检查键… %1 / %2</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>重做</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone, and the remaining changes stay staged.</source>
+        <translation>
+            <numerusform>分 %Ln 批应用，其他客户端可能看到部分结果。某一批失败时，之前的批次不会撤销，其余变更保持暂存。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16955,10 +17164,6 @@ Not available: %2</source>
         <translation>访问，%1</translation>
     </message>
     <message>
-        <source>Enter a revision, or a time such as “14:00”.</source>
-        <translation>请输入修订版本，或“14:00”这样的时间。</translation>
-    </message>
-    <message>
         <source>Compare with a Snapshot or an Export</source>
         <translation>与快照或导出文件比较</translation>
     </message>
@@ -16979,6 +17184,18 @@ Not available: %2</source>
         <source>Visits are turned off for this connection.</source>
         <translation>此连接已关闭访问记录。</translation>
     </message>
+    <message>
+        <source>Enter a revision, or a time such as “14:00”, “yesterday” or “2 h”.</source>
+        <translation>请输入修订版本，或“14:00”“昨天”“2 小时”之类的时间。</translation>
+    </message>
+    <message>
+        <source>etcd stores no timestamps, and Etcdscope has recorded them only since %1. Earlier changes are not listed. To see them, enter a lower revision.</source>
+        <translation>etcd 不保存时间戳，Etcdscope 从 %1 才开始记录。更早的变更未列出。要查看它们，请输入更小的修订版本。</translation>
+    </message>
+    <message>
+        <source>Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so it may include earlier changes.</source>
+        <translation>Etcdscope 当时未连接。列表从此前最后已知的%1 开始，因此可能包含更早的变更。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BaselineFile</name>
@@ -16991,22 +17208,22 @@ Not available: %2</source>
         <translation>%1 只包含以 %2 开头的键。</translation>
     </message>
     <message>
-        <source>It has no values, as after etcdctl get --keys-only.</source>
-        <translation>它不含值，就像 etcdctl get --keys-only 的输出。</translation>
-    </message>
-    <message>
         <source>The file is from another cluster.</source>
         <translation>该文件来自另一个集群。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) that the file lacks are older than it, and are not listed.</source>
-        <translation>
-            <numerusform>文件中缺少的 %Ln 个键早于该文件，因此未列出。</numerusform>
-        </translation>
+    <message>
+        <source>It has no values, probably because it was made with --keys-only.</source>
+        <translation>其中没有值，可能是用 --keys-only 生成的。</translation>
     </message>
     <message>
-        <source>The file has a higher revision than these keys, but is shown as “Then”.</source>
-        <translation>该文件的修订版本高于这些键，但显示为“当时”。</translation>
+        <source>The file is newer than these keys, but its values are shown under “Then”.</source>
+        <translation>该文件比这些键更新，但它的值显示在“当时”一列。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) are not in the file, but are not listed because they have not changed since the export.</source>
+        <translation>
+            <numerusform>%Ln 个键不在文件中，但自导出以来没有变化，因此未列出。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17276,6 +17493,14 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ChangeSummaryLabel</name>
+    <message>
+        <source>%1 more</source>
+        <comment>changed fields</comment>
+        <translation>另有 %1 个</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangesSincePage</name>
     <message>
         <source>Filter keys</source>
@@ -17318,32 +17543,12 @@ Not available: %2</source>
         <translation>从何时起？</translation>
     </message>
     <message>
-        <source>Enter a revision above, or choose a snapshot or an export.</source>
-        <translation>请在上方输入修订版本，或选择快照或导出文件。</translation>
-    </message>
-    <message>
         <source>Choose File…</source>
         <translation>选择文件…</translation>
     </message>
     <message>
         <source>Not compared</source>
         <translation>未比较</translation>
-    </message>
-    <message>
-        <source>This visit does not apply</source>
-        <translation>此次访问不适用</translation>
-    </message>
-    <message>
-        <source>This revision does not apply</source>
-        <translation>此修订版本不适用</translation>
-    </message>
-    <message>
-        <source>It was a visit to another cluster, whose revisions mean something else.</source>
-        <translation>那次访问的是另一个集群，其修订版本的含义不同。</translation>
-    </message>
-    <message>
-        <source>The cluster was restored or replaced since then, so its revisions mean something else.</source>
-        <translation>此后集群已被恢复或替换，因此其修订版本的含义已不同。</translation>
     </message>
     <message>
         <source>Compare with a snapshot or an export instead.</source>
@@ -17389,39 +17594,9 @@ Not available: %2</source>
         <source>Compared at %1.</source>
         <translation>比较于 %1。</translation>
     </message>
-    <message numerus="yes">
-        <source>Show %Ln key(s) on leases</source>
-        <translation>
-            <numerusform>显示 %Ln 个带租约的键</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The history before %1 is compacted.</source>
         <translation>%1 之前的历史已被压缩。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The old value of %Ln key(s) cannot be known or rolled back.</source>
-        <translation>
-            <numerusform>%Ln 个键的旧值无法得知，也无法回滚。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys that were deleted before then may be missing from the list.</source>
-        <translation>在此之前删除的键可能不在列表中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before then, and their names cannot be known.</source>
-        <translation>
-            <numerusform>在此之前删除了 %Ln 个键，其名称无法得知。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Without the server&apos;s status, a restore since this visit cannot be ruled out.</source>
-        <translation>没有服务器的状态，无法排除此次访问之后发生过恢复。</translation>
-    </message>
-    <message>
-        <source>“Now” is revision %1. Keys have changed since.</source>
-        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
     </message>
     <message>
         <source>All Keys</source>
@@ -17432,10 +17607,6 @@ Not available: %2</source>
         <translation>仅比较此连接显示的键。</translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so All does not check them.</source>
-        <translation>标有“?”的键此前可能已存在，因此“全部”不会勾选它们。</translation>
-    </message>
-    <message>
         <source>%1 has another lease</source>
         <translation>%1 的租约已改变</translation>
     </message>
@@ -17444,6 +17615,72 @@ Not available: %2</source>
         <translation>
             <numerusform>已删除 %Ln 个键</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
+        <translation>请在上方输入修订版本或时间（如“昨天”“2 小时”），或选择快照或导出文件。</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this visit</source>
+        <translation>无法与此次访问比较</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this revision</source>
+        <translation>无法与此修订版本比较</translation>
+    </message>
+    <message>
+        <source>That visit was to a different cluster.</source>
+        <translation>那次访问的是另一个集群。</translation>
+    </message>
+    <message>
+        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
+        <translation>此后集群已被恢复或替换，修订版本号不再对应。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>显示 %Ln 个带租约的键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>%Ln 个键无法回滚，因为旧值已不可用。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before the compaction may be missing from the list.</source>
+        <translation>在压缩之前删除的键可能不在列表中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln 个键在压缩之前已被删除，无法列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
+        <translation>标有“?”的键可能之前就已存在，因此“全部”不会勾选它们。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
+        <translation>无法获取服务器状态，因此无法察觉此次访问之后是否做过恢复。</translation>
+    </message>
+    <message>
+        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
+        <translation>%1 之前的变更没有时间：etcd 不保存时间，而 Etcdscope 当时尚未连接。</translation>
+    </message>
+    <message>
+        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
+        <translation>部分变更没有时间：etcd 不保存时间，而 Etcdscope 没有观察到它们发生。</translation>
+    </message>
+    <message>
+        <source>Deletions have no time, because etcd returns no metadata for a deleted key.</source>
+        <translation>删除没有时间，因为 etcd 不返回已删除键的元数据。</translation>
+    </message>
+    <message>
+        <source>Keys have changed since this list was made at revision %1.</source>
+        <translation>此列表生成于修订版本 %1，之后键又发生了变化。</translation>
     </message>
 </context>
 <context>
@@ -17545,6 +17782,14 @@ Not available: %2</source>
     <message>
         <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
         <translation>其中的旧值将从本机删除。清除后，这些变更将无法撤销。</translation>
+    </message>
+    <message>
+        <source>Changes Since…</source>
+        <translation>查看变更…</translation>
+    </message>
+    <message>
+        <source>See what any client has changed since a time or a revision</source>
+        <translation>查看自某个时间或修订版本以来所有客户端的变更</translation>
     </message>
 </context>
 <context>
@@ -18107,6 +18352,10 @@ Not available: %2</source>
     <message>
         <source>At most %1 of lines can be changed at once.</source>
         <translation>一次最多可更改 %1 的行。</translation>
+    </message>
+    <message>
+        <source>This character cannot be typed beside masks. Paste it instead.</source>
+        <translation>有遮盖标记时无法输入此字符。请改为粘贴。</translation>
     </message>
 </context>
 <context>
@@ -19364,10 +19613,6 @@ Not available: %2</source>
         <translation>请输入其他前缀，或更早的修订版本。</translation>
     </message>
     <message>
-        <source>Import a file, or copy keys into this cluster</source>
-        <translation>导入文件，或将键复制到此集群</translation>
-    </message>
-    <message>
         <source>At most %1 and %2 can be staged.</source>
         <translation>最多可暂存 %1、%2。</translation>
     </message>
@@ -19560,14 +19805,6 @@ Not available: %2</source>
         <translation>使用修订版本 %1 的值。</translation>
     </message>
     <message>
-        <source>Large copies use several transactions. You can stop, resume and undo the copy until this tab is closed.</source>
-        <translation>键较多时需要多个事务。在关闭此标签页之前，可以停止、继续和撤销复制。</translation>
-    </message>
-    <message>
-        <source>Large copies use several transactions. You can stop, resume and undo the copy.</source>
-        <translation>键较多时需要多个事务。可以停止、继续和撤销复制。</translation>
-    </message>
-    <message>
         <source>Open the snapshot to restore these keys from.</source>
         <translation>请打开要从中恢复这些键的快照。</translation>
     </message>
@@ -19610,6 +19847,54 @@ Not available: %2</source>
     <message>
         <source>Reading file…</source>
         <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>Paste Text</source>
+        <translation>粘贴文本</translation>
+    </message>
+    <message>
+        <source>Import a file or pasted text, or copy keys into this cluster</source>
+        <translation>导入文件或粘贴的文本，或将键复制到此集群</translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln Key(s)…</source>
+        <translation>
+            <numerusform>导入 %Ln 个键…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>将 %Ln 个键导入 %1？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
+        <translation>这可能需要多个事务。在关闭此标签页之前，你可以停止、继续和撤销。</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it.</source>
+        <translation>这可能需要多个事务。你可以停止、继续和撤销。</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>导入</translation>
+    </message>
+    <message>
+        <source>Import Anyway</source>
+        <translation>仍然导入</translation>
+    </message>
+    <message>
+        <source>Import text from the clipboard, such as etcdctl put commands or .env lines</source>
+        <translation>导入剪贴板中的文本，例如 etcdctl put 命令或 .env 文本</translation>
+    </message>
+    <message>
+        <source>The clipboard has no text. Copy etcdctl put commands or .env lines first.</source>
+        <translation>剪贴板中没有文本。请先复制 etcdctl put 命令或 .env 文本。</translation>
+    </message>
+    <message>
+        <source>(pasted text)</source>
+        <translation>（粘贴的文本）</translation>
     </message>
 </context>
 <context>
@@ -19679,12 +19964,12 @@ Not available: %2</source>
         <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中取消暂存，或立即删除此键。</translation>
     </message>
     <message>
-        <source>Its value (%2) was written at %1. If it changes first, nothing is deleted.</source>
-        <translation>其值（%2）写入于%1。如果它先被更改，则不会删除。</translation>
-    </message>
-    <message>
         <source>Delete Anyway</source>
         <translation>仍然删除</translation>
+    </message>
+    <message>
+        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
+        <translation>%2，最后修改于%1。如果该键在此期间发生变化，则不会被删除。</translation>
     </message>
 </context>
 <context>
@@ -19726,18 +20011,6 @@ Not available: %2</source>
         <translation>目录中的所有内容都会删除，即使在%1 之后被修改过。其中包括隐藏键（名称以“_”开头），它们无法恢复。</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed or created since then are skipped and listed.</source>
-        <translation>预览基于%1。此后修改或创建的键将被跳过并列出。</translation>
-    </message>
-    <message>
-        <source>Preview at %1. Keys changed or created since then are skipped.</source>
-        <translation>预览基于%1。此后修改或创建的键将被跳过。</translation>
-    </message>
-    <message>
-        <source>With a lease: %1. The leases are kept.</source>
-        <translation>带租约的：%1。租约会保留。</translation>
-    </message>
-    <message>
         <source>You can undo this in Changes.</source>
         <translation>可以在“变更”中撤销。</translation>
     </message>
@@ -19752,10 +20025,6 @@ Not available: %2</source>
     <message>
         <source>Directories are deleted last. A directory with hidden keys (names starting with “_”) or new keys is kept.</source>
         <translation>目录最后删除。含有隐藏键（名称以“_”开头）或新键的目录会保留。</translation>
-    </message>
-    <message>
-        <source>This takes several steps. Other clients may see a partial result.</source>
-        <translation>需要分多步执行。其他客户端可能看到不完整的结果。</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -19795,10 +20064,6 @@ Not available: %2</source>
         <translation>在 %1 没有匹配的键。</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed since then are skipped, and later matches are kept.</source>
-        <translation>预览于 %1。此后更改的键会被跳过，之后匹配的键会保留。</translation>
-    </message>
-    <message>
         <source>Keys are deleted in batches. Other clients may see a partial result.</source>
         <translation>键将分批删除。其他客户端可能会看到部分结果。</translation>
     </message>
@@ -19824,16 +20089,8 @@ Not available: %2</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>The number of keys with a lease is not known. The leases are kept.</source>
-        <translation>带租约的键的数量未知。租约会保留。</translation>
-    </message>
-    <message>
         <source>Each directory is deleted atomically.</source>
         <translation>每个目录都以原子方式删除。</translation>
-    </message>
-    <message>
-        <source>Deleted in one transaction, unless keys change in the meantime.</source>
-        <translation>在一个事务中删除，除非其间有键被修改。</translation>
     </message>
     <message>
         <source>Delete Anyway</source>
@@ -19842,6 +20099,20 @@ Not available: %2</source>
     <message>
         <source>Interpreted as: %1.</source>
         <translation>解析为：%1。</translation>
+    </message>
+    <message>
+        <source>Keys that change in the meantime are skipped.</source>
+        <translation>在此期间发生变化的键将被跳过。</translation>
+    </message>
+    <message>
+        <source>Some of the keys may have a lease. The leases are not revoked.</source>
+        <translation>部分键可能带有租约。租约不会被吊销。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have a lease, which is not revoked.</source>
+        <translation>
+            <numerusform>%Ln 个键带有租约，租约不会被吊销。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19881,6 +20152,14 @@ Not available: %2</source>
     <message>
         <source>Click the diff that you want to copy first.</source>
         <translation>请先点击要复制的差异。</translation>
+    </message>
+    <message>
+        <source>Copy Diff</source>
+        <translation>复制差异</translation>
+    </message>
+    <message>
+        <source>Copies a unified diff, with secrets masked.</source>
+        <translation>复制统一格式的差异，并遮盖机密。</translation>
     </message>
 </context>
 <context>
@@ -20018,40 +20297,153 @@ Not available: %2</source>
 <context>
     <name>etcdscope::DiffView</name>
     <message>
-        <source>before</source>
-        <translation>修改前</translation>
-    </message>
-    <message>
-        <source>after</source>
-        <translation>修改后</translation>
-    </message>
-    <message>
-        <source>Alt+Down and Alt+Up move between changes.</source>
-        <translation>按 Alt+Down 和 Alt+Up 在各处修改间跳转。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 are identical.</source>
-        <translation>“%1”与“%2”完全相同。</translation>
-    </message>
-    <message>
-        <source>Bytes: −%1 (%2), +%3 (%4)</source>
-        <translation>字节：−%1（%2），+%3（%4）</translation>
-    </message>
-    <message>
-        <source>Lines: −%1 (%2), +%3 (%4)</source>
-        <translation>行：−%1（%2），+%3（%4）</translation>
-    </message>
-    <message>
-        <source>%1. Approximate, because the value is large.</source>
-        <translation>%1。值较大，此为近似结果。</translation>
-    </message>
-    <message>
-        <source>No difference</source>
-        <translation>没有差异</translation>
-    </message>
-    <message>
         <source>Diff</source>
         <translation>差异</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceModel</name>
+    <message>
+        <source>Needs a value</source>
+        <translation>需要填写值</translation>
+    </message>
+    <message>
+        <source>Needs a value (%1)</source>
+        <translation>需要填写值（%1）</translation>
+    </message>
+    <message>
+        <source>Would lose a secret</source>
+        <translation>会丢失机密信息</translation>
+    </message>
+    <message>
+        <source>Would lose an ignored value (%1)</source>
+        <translation>会丢失被忽略的值（%1）</translation>
+    </message>
+    <message>
+        <source>Unclear whether to replace “%1”</source>
+        <translation>不确定是否应替换“%1”</translation>
+    </message>
+    <message>
+        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
+        <translation>无法解析；关闭忽略规则后可暂存</translation>
+    </message>
+    <message>
+        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
+        <translation>可能以对应的名称存在；请比较整个前缀或关闭忽略规则</translation>
+    </message>
+    <message>
+        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
+        <translation>无法保留被忽略的值；关闭忽略规则后可暂存</translation>
+    </message>
+    <message>
+        <source>Has ignored values; turn off the ignore rules to delete it</source>
+        <translation>含有被忽略的值；关闭忽略规则后可删除</translation>
+    </message>
+    <message>
+        <source>Not deleted, because the salvaged data may have lost it</source>
+        <translation>不会删除，因为抢救出的数据可能丢失了此键</translation>
+    </message>
+    <message>
+        <source>Only one side can store this name or value</source>
+        <translation>只有一侧能存储此名称或值</translation>
+    </message>
+    <message>
+        <source>Its lease has expired or is unknown</source>
+        <translation>其租约已过期或未知</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>will be deleted</source>
+        <translation>将被删除</translation>
+    </message>
+    <message>
+        <source>only in %1; check to delete</source>
+        <translation>仅在 %1 中；勾选即删除</translation>
+    </message>
+    <message>
+        <source>only in %1</source>
+        <translation>仅在 %1 中</translation>
+    </message>
+    <message>
+        <source>ignored</source>
+        <translation>已忽略</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>Edit for %1…</source>
+        <translation>为 %1 编辑…</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>kept (%1 has %2)</source>
+        <translation>保留（%1 中为 %2）</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceTable</name>
+    <message>
+        <source>Compared keys</source>
+        <translation>比较的键</translation>
+    </message>
+    <message>
+        <source>Check all shown keys</source>
+        <translation>勾选所有显示的键</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DifferenceView</name>
+    <message>
+        <source>Select keys that differ to see their changes.</source>
+        <translation>选中不同的键以查看其更改。</translation>
+    </message>
+    <message>
+        <source>What changes in %1</source>
+        <translation>%1 中的更改</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>不同</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>仅在源中</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>仅在 %1 中</translation>
+    </message>
+    <message>
+        <source>Only in target</source>
+        <translation>仅在目标中</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>No keys are shown</source>
+        <translation>未显示任何键</translation>
+    </message>
+    <message>
+        <source>Turn on a filter above to see its keys.</source>
+        <translation>打开上方的筛选按钮以查看对应的键。</translation>
     </message>
 </context>
 <context>
@@ -20061,40 +20453,8 @@ Not available: %2</source>
         <translation>比较</translation>
     </message>
     <message>
-        <source>&amp;Left</source>
-        <translation>左侧(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Left &amp;prefix</source>
-        <translation>左侧前缀(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Right</source>
-        <translation>右侧(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Right prefi&amp;x</source>
-        <translation>右侧前缀(&amp;X)</translation>
-    </message>
-    <message>
         <source>Compare two folders or clusters</source>
         <translation>比较两个文件夹或集群</translation>
-    </message>
-    <message>
-        <source>%1 same</source>
-        <translation>相同 %1</translation>
-    </message>
-    <message>
-        <source>%1 only left</source>
-        <translation>仅左侧 %1</translation>
-    </message>
-    <message>
-        <source>%1 only right</source>
-        <translation>仅右侧 %1</translation>
-    </message>
-    <message>
-        <source>%1 are listed</source>
-        <translation>已列出 %1 个</translation>
     </message>
     <message>
         <source>No keys</source>
@@ -20109,24 +20469,12 @@ Not available: %2</source>
         <translation>两侧都没有带各自前缀的键。</translation>
     </message>
     <message>
-        <source>Select the keys to copy first.</source>
-        <translation>请先选择要复制的键。</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
         <translation>两侧的名称和值相同，会过期的键也相同。</translation>
     </message>
     <message>
-        <source>%1 different</source>
-        <translation>%1 个不同</translation>
-    </message>
-    <message>
         <source>Only one side can be a folder of files.</source>
         <translation>只能有一侧是磁盘上的文件夹。</translation>
-    </message>
-    <message>
-        <source>%1 not compared (skipped files)</source>
-        <translation>%1 个未比较（已跳过的文件）</translation>
     </message>
     <message>
         <source>No differences found</source>
@@ -20157,34 +20505,6 @@ Not available: %2</source>
         <translation>选中的键在两侧相同。</translation>
     </message>
     <message>
-        <source>Left: %1</source>
-        <translation>左侧：%1</translation>
-    </message>
-    <message>
-        <source>Right: %1</source>
-        <translation>右侧：%1</translation>
-    </message>
-    <message>
-        <source>Side by Side</source>
-        <translation>并排视图</translation>
-    </message>
-    <message>
-        <source>Stage on Left</source>
-        <translation>暂存到左侧</translation>
-    </message>
-    <message>
-        <source>Stage in %1</source>
-        <translation>暂存到 %1</translation>
-    </message>
-    <message>
-        <source>Stage on Right</source>
-        <translation>暂存到右侧</translation>
-    </message>
-    <message>
-        <source>Also stage &amp;deletions of selected keys missing on the other side</source>
-        <translation>同时暂存删除另一侧没有的所选键(&amp;D)</translation>
-    </message>
-    <message>
         <source>The prefix “%1” does not end with “/”, so file names are appended to it directly and all keys that start with it are compared.</source>
         <translation>前缀“%1”不以“/”结尾，因此文件名会直接接在其后，所有以它开头的键都会参与比较。</translation>
     </message>
@@ -20193,36 +20513,94 @@ Not available: %2</source>
         <translation>该侧缺少的键可能曾经存在。</translation>
     </message>
     <message>
-        <source>To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
-        <translation>要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是磁盘上的文件夹。</translation>
+        <source>Pick Changes…</source>
+        <translation>挑选更改…</translation>
     </message>
     <message>
-        <source>Keys that correspond to skipped files were not compared.</source>
-        <translation>可能与已跳过文件对应的键未作比较。</translation>
+        <source>Co&amp;nnection</source>
+        <translation>连接(&amp;N)</translation>
     </message>
     <message>
-        <source>Past revisions are read-only.</source>
-        <translation>历史修订版本为只读。</translation>
+        <source>&amp;Prefix</source>
+        <translation>前缀(&amp;P)</translation>
     </message>
     <message>
-        <source>Nothing was staged: the cluster cannot store these files, or the keys have no file and deletions are turned off.</source>
-        <translation>未暂存任何内容：集群无法存储这些文件，或这些键没有对应文件且未启用删除。</translation>
+        <source>Swap source and target</source>
+        <translation>交换源和目标</translation>
     </message>
     <message>
-        <source>Nothing was staged: these keys cannot be copied in this direction, and deletions are turned off.</source>
-        <translation>未暂存任何内容：这些键无法朝此方向复制，且未启用删除。</translation>
+        <source>Source: %1</source>
+        <translation>源：%1</translation>
     </message>
     <message>
-        <source>Applying the ignore rules…</source>
-        <translation>正在应用忽略规则…</translation>
+        <source>Target: %1</source>
+        <translation>目标：%1</translation>
     </message>
     <message>
-        <source>%1 ignored</source>
-        <translation>%1 个已忽略</translation>
+        <source>A folder of files is never changed here. Swap the sides to stage its files.</source>
+        <translation>此处不会更改文件夹中的文件。交换两侧即可暂存其中的文件。</translation>
     </message>
     <message>
-        <source>Side by Side stages changes without the ignore rules. Turn them off first.</source>
-        <translation>“并排视图”暂存更改时不使用忽略规则。请先关闭这些规则。</translation>
+        <source>Snapshots and past revisions are read-only. Swap the sides to stage their values.</source>
+        <translation>快照和过去的修订版本是只读的。交换两侧即可暂存其中的值。</translation>
+    </message>
+    <message>
+        <source>Choose a source and a target above. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
+        <translation>请在上方选择源和目标。要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是存放文件的文件夹。</translation>
+    </message>
+    <message>
+        <source>Preparing the changes…</source>
+        <translation>正在准备更改…</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply the staged changes.</source>
+        <translation>应用暂存的更改之前不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Some keys were not compared.</source>
+        <translation>部分键未比较。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) not compared, because files were skipped.</source>
+        <translation>
+            <numerusform>由于跳过了文件，%Ln 个键未比较。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln file(s) in the folder.</source>
+        <translation>
+            <numerusform>已跳过文件夹中的 %Ln 个文件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the first %1 differences are listed. Choose a longer prefix to see the others.</source>
+        <translation>仅列出前 %1 处差异。请选择更长的前缀以查看其余差异。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 equal keys are listed.</source>
+        <translation>仅列出前 %1 个相同的键。</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Stage %1 in %2</source>
+        <translation>在 %2 中暂存 %1 个</translation>
+    </message>
+    <message>
+        <source>Check the keys to stage first.</source>
+        <translation>请先勾选要暂存的键。</translation>
+    </message>
+    <message>
+        <source>Single changes are staged without the ignore rules. Turn them off first.</source>
+        <translation>单处更改在暂存时不使用忽略规则。请先关闭这些规则。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln marked key(s) still need an edit.</source>
+        <translation>
+            <numerusform>还有 %Ln 个标记的键需要编辑。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20404,6 +20782,13 @@ Not available: %2</source>
     <message>
         <source>Show &amp;Whitespace</source>
         <translation>显示空白字符(&amp;W)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EditorMasks</name>
+    <message>
+        <source>The copied text has secrets in the clear.</source>
+        <translation>复制的文本含有明文机密。</translation>
     </message>
 </context>
 <context>
@@ -22127,6 +22512,10 @@ Not available: %2</source>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
+    <message>
+        <source>Copy Cell</source>
+        <translation>复制单元格</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GroupedListModel</name>
@@ -22359,22 +22748,6 @@ Not available: %2</source>
         <translation>忽略规则“%1”无效。字段应写成 db.host，词对应写成 stg=prod，且每个词只能属于一个词对。</translation>
     </message>
     <message>
-        <source>keys: %1</source>
-        <translation>键：%1</translation>
-    </message>
-    <message>
-        <source>fields: %1</source>
-        <translation>字段：%1</translation>
-    </message>
-    <message>
-        <source>words: %1</source>
-        <translation>词：%1</translation>
-    </message>
-    <message>
-        <source>secrets</source>
-        <translation>机密信息</translation>
-    </message>
-    <message>
         <source>%1 by pattern</source>
         <translation>按模式匹配的 %1</translation>
     </message>
@@ -22394,45 +22767,35 @@ Not available: %2</source>
         <source>Ignored: %1.</source>
         <translation>已忽略：%1。</translation>
     </message>
-    <message>
-        <source>The ignored field “%1” has no clear counterpart on the other side.</source>
-        <translation>被忽略的字段“%1”在另一侧没有明确的对应项。</translation>
-    </message>
-    <message>
-        <source>A secret has no clear counterpart on the other side.</source>
-        <translation>某项机密信息在另一侧没有明确的对应项。</translation>
-    </message>
-    <message>
-        <source>A value cannot be parsed, so its ignored parts cannot be found.</source>
-        <translation>某个值无法解析，因此找不到其中被忽略的部分。</translation>
-    </message>
-    <message>
-        <source>It is not clear whether “%1” should be replaced with its paired word.</source>
-        <translation>无法确定是否应将“%1”替换为与其成对的词。</translation>
-    </message>
-    <message>
-        <source>It is not clear which key is its counterpart under the word pairs.</source>
-        <translation>无法确定按词对哪个键与它对应。</translation>
-    </message>
-    <message>
-        <source>The value cannot be written with its ignored parts unchanged.</source>
-        <translation>无法在保持被忽略部分不变的情况下写入该值。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be staged with the ignore rules:</source>
-        <translation>
-            <numerusform>%Ln 个键无法按忽略规则暂存：</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stage fewer keys at a time to see the other reasons.</source>
-        <translation>每次少暂存一些键即可查看其余原因。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln ignore rule(s) matched nothing in the keys that differ: %1. Check the spelling before you stage.</source>
         <translation>
             <numerusform>%Ln 条忽略规则在有差异的键中没有任何匹配：%1。请在暂存前检查拼写。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Ignore rules</source>
+        <translation>忽略规则</translation>
+    </message>
+    <message>
+        <source>Ignore rules (%1)</source>
+        <translation>忽略规则（%1）</translation>
+    </message>
+    <message>
+        <source>Ignore rules (off)</source>
+        <translation>忽略规则（已关闭）</translation>
+    </message>
+    <message>
+        <source>Answer the question above to see the differences.</source>
+        <translation>回答上方的问题后即可查看差异。</translation>
+    </message>
+    <message>
+        <source>Which word belongs to %1: “%2” or “%3”? The other one belongs to %4.</source>
+        <translation>哪个词属于 %1：“%2”还是“%3”？另一个属于 %4。</translation>
+    </message>
+    <message>
+        <source>The first word belongs to %1, and the second to %2.</source>
+        <translation>第一个词属于 %1，第二个词属于 %2。</translation>
     </message>
 </context>
 <context>
@@ -23056,10 +23419,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Copy or cut keys in this window first.</source>
-        <translation>请先在此窗口中复制或剪切键。</translation>
-    </message>
-    <message>
         <source>Commands are not available for a snapshot.</source>
         <translation>快照不支持命令。</translation>
     </message>
@@ -23611,6 +23970,22 @@ Not available: %2</source>
         <source>Show &amp;Hidden Keys</source>
         <translation>显示隐藏键(&amp;H)</translation>
     </message>
+    <message>
+        <source>Copy or cut keys first, or copy etcdctl put commands or .env lines.</source>
+        <translation>请先复制或剪切键，或复制 etcdctl put 命令或 .env 文本。</translation>
+    </message>
+    <message>
+        <source>Removed from favorites.</source>
+        <translation>已从收藏中移除。</translation>
+    </message>
+    <message>
+        <source>Added to favorites. For a copy, choose Key → Duplicate.</source>
+        <translation>已添加到收藏。如需副本，请选择“键 → 克隆”。</translation>
+    </message>
+    <message>
+        <source>Added to favorites.</source>
+        <translation>已添加到收藏。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -23800,18 +24175,6 @@ Not available: %2</source>
     <message>
         <source>Ln %1, Col %2</source>
         <translation>行 %1，列 %2</translation>
-    </message>
-    <message>
-        <source>Indent: tabs</source>
-        <translation>缩进：制表符</translation>
-    </message>
-    <message>
-        <source>Spaces: %1</source>
-        <translation>空格：%1</translation>
-    </message>
-    <message>
-        <source>Mixed line endings</source>
-        <translation>混合换行符</translation>
     </message>
     <message numerus="yes">
         <source>%Ln line(s) changed</source>
@@ -28195,26 +28558,6 @@ Not available: %2</source>
         <translation>目标</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Left</source>
-        <translation>左侧</translation>
-    </message>
-    <message>
-        <source>Right</source>
-        <translation>右侧</translation>
-    </message>
-    <message>
-        <source>only right</source>
-        <translation>仅右侧</translation>
-    </message>
-    <message>
-        <source>only left</source>
-        <translation>仅左侧</translation>
-    </message>
-    <message>
         <source>(empty directory)</source>
         <translation>（空目录）</translation>
     </message>
@@ -28231,10 +28574,6 @@ Not available: %2</source>
         <translation>%1 · − 目标，+ 来源</translation>
     </message>
     <message>
-        <source>%1 · − left, + right</source>
-        <translation>%1 · − 左侧，+ 右侧</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>a lease, a value</comment>
         <translation>%1 · %2</translation>
@@ -28246,18 +28585,6 @@ Not available: %2</source>
     <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>value differs</source>
-        <translation>值不同</translation>
-    </message>
-    <message>
-        <source>TTL differs</source>
-        <translation>TTL 不同</translation>
-    </message>
-    <message>
-        <source>value and TTL differ</source>
-        <translation>值和 TTL 不同</translation>
     </message>
     <message>
         <source>will be created</source>
@@ -28296,20 +28623,12 @@ Not available: %2</source>
         <translation>已跳过：TTL 未知</translation>
     </message>
     <message>
-        <source>%1 · − right, + left</source>
-        <translation>%1 · − 右侧，+ 左侧</translation>
-    </message>
-    <message>
         <source>Destination key</source>
         <translation>目标键</translation>
     </message>
     <message>
         <source>Action</source>
         <translation>操作</translation>
-    </message>
-    <message>
-        <source>Diff</source>
-        <translation>差异</translation>
     </message>
     <message>
         <source>lease expired</source>
@@ -28664,6 +28983,14 @@ Not available: %2</source>
     <message>
         <source>Use Entire Prefix</source>
         <translation>使用整个前缀</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
+        <source>(filtered)</source>
+        <translation>（已筛选）</translation>
     </message>
 </context>
 <context>
@@ -29879,10 +30206,6 @@ Not available: %2</source>
         <translation>在%1 已没有剩余的键。</translation>
     </message>
     <message>
-        <source>Preview at %1. Keys changed since then are skipped and listed. Existing keys are never overwritten.</source>
-        <translation>预览基于%1。此后修改的键将被跳过并列出。绝不会覆盖已有的键。</translation>
-    </message>
-    <message>
         <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation>值太大，无法保留，因此不能撤销或暂存。</translation>
     </message>
@@ -29999,6 +30322,26 @@ Not available: %2</source>
     <message>
         <source>Checking new names…</source>
         <translation>正在检查新名称…</translation>
+    </message>
+    <message>
+        <source>The copy gets the saved value.</source>
+        <translation>副本使用已保存的值。</translation>
+    </message>
+    <message>
+        <source>The copies get the saved values.</source>
+        <translation>各副本使用已保存的值。</translation>
+    </message>
+    <message>
+        <source>Your unsaved edits are not included.</source>
+        <translation>不包含你未保存的编辑。</translation>
+    </message>
+    <message>
+        <source>Your staged changes are not included.</source>
+        <translation>不包含你暂存的变更。</translation>
+    </message>
+    <message>
+        <source>Keys that change in the meantime are skipped. Existing keys are never overwritten.</source>
+        <translation>在此期间发生变化的键将被跳过。已有的键绝不会被覆盖。</translation>
     </message>
 </context>
 <context>
@@ -31057,10 +31400,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 · only its holder may write the key of a lock</source>
-        <translation>%1 · 锁的键只能由其持有者写入</translation>
-    </message>
-    <message>
         <source>%1 created · %2 changed · %3 or more deleted</source>
         <translation>创建 %1 · 修改 %2 · 至少删除 %3</translation>
     </message>
@@ -31071,6 +31410,10 @@ Not available: %2</source>
     <message>
         <source>These rows are always in the order of their keys.</source>
         <translation>这些行始终按键的顺序排列。</translation>
+    </message>
+    <message>
+        <source>%1 · lock keys cannot be rolled back</source>
+        <translation>%1 · 锁的键无法回滚</translation>
     </message>
 </context>
 <context>
@@ -31250,13 +31593,15 @@ Not available: %2</source>
         <source>Keys %1–%2 of %3</source>
         <translation>第 %1–%2 个键，共 %3 个</translation>
     </message>
+    <message numerus="yes">
+        <source>Copies the diff of %Ln key(s), with secrets masked.</source>
+        <translation>
+            <numerusform>复制全部 %Ln 个键的差异，并遮盖机密。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReviewSection</name>
-    <message>
-        <source>Diff</source>
-        <translation>差异</translation>
-    </message>
     <message>
         <source>Merge Both</source>
         <translation>合并两者</translation>
@@ -31407,6 +31752,13 @@ Not available: %2</source>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>新行尚未暂存。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RowTextView</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
     </message>
 </context>
 <context>
@@ -31578,22 +31930,6 @@ Not available: %2</source>
         <translation>保存到 %1</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Changes: %1</source>
-        <translation>修改：%1</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>your edit</source>
-        <translation>你的编辑</translation>
-    </message>
-    <message>
         <source>Save Anyway</source>
         <translation>仍然保存</translation>
     </message>
@@ -31622,12 +31958,36 @@ Not available: %2</source>
         <translation>保存会覆盖该变更。</translation>
     </message>
     <message>
-        <source>Saving creates it again.</source>
-        <translation>保存会重新创建它。</translation>
+        <source>Alt+Down and Alt+Up move between changes.</source>
+        <translation>按 Alt+Down 和 Alt+Up 在各处修改间跳转。</translation>
     </message>
     <message>
-        <source>To give it its lease or a TTL, choose Stage.</source>
-        <translation>要为它设置原租约或 TTL，请选择“暂存”。</translation>
+        <source>No difference</source>
+        <translation>没有差异</translation>
+    </message>
+    <message>
+        <source>Unified</source>
+        <translation>统一视图</translation>
+    </message>
+    <message>
+        <source>Side by Side</source>
+        <translation>并排视图</translation>
+    </message>
+    <message>
+        <source>Saving recreates the key.</source>
+        <translation>保存将重新创建该键。</translation>
+    </message>
+    <message>
+        <source>To keep its lease or set a TTL, choose Stage instead.</source>
+        <translation>如需保留其租约或设置 TTL，请改选“暂存”。</translation>
+    </message>
+    <message>
+        <source>Review changes</source>
+        <translation>审阅更改</translation>
+    </message>
+    <message>
+        <source>New key</source>
+        <translation>新键</translation>
     </message>
 </context>
 <context>
@@ -32012,13 +32372,6 @@ Not available: %2</source>
     <message>
         <source>Secrets are masked again when you select something else.</source>
         <translation>选择其他内容后，机密信息会再次遮盖。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::SecretCover</name>
-    <message>
-        <source>Secret with masked values</source>
-        <translation>值已遮盖的 Secret</translation>
     </message>
 </context>
 <context>
@@ -33217,10 +33570,6 @@ Not available: %2</source>
             <numerusform>已取消暂存 %Ln 项变更。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>A row and its indexes only change together.</source>
-        <translation>行及其索引只能一起更改。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln value(s) kept as unsaved edits.</source>
         <translation>
@@ -33303,6 +33652,10 @@ Not available: %2</source>
     <message>
         <source>No staged changes</source>
         <translation>没有暂存的变更</translation>
+    </message>
+    <message>
+        <source>A row and its index entries are always unstaged together.</source>
+        <translation>行及其索引条目总是一起取消暂存。</translation>
     </message>
 </context>
 <context>
@@ -33453,15 +33806,15 @@ Not available: %2</source>
             <numerusform>已暂存 %Ln 个键。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>filtered</source>
-        <translation>已筛选</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln file(s) skipped</source>
         <translation>
             <numerusform>已跳过 %Ln 个文件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Show Changes</source>
+        <translation>显示更改</translation>
     </message>
 </context>
 <context>
@@ -35582,10 +35935,6 @@ Not available: %2</source>
         <translation>未暂存任何内容。</translation>
     </message>
     <message>
-        <source>Apply also writes what was staged before.</source>
-        <translation>应用时也会写入之前暂存的变更。</translation>
-    </message>
-    <message>
         <source>Lock keys are not recreated, because no client would release them.</source>
         <translation>锁的键不会重新创建，因为没有客户端会释放它们。</translation>
     </message>
@@ -35602,10 +35951,6 @@ Not available: %2</source>
         <translation>该键的租约已过期。</translation>
     </message>
     <message>
-        <source>The key was modified concurrently.</source>
-        <translation>该键在此期间已被修改。</translation>
-    </message>
-    <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
         <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
     </message>
@@ -35618,6 +35963,14 @@ Not available: %2</source>
     <message>
         <source>Verifying writes…</source>
         <translation>正在验证写入…</translation>
+    </message>
+    <message>
+        <source>The key was modified in the meantime.</source>
+        <translation>该键在此期间已被修改。</translation>
+    </message>
+    <message>
+        <source>Apply also writes the changes that you staged earlier.</source>
+        <translation>“应用”也会写入你之前暂存的变更。</translation>
     </message>
 </context>
 <context>
@@ -36057,16 +36410,16 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ValueBar</name>
     <message>
-        <source>Shows the value in another format without changing it.</source>
-        <translation>以其他格式显示该值，不会改动它。</translation>
-    </message>
-    <message>
         <source>Format: %1</source>
         <translation>格式：%1</translation>
     </message>
     <message>
         <source>Value actions</source>
         <translation>值操作</translation>
+    </message>
+    <message>
+        <source>Format, character set and line endings</source>
+        <translation>格式、字符集和换行符</translation>
     </message>
 </context>
 <context>
@@ -36137,6 +36490,38 @@ Not available: %2</source>
     <message>
         <source>Expand JSON in Strings</source>
         <translation>展开字符串中的 JSON</translation>
+    </message>
+    <message>
+        <source>Masked value</source>
+        <translation>已遮盖的值</translation>
+    </message>
+    <message>
+        <source>Show the secret first.</source>
+        <translation>请先显示机密。</translation>
+    </message>
+    <message>
+        <source>Mixed Line Endings</source>
+        <translation>混合换行符</translation>
+    </message>
+    <message>
+        <source>Line Endings: %1</source>
+        <translation>换行符：%1</translation>
+    </message>
+    <message>
+        <source>Indent: tabs</source>
+        <translation>缩进：制表符</translation>
+    </message>
+    <message>
+        <source>Spaces: %1</source>
+        <translation>空格：%1</translation>
+    </message>
+    <message>
+        <source>To edit this object, choose Edit Anyway below.</source>
+        <translation>要编辑此对象，请选择下方的“仍然编辑”。</translation>
+    </message>
+    <message>
+        <source>This view is read-only. Edit the value in Text or Hex.</source>
+        <translation>此视图为只读。请在“文本”或“十六进制”中编辑该值。</translation>
     </message>
 </context>
 <context>
@@ -36244,6 +36629,14 @@ Not available: %2</source>
         <source>The regular expression timed out.</source>
         <translation>正则表达式超时。</translation>
     </message>
+    <message>
+        <source>%1 replaced outside secrets</source>
+        <translation>已在机密之外替换 %1 处</translation>
+    </message>
+    <message>
+        <source>No match outside secrets</source>
+        <translation>机密之外无匹配项</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueNote</name>
@@ -36330,6 +36723,18 @@ Not available: %2</source>
     <message>
         <source>Pasted line endings were converted to match the value.</source>
         <translation>已转换粘贴文本的换行符，使其与值一致。</translation>
+    </message>
+    <message>
+        <source>This value is masked. To edit it, choose Show Secret (%1).</source>
+        <translation>此值已遮盖。要编辑它，请选择“显示机密”（%1）。</translation>
+    </message>
+    <message>
+        <source>Show Secret</source>
+        <translation>显示机密</translation>
+    </message>
+    <message>
+        <source>After this edit, a masked secret is no longer recognized. The review and other views will show it.</source>
+        <translation>此次编辑后，一个已遮盖的机密不再被识别。差异和其他视图将会显示它。</translation>
     </message>
 </context>
 <context>
