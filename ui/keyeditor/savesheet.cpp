@@ -233,18 +233,18 @@ void SaveSheet::compareWith(const AppProblems &apps)
         [apps, source, write = m_write, siblings = m_siblings] {
             ProblemReport report;
             AppProblems others = apps;
-            judgeWrite(write, source.encoding, siblings, others, report);
+            addWriteProblems(write, source.encoding, siblings, others, report);
             for (const auto &[key, problems] : others)
                 report.add(key, problems);
             return std::tuple(ReviewRows::of(source), report,
                               mendsStoredObject(source.before, source.after, source.encoding));
         },
         [this, source](const auto &compared) {
-            auto [rows, report, mends] = compared;
+            const auto &[rows, report, mends] = compared;
             if (mends)
                 m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
             m_secret->setVisible(rows.hasSecret);
-            m_changedSecrets = std::exchange(report.changedSecrets, 0); // the diff already says so
+            m_changedSecrets = rows.changedSecrets;
             showProblems(report, std::ranges::any_of(report.rows, [this](const auto &row) {
                              return row.key != m_encoding.key;
                          }));

@@ -33,6 +33,7 @@ ReviewRows ReviewRows::of(const Source &source)
         encoding.secrets = std::make_shared<const SecretRules>(SecretPatterns(), true);
     ReviewRows rows;
     rows.hasSecret = masked.has_value();
+    rows.changedSecrets = masked ? masked->changedSecrets : 0;
     rows.summary = ChangeSummary::of(source.before, source.after, encoding, difference);
     if (masked)
         rows.summary.addSecrets(*masked);

@@ -39,6 +39,7 @@ public:
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
     std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines or members
     bool hasSecret = false;
+    qsizetype changedSecrets = 0; ///< see Difference::changedSecrets
 
     /// May be called on any thread.
     [[nodiscard]] static ReviewRows of(const Source &source);

@@ -157,8 +157,8 @@ Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &
     return found ? withAppProblems(general, found.mapped()) : general;
 }
 
-void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
-                ProblemReport &report, CheckMode mode)
+void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                      AppProblems &apps, ProblemReport &report, CheckMode mode)
 {
     const std::optional<QByteArray> previous =
         write.expected ? std::optional(write.expected->value) : std::nullopt;
@@ -169,7 +169,14 @@ void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &si
     if (write.losesExpiry())
         problems += {.kind = Problem::Kind::LostLease};
     report.add(write.key, problems);
-    report.changedSecrets += previous ? countChangedSecrets(*previous, write.value, encoding) : 0;
+}
+
+void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
+                ProblemReport &report, CheckMode mode)
+{
+    addWriteProblems(write, encoding, siblings, apps, report, mode);
+    if (write.expected)
+        report.changedSecrets += countChangedSecrets(write.expected->value, write.value, encoding);
 }
 
 Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes, Call<AppProblems> apps,

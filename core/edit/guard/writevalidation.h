@@ -52,6 +52,9 @@ struct AppCheck
 /// lease, and changed secrets. Removes the key from `apps`. Call it on a worker.
 void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
                 ProblemReport &report, CheckMode mode = {});
+/// The same without counting the secrets, for a caller that compares the two values anyway.
+void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                      AppProblems &apps, ProblemReport &report, CheckMode mode = {});
 
 /// Judges the writes that give a key another value, on a worker, which cancelling stops. Renames and
 /// unchanged values are left out. The siblings are read for the first 16 folders. The report also has what
