@@ -130,7 +130,7 @@ def copy_a_value(me, value):
 
 def copy_from_the_editor(me):
     me.has("from", "one\r\ntwo\r\n")
-    me.has("to", "one\nthree\n")
+    me.has("to", "three")  # it has no line endings of its own to keep
     me.opens("from")
     me.presses("ctrl+a", "ctrl+c")
     me.opens("to")

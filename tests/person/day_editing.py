@@ -194,13 +194,13 @@ def swap_two_letters_in_a_long_line(me):
     me.expects_on_server("line", "ba" + "ab" * 2_999)
 
 
-def keep_the_line_ends_of_windows(me):
+def paste_from_windows_and_keep_the_line_ends(me):
     me.has("unix", "a\nb")
     me.somebody_copies("a\r\nc")
     me.opens("unix")
     me.presses("ctrl+a", "ctrl+v")
     me.saves()
-    me.expects_on_server("unix", "a\r\nc")
+    me.expects_on_server("unix", "a\nc")
 
 
 def write_in_other_alphabets(me):

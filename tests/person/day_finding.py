@@ -11,7 +11,7 @@ def search_in_values(me):
     me.has("b", "a needle in it")
     me.fills(FIELD, "needle")
     me.clicks("In values")
-    me.sees("*1 of 2 values match*")
+    me.sees("0 names and 1 value match")
     me.presses("ctrl+f")  # the middle of the field is one of its buttons
     me.presses("Down")
     me.sees_value("a needle in it")

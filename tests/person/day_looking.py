@@ -23,6 +23,9 @@ def search_for_a_key(me):
     me.types("needle")
     me.sees("Matching keys")
     me.presses("Down", "Return")
+    me.sees_value("needle")
+    me.sees("Matching keys")  # Enter keeps the list
+    me.clicks("Clear Search")
     me.expects("needle", "needle")
 
 
