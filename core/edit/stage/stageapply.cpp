@@ -261,6 +261,12 @@ void StageApply::write(WriteReview review)
     m_run->keepGroupsApart();
     if (hasDirectories || m_stage.counts().deletions > 0)
         m_run->keepOrder();
+    // The journal has just closed the run. A work file that was saved before the next turn of the event loop
+    // would have the changes both as written and as staged.
+    connect(m_run.get(), &Job::finished, this, [this] {
+        if (m_run->state() == State::Finished)
+            updateStage();
+    });
     connect(m_run.get(), &Job::finished, this, &StageApply::written, Qt::QueuedConnection);
     m_run->start();
     setState(State::Running);
@@ -293,7 +299,8 @@ void StageApply::updateStage()
 
 void StageApply::written()
 {
-    updateStage();
+    if (m_run->state() != State::Finished) // otherwise write() has seen to it
+        updateStage();
     const std::unique_ptr<WriteRun> ended = std::move(m_run);
     const WriteRun &run = *ended;
     m_report.position = run.position();
