@@ -76,6 +76,8 @@ ChangeSummary ChangeSummary::of(const QByteArray &before, const QByteArray &afte
     summary.title = difference.binary || difference.coarse
                         ? tr("Value changed")
                         : tr("%Ln line(s) changed", nullptr, changedLinesOf(difference));
+    if (after.count(secretMask) > before.count(secretMask))
+        summary.remarks += tr("The new value has the dots of a mask as real text. They are not the secret.");
     if (before.isEmpty() || after.isEmpty())
         return summary;
     const ChangedFields changed = changedFields(before, after, encoding, maxFields);

@@ -3,6 +3,7 @@
 
 #include "core/base/utf8.h"
 #include "core/values/charsetedit.h"
+#include "core/values/secret.h"
 #include "ui/widgets/editormasks.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/softbreaks.h"
@@ -176,6 +177,12 @@ void CodeEditor::insertFromMimeData(const QMimeData *source)
     }
     if (document()->characterCount() + text.size() > largestValue) {
         emit pasteRefused(document()->characterCount() + text.toUtf8().size(), largestValue);
+        return;
+    }
+    // Diffs and lists show such dots in place of a secret. They must not replace it.
+    if (!copied && text.contains(QString::fromUtf8(secretMask)) && !m_bytes.contains(secretMask)) {
+        emit commandRefused(tr("Nothing was pasted: the text has dots in place of a secret. Copy it from "
+                               "the key's editor, or remove the dots first."));
         return;
     }
     const UnmaskedText pasted =

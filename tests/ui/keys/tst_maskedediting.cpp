@@ -284,6 +284,17 @@ private slots:
         QVERIFY(!shows());
     }
 
+    void theDotsOfAMaskAreNotPasted()
+    {
+        open("password: hunter2\n");
+        const QSignalSpy refusals(&text(), &CodeEditor::commandRefused);
+        QGuiApplication::clipboard()->setText(u"password: ••••••••\n"_s);
+        text().selectAll();
+        text().paste();
+        QCOMPARE(editor().value(), "password: hunter2\n");
+        QCOMPARE(refusals.size(), 1);
+    }
+
     void aSelectionOrADragOffersNoText()
     {
         struct Source : CodeEditor

@@ -67,6 +67,7 @@ private slots:
                  u"1 line(s) changed\n1 secret(s) deleted"_s);
         QVERIFY(summaryOf(R"({"n":[1,1,1,1,1,1],"password":"hunter2"})", R"({"n":[2,2,2,2,2,2]})")
                     .endsWith(u"1 more\n1 secret(s) deleted"));
+        QVERIFY(summaryOf("password: hunter2\n", "password: ••••••••\n").contains(u"dots of a mask"));
     }
 
     void keysMoveBetweenChangesAndUnfold()
