@@ -68,18 +68,21 @@ SecretFinder finderForMerge(const Encoding &encoding)
     return {Encoding().withKeysOf(encoding)};
 }
 
-/// Every line keeps its number.
+/// Every line keeps its number. A secret that a side has changed is marked, since all masks look alike.
 std::optional<Merge> withMaskedSides(Merge merge, const SecretFinder &finder)
 {
-    QByteArrayList hidden;
+    const QByteArray base = merge.base.bytes;
+    const std::vector<SecretSpan> baseSecrets = finder.find(base);
+    bool hasSecrets = false;
     for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs}) {
         const std::vector<SecretSpan> secrets = finder.find(side->bytes);
         if (isAllSecret(side->bytes, secrets))
             return std::nullopt;
-        side->bytes = withMaskedLines(side->bytes, secrets, hidden);
+        hasSecrets = hasSecrets || !secrets.empty();
+        side->bytes = withMaskedLines(differenceOf(base, side->bytes), baseSecrets, secrets).right;
         side->lines = splitLines(side->bytes);
     }
-    return hidden.isEmpty() ? std::nullopt : std::optional(merge);
+    return hasSecrets ? std::optional(merge) : std::nullopt;
 }
 
 } // namespace

@@ -111,6 +111,20 @@ private slots:
         w.reset();
     }
 
+    void aConflictMarksASecretThatTheyHaveChanged()
+    {
+        put("PASSWORD=hunter2\nN=1\n");
+        open();
+        QVERIFY(goTo("/k"));
+        ETCDSCOPE_SOON(editor() && !editor()->isReadOnly());
+        editor()->goTo(2, 4);
+        QTest::keyClicks(editor(), u"3"_s);
+        put("PASSWORD=hunter3\nN=2\n");
+        QVERIFY(w->click("resolveButton"));
+        ETCDSCOPE_SOON(textOf("resolveTheirRows").contains("‹changed›"));
+        QVERIFY(!textOf("resolveMineRows").contains("‹changed›") && !showsPassword());
+    }
+
     void aMergeKeepsTheirNewSecret()
     {
         open();
