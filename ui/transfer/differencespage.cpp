@@ -12,6 +12,7 @@
 #include "ui/transfer/ignoreform.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -24,6 +25,7 @@
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QStringList>
@@ -34,6 +36,28 @@
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// Waits for the next editor that gets the focus, because a key opens only after it has been read. If that
+/// editor's text begins with `start`, its cursor goes behind that.
+void placeCursorInNextEditor(const QByteArray &start, QObject *parent)
+{
+    auto *const waiting = new QObject(parent);
+    QObject::connect(qApp, &QApplication::focusChanged, waiting, [start, waiting](QWidget *, QWidget *now) {
+        auto *const editor = qobject_cast<CodeEditor *>(now);
+        if (!editor)
+            return;
+        qApp->disconnect(waiting);
+        waiting->deleteLater();
+        if (!editor->bytes().startsWith(start))
+            return;
+        const QString line = QString::fromUtf8(start.sliced(start.lastIndexOf('\n') + 1));
+        editor->goTo(start.count('\n') + 1, line.toUcs4().size() + 1);
+    });
+}
+
+} // namespace
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
@@ -443,6 +467,8 @@ void DifferencesPage::editInTarget(const ComparedKey &key)
         if (draft.isNew && key.pair->seconds > 0)
             draft.timeToLive = TimeToLive::of(key.pair->seconds);
         place.keys->drafts().replace(draft);
+        if (key.promoted.beforeGap)
+            placeCursorInNextEditor(*key.promoted.beforeGap, this);
     }
     OpenPlaces::lead(place, ToKey{name});
 }

@@ -148,7 +148,7 @@ PromotedValue RuledSides::promote(size_t to) const
     }
     if (const QByteArray word = rules.words.ambiguousWord(outlines(), from); !word.isEmpty())
         refuse({AmbiguousWord, word});
-    promoted.value = extended.values[from].spliced(values[to], rules.words, to);
+    promoted.value = extended.values[from].spliced(values[to], rules.words, to, &promoted.beforeGap);
     if (!promoted.value)
         return {.refusal = PromotionRefusal{Unverified}};
     const RuledValue result = read(to, *promoted.value);

@@ -45,6 +45,7 @@ struct PromotedValue
     std::optional<QByteArray> value = {};
     std::optional<PromotionRefusal> refusal = {};
     std::vector<PromotionNote> notes = {};
+    std::optional<QByteArray> beforeGap = {}; ///< the text of `value` up to its first empty part
 };
 
 /// The values of one key on both sides of a comparison. Use it on a worker.

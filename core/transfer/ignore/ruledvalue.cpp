@@ -257,17 +257,21 @@ QByteArray RuledValue::outline(const RuledValue &other) const
     return result + text.sliced(done);
 }
 
-std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words,
-                                              size_t side) const
+std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words, size_t side,
+                                              std::optional<QByteArray> *beforeGap) const
 {
     QByteArray text;
     qsizetype done = 0;
     for (const Part &part : m_parts) {
         text += words.translated(m_shown.text.sliced(done, part.span.begin - done), side);
-        if (const Part *const counterpart = find(part.id) ? target.find(part.id) : nullptr)
+        if (const Part *const counterpart = find(part.id) ? target.find(part.id) : nullptr) {
             text += target.bytesOf(*counterpart);
-        else if (part.datum && quotesEmptyText(m_shown.syntax))
-            text += "\"\"";
+        } else {
+            const QByteArray quote = part.datum && quotesEmptyText(m_shown.syntax) ? "\"" : "";
+            if (beforeGap && !*beforeGap)
+                *beforeGap = text + quote;
+            text += quote + quote;
+        }
         done = part.span.end;
     }
     return encoded(text + words.translated(m_shown.text.sliced(done), side));

@@ -65,9 +65,10 @@ public:
     /// Returns the value with another text. Empty if the format cannot be written.
     [[nodiscard]] std::optional<QByteArray> encoded(const QByteArray &text) const;
     /// Returns encoded() with the parts of `target` and the words of its side. A part that has no counterpart
-    /// there becomes empty.
+    /// there becomes empty. `beforeGap`, if given, gets the new text up to the first such part.
     [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
-                                                    size_t side) const;
+                                                    size_t side,
+                                                    std::optional<QByteArray> *beforeGap = nullptr) const;
 
 private:
     class Finder;

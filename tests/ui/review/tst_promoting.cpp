@@ -125,11 +125,8 @@ private slots:
         QCOMPARE(keys().drafts().find("/config/giftcards/db.json")->value,
                  R"({"host":"pg.prod","password":""})");
         auto *const editor = w->part<QPlainTextEdit>("valueText");
-        QTextCursor cursor = editor->textCursor();
-        cursor.setPosition(int(editor->toPlainText().indexOf(u"\"\"")) + 1);
-        editor->setTextCursor(cursor);
-        QTest::keyClicks(editor, u"own"_s);
-        steps += 2; // a click between the quotes, and the secret
+        QTest::keyClicks(editor, u"own"_s); // the cursor is between the quotes
+        ++steps;
         QVERIFY(step(w->trigger("keys.stage")));
         ETCDSCOPE_SOON(keys().stage().changes().size() == 3);
         QVERIFY(step(w->trigger("view.changes")) && step(w->trigger("changes.apply")));
