@@ -302,13 +302,13 @@ private:
         QVERIFY(w->trigger("keys.import") && w->type("fromFile", QFile::encodeName(path("dump.json"))) &&
                 w->type("fromPrefix", "/bad/app/") && w->type("toPrefix", "/app/") &&
                 w->choose("copyExisting", "Overwrite always") && w->click("copyPreview"));
-        copyAsks();
+        copyAsks("Import Anyway");
     }
 
     void inFolderImport()
     {
         QVERIFY(previewFolder(path("folder")));
-        copyAsks();
+        copyAsks("Import Anyway");
     }
 
     void inCopy()
@@ -368,12 +368,12 @@ private:
         needsClick("txnAsk", "Run Anyway");
     }
 
-    void copyAsks()
+    void copyAsks(const QByteArray &label = "Copy Anyway")
     {
         namesAll("copyProblems");
         QVERIFY(w->click("copyStart"));
         namesAll("copyingValueProblems");
-        needsClick("copying", "Copy Anyway");
+        needsClick("copying", label);
     }
 
     /// Confirming would close the sheet.

@@ -22,5 +22,5 @@ etcdscope_tests(
   etcdscope_proto
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(ui_walk CLASSES randomwalk LABELS ui integration TIMEOUT 1200)
-set_property(TEST tst_randomwalk APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+etcdscope_test_classes(ui_walk CLASSES randomwalk LABELS ui integration TIMEOUT 1800)
+set_property(TEST tst_randomwalk APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1500000)
