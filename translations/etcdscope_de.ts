@@ -890,6 +890,10 @@
         <comment>a field</comment>
         <translation>entfernt</translation>
     </message>
+    <message>
+        <source>The new value has the dots of a mask as real text. They are not the secret.</source>
+        <translation>Der neue Wert enthält die Punkte einer Maske als echten Text. Sie sind nicht das Secret.</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -14480,10 +14484,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
         <translation>Ein Schlüssel steht im Konflikt, wenn er im Ziel geändert wurde, nachdem die Quelle gelesen wurde, oder nach einer früheren Vorschau.</translation>
     </message>
-    <message>
-        <source>Some of them may be newer than the file.</source>
-        <translation>Einige davon können neuer sein als die Datei.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
         <translation>
@@ -14544,6 +14544,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
             <numerusform>Bisher mindestens %Ln Schlüssel geschrieben.</numerusform>
             <numerusform>Bisher mindestens %Ln Schlüssel geschrieben.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The cluster may have newer values than the import.</source>
+        <translation>Der Cluster kann neuere Werte haben als der Import.</translation>
     </message>
 </context>
 <context>
@@ -17115,14 +17119,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>Wieder verbunden: %Ln Änderungen wurden doch geschrieben.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Applied only if the key is unchanged.</source>
-        <translation>Wird nur angewendet, wenn der Schlüssel unverändert ist.</translation>
-    </message>
-    <message>
-        <source>Applied in one transaction.</source>
-        <translation>Wird in einer Transaktion angewendet.</translation>
-    </message>
     <message numerus="yes">
         <source>Resolve %Ln conflict(s) first.</source>
         <translation>
@@ -17167,6 +17163,14 @@ Nicht verfügbar: %2</translation>
             <numerusform>Wird in %Ln Teil angewendet, andere Clients können also ein Teilergebnis sehen. Schlägt einer fehl, werden die früheren nicht zurückgenommen, und die übrigen Änderungen bleiben vorgemerkt.</numerusform>
             <numerusform>Wird in %Ln Teilen angewendet, andere Clients können also ein Teilergebnis sehen. Schlägt einer fehl, werden die früheren nicht zurückgenommen, und die übrigen Änderungen bleiben vorgemerkt.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Will be applied only if the key is unchanged.</source>
+        <translation>Wird nur angewendet, wenn der Schlüssel unverändert ist.</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>Wird in einer Transaktion angewendet.</translation>
     </message>
 </context>
 <context>
@@ -18532,6 +18536,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This character cannot be typed beside masks. Paste it instead.</source>
         <translation>Dieses Zeichen lässt sich neben Masken nicht tippen. Fügen Sie es stattdessen ein.</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted: the text has dots in place of a secret. Copy it from the key&apos;s editor, or remove the dots first.</source>
+        <translation>Nichts wurde eingefügt: Der Text hat Punkte anstelle eines Secrets. Kopieren Sie ihn aus dem Editor des Schlüssels, oder entfernen Sie zuerst die Punkte.</translation>
     </message>
 </context>
 <context>
@@ -30555,10 +30563,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Name ist unverändert.</translation>
     </message>
     <message>
-        <source>Applied in one transaction.</source>
-        <translation>Wird in einer Transaktion angewendet.</translation>
-    </message>
-    <message>
         <source>Rename Anyway</source>
         <translation>Trotzdem umbenennen</translation>
     </message>
@@ -30605,6 +30609,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys that change in the meantime are skipped. Existing keys are never overwritten.</source>
         <translation>Schlüssel, die sich inzwischen ändern, werden übersprungen. Vorhandene Schlüssel werden nie überschrieben.</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>Wird in einer Transaktion angewendet.</translation>
     </message>
 </context>
 <context>

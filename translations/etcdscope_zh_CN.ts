@@ -884,6 +884,10 @@
         <comment>a field</comment>
         <translation>已移除</translation>
     </message>
+    <message>
+        <source>The new value has the dots of a mask as real text. They are not the secret.</source>
+        <translation>新值把掩码的圆点当作了真实文本。它们并不是机密信息本身。</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -14350,10 +14354,6 @@ The certificate claims, without proof: %3</source>
         <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
         <translation>如果目标中的键在读取来源之后或上次预览之后被修改，即视为冲突。</translation>
     </message>
-    <message>
-        <source>Some of them may be newer than the file.</source>
-        <translation>其中一些可能比文件更新。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
         <translation>
@@ -14407,6 +14407,10 @@ The certificate claims, without proof: %3</source>
         <translation>
             <numerusform>目前至少已写入 %Ln 个键。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The cluster may have newer values than the import.</source>
+        <translation>集群中的值可能比导入的更新。</translation>
     </message>
 </context>
 <context>
@@ -16960,14 +16964,6 @@ Not available: %2</source>
             <numerusform>已重新连接：%Ln 项变更其实已写入。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Applied only if the key is unchanged.</source>
-        <translation>仅当键未变化时才应用。</translation>
-    </message>
-    <message>
-        <source>Applied in one transaction.</source>
-        <translation>在一个事务中应用。</translation>
-    </message>
     <message numerus="yes">
         <source>Resolve %Ln conflict(s) first.</source>
         <translation>
@@ -17009,6 +17005,14 @@ Not available: %2</source>
         <translation>
             <numerusform>分 %Ln 批应用，其他客户端可能看到部分结果。某一批失败时，之前的批次不会撤销，其余变更保持暂存。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Will be applied only if the key is unchanged.</source>
+        <translation>仅当键未变化时才应用。</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>将在一个事务中应用。</translation>
     </message>
 </context>
 <context>
@@ -18356,6 +18360,10 @@ Not available: %2</source>
     <message>
         <source>This character cannot be typed beside masks. Paste it instead.</source>
         <translation>有遮盖标记时无法输入此字符。请改为粘贴。</translation>
+    </message>
+    <message>
+        <source>Nothing was pasted: the text has dots in place of a secret. Copy it from the key&apos;s editor, or remove the dots first.</source>
+        <translation>未粘贴任何内容：文本中的机密信息已被圆点替代。请从该键的编辑器中复制，或先删除圆点。</translation>
     </message>
 </context>
 <context>
@@ -30292,10 +30300,6 @@ Not available: %2</source>
         <translation>与现有名称相同。</translation>
     </message>
     <message>
-        <source>Applied in one transaction.</source>
-        <translation>在一个事务中应用。</translation>
-    </message>
-    <message>
         <source>Rename Anyway</source>
         <translation>仍然重命名</translation>
     </message>
@@ -30342,6 +30346,10 @@ Not available: %2</source>
     <message>
         <source>Keys that change in the meantime are skipped. Existing keys are never overwritten.</source>
         <translation>在此期间发生变化的键将被跳过。已有的键绝不会被覆盖。</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>将在一个事务中应用。</translation>
     </message>
 </context>
 <context>

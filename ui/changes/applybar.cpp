@@ -140,11 +140,11 @@ QString ApplyBar::promise() const
 {
     const qint64 changes = m_keys.stage().counts().changes;
     if (changes == 1)
-        return tr("Applied only if the key is unchanged.");
+        return tr("Will be applied only if the key is unchanged.");
     if (!m_keys.store().features().transactions)
         return tr("The v2 API writes keys one by one.");
     return m_parts > 1 ? tr("%1 changes do not fit in one transaction.").arg(formatNumber(changes))
-                       : tr("Applied in one transaction.");
+                       : tr("Will be applied in one transaction.");
 }
 
 void ApplyBar::follow()
@@ -221,7 +221,7 @@ void ApplyBar::askOrApply()
     const auto isSplit = [tryOne, parts = m_parts] { return parts > 1 && !(tryOne && tryOne->isChecked()); };
     const bool warnsOfApiServer = stagesKubernetesObject(m_keys.stage().changes());
     sheet->showEffect([this, counts, limits, isSplit, warnsOfApiServer] {
-        EffectSheet::Effect effect{.text = tr("Applied in one transaction.")};
+        EffectSheet::Effect effect{.text = tr("Will be applied in one transaction.")};
         if (counts.deletions > WriteTarget::mostWithoutTyping)
             effect.danger = tr("This deletes or renames %1.").arg(keysText(counts.deletions));
         if (isSplit()) {

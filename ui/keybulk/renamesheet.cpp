@@ -400,7 +400,7 @@ void RenameSheet::showFacts()
         else if (plan->leasedKeys() > 0)
             facts += tr("%Ln key(s) with a lease will keep it.", nullptr, int(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
-            facts += tr("Applied in one transaction.");
+            facts += tr("Will be applied in one transaction.");
         else if (!m_lookedUp && m_mapping && !m_targets)
             facts += tr("Checking new names…");
     }

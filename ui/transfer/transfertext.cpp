@@ -127,7 +127,7 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
         sentences += tr("A key conflicts if it was modified in the destination after the source was read, or "
                         "after an earlier preview.");
     if (overwritten > 0 && mayHideConflicts(survey))
-        sentences += tr("Some of them may be newer than the file.");
+        sentences += tr("The cluster may have newer values than the import.");
     if (directories > 0)
         sentences += choices.keepsDirectories
                          ? tr("%Ln empty directories will become keys.", nullptr, int(directories))
