@@ -22998,15 +22998,15 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Ignore rules</source>
-        <translation>Ignorierregeln</translation>
+        <translation>Regeln</translation>
     </message>
     <message>
         <source>Ignore rules (%1)</source>
-        <translation>Ignorierregeln (%1)</translation>
+        <translation>Regeln (%1)</translation>
     </message>
     <message>
         <source>Ignore rules (off)</source>
-        <translation>Ignorierregeln (aus)</translation>
+        <translation>Regeln (aus)</translation>
     </message>
     <message>
         <source>Answer the question above to see the differences.</source>

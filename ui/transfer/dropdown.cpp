@@ -167,6 +167,8 @@ QSize DropDown::sizeHint() const
 
 QSize DropDown::minimumSizeHint() const
 {
+    if (isFlat()) // it has a label, and no name that could be shortened
+        return sizeHint();
     return {std::min(sizeHint().width(), badgeWidth() + 70), sizeHint().height()};
 }
 
