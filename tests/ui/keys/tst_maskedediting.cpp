@@ -24,6 +24,7 @@
 #include <QClipboard>
 #include <QMenu>
 #include <QMimeData>
+#include <QSignalSpy>
 #include <QTest>
 #include <QToolTip>
 

@@ -33,7 +33,14 @@ protected:
             fail("commands act on other rows than the panel shows", title());
         const QByteArrayList rows =
             view().tree().isVisible() ? highlightedRows(view().tree()) : QByteArrayList();
-        if (rows.size() == 1 && selected.isOne() && rows.first() != selected.only.bytes)
+        if (rows.size() != 1 || !selected.isOne() || rows.first() == selected.only.bytes)
+            return;
+        // Deleted rows fade one by one, and the last of a selection keeps its highlight until it is gone.
+        const KeyTreeView &tree = view().tree();
+        const QModelIndex key = tree.keys().indexOf(rows.first());
+        const bool isFading =
+            tree.targetAt(key.isValid() ? key : tree.keys().indexOfDirectory(rows.first())).isGoing;
+        if (!isFading || title().isEmpty())
             fail("commands act on another key than the tree highlights", target() + " for " + rows.first());
     }
 

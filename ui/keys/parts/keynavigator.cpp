@@ -169,6 +169,8 @@ bool KeyNavigator::isOffList() const
 {
     if (m_parts.coversList())
         return !m_panel.showsSeveral();
+    if (m_panel.showsRun()) // the location is hidden behind it, and may have been deleted
+        return false;
     return !m_parts.showsOnlyList() && !location().isRow(m_browser.currentTarget()) &&
            m_browser.selectedRows(2).size() < 2;
 }

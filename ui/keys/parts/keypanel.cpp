@@ -305,6 +305,11 @@ void KeyPanel::showSeveral(qint64 rows)
     show(m_empty);
 }
 
+bool KeyPanel::showsRun() const
+{
+    return m_run && front() == m_run;
+}
+
 bool KeyPanel::showsSeveral() const
 {
     return m_several > 0 && front() == m_empty;
@@ -466,7 +471,7 @@ void KeyPanel::updateNote()
         run && run->state() == BulkRun::State::Finished && run->count(BulkRun::Outcome::Done) == run->total();
     // Above the preview of another operation, an old outcome would read as a part of it.
     const bool isPreview = m_layer->sheet() != nullptr;
-    if (!run || wellDone || (isPreview && !run->isActive()) || (m_run && front() == m_run)) {
+    if (!run || wellDone || (isPreview && !run->isActive()) || showsRun()) {
         m_note->dismiss();
         return;
     }

@@ -78,6 +78,8 @@ public:
     /// While the renaming or duplicating of one row is shown, its new name; otherwise empty.
     [[nodiscard]] const QByteArray &newNameOfShownRun() const { return m_newName; }
     void showRun();
+    /// Whether a bulk operation is shown.
+    [[nodiscard]] bool showsRun() const;
     /// The form, with `key` as the beginning of what is to be typed.
     void showNewKey(const QByteArray &key, NewKeyPage::Make make = NewKeyPage::Make::Key);
     /// Asks whether to delete this key.
