@@ -39,7 +39,7 @@ public:
         qint64 changes = 0; ///< as Stage::Counts::changes
         qint64 edits = 0;   ///< of them, those that are unsaved edits now
     };
-    /// Values that were not typed, such as those of an import, become edits only up to this many changes.
+    /// When deletions replace staged values that were not typed, at most this many are kept as edits.
     static constexpr qsizetype maxUnstagedEdits = 1'000;
 
     /// Both are borrowed.
@@ -65,9 +65,8 @@ public:
     /// those that conflict with the staged value of the new name.
     QByteArrayList stageEdits(const QByteArrayList &keys, bool isVerbatim = false);
 
-    /// Takes changes out of the stage without losing text: a new value becomes an unsaved edit again, based
-    /// on the revision that the change expected. Deletions, renames, TTL changes, undos and index entries
-    /// have no text to keep.
+    /// Takes changes out of the stage. A value that was typed in an editor becomes an unsaved edit again,
+    /// based on the revision that the change expected. Only undoStaging() brings the other changes back.
     Unstaged unstage(const Test &test);
     /// Takes changes out of the stage. Only undoStaging() brings them back.
     void discardStaged(const Test &test);
