@@ -24,6 +24,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/widgets/viewhint.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
@@ -119,6 +120,8 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     m_result->installEventFilter(this);
     new StageKey(*this, *m_stage);
     connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateMasks);
+    connect(m_result, &CodeEditor::commandRefused, this,
+            [this](const QString &reason) { showHint(*m_result, reason); });
     connect(&m_result->masks(), &EditorMasks::showAllRequested, this,
             [this](bool shows) { shows == m_secret->showsValues() ? updateMasks() : m_secret->click(); });
     connect(m_result, &CodeEditor::edited, this, [this] {

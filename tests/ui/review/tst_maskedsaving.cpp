@@ -5,9 +5,11 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/codeeditor.h"
 
+#include <QClipboard>
 #include <QTemporaryDir>
 #include <QTextBlock>
 #include <QThreadPool>
+#include <QToolTip>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -123,6 +125,10 @@ private slots:
         QVERIFY(w->click("resolveButton"));
         ETCDSCOPE_SOON(textOf("resolveTheirRows").contains("‹changed›"));
         QVERIFY(!textOf("resolveMineRows").contains("‹changed›") && !showsPassword());
+
+        QGuiApplication::clipboard()->setText(u"PASSWORD=••••••••"_s);
+        w->part<CodeEditor>("resolveResult")->paste();
+        QVERIFY(QToolTip::text().contains(u"Nothing was pasted"));
     }
 
     void aMergeKeepsTheirNewSecret()
