@@ -77,6 +77,8 @@ etcdscope_room(
   import/recognition.h
   import/repeatcheck.cpp
   import/repeatcheck.h
+  import/shelloutput.cpp
+  import/shelloutput.h
   import/textformat.cpp
   import/textreaders.h
   import/v2dumpreader.cpp

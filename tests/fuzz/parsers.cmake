@@ -50,7 +50,7 @@ etcdscope_sanitized_sources(timeline savedtimeline savedvisits)
 etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
-  import/etcdctlreader import/exactshell import/putreader
+  import/etcdctlreader import/exactshell import/putreader import/shelloutput
   import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
   import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
   import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion

@@ -85,6 +85,9 @@ private slots:
                "export ETCDCTL_API=3 # c\n$ env -u A etcdctl -w json put --lease=1f \\\n -- /a 'x'\\''y'\n"
                "OK\netcdctl put \"/b\\\"$\" $'\\n\\x41\\101' && etcdctl put /c \"1\n2\"\n");
         mutate(putCommandReader,
+               "{ printf '\\000%s' a\necho -e 'b\\n'; } | (a=$(printf 'k\\012.'); etcdctl put \"${a%.}\")\n"
+               "etcdctl --key=\"${K:?}\" put b \"$(echo YQ== | base64 -d)\"\n");
+        mutate(putCommandReader,
                "PS C:\\> $env:ETCDCTL_API = 3; etcdctl put `\n 'it''s' \"`$a$([char]0x20ac)\"\n");
     }
 

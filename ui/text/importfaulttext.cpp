@@ -198,8 +198,8 @@ QString ImportFaultText::of(const ImportFault &fault)
                   "single quotes.")
             .arg(line);
     case ShellPipe:
-        return tr("Line %1 has a pipe, but an import runs no commands. Write the value after the key, in "
-                  "single quotes.")
+        return tr("Line %1 has a pipe whose output depends on the shell or on a program, but an import runs "
+                  "no commands. Write the value after the key, in single quotes.")
             .arg(line);
     case ShellRedirection:
         return tr("Line %1 has a redirection or a “>” prompt. Remove it, and write the value after the key.")

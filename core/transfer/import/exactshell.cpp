@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/exactshell.h"
 
+#include "core/transfer/import/shelloutput.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -51,7 +53,7 @@ char ExactShell::peek(qsizetype ahead) const
 
 bool ExactShell::isAtWordEnd() const
 {
-    return isAnyOf(peek(), " \t\n;") || (peek() == '&' && peek(1) == '&');
+    return isAnyOf(peek(), " \t\n;|)") || (peek() == '&' && peek(1) == '&');
 }
 
 bool ExactShell::skip(QByteArrayView expected)
@@ -64,6 +66,17 @@ bool ExactShell::skip(QByteArrayView expected)
 bool ExactShell::skipContinuation()
 {
     return skip(m_isPowerShell ? "`\n" : "\\\n");
+}
+
+/// Also skips comments.
+void ExactShell::skipBlanks(bool skipsLineEnds)
+{
+    do {
+        if (peek() == '#') {
+            while (peek() != '\n')
+                ++m_place;
+        }
+    } while (skip(" ") || skip("\t") || skipContinuation() || (skipsLineEnds && skip("\n")));
 }
 
 /// Only called where a command may begin, so it never takes a line out of a value.
@@ -98,33 +111,103 @@ void ExactShell::refuse(ImportFault::Cause cause, qsizetype place, qsizetype len
         m_fault = ImportFault{cause, lineAt(place), QString::fromUtf8(m_text.mid(place, length))};
 }
 
-QList<ExactShell::Word> ExactShell::next()
+ExactShell::Command ExactShell::next()
+{
+    skipBlanks(true);
+    while (isReading() && ((m_isPowerShell && skip(";")) || skipDecoration()))
+        skipBlanks(true);
+    m_commandLine = lineAt(m_place);
+    const Command command = readPipeline();
+    if (isReading() && (command.words.isEmpty() || !(skip("\n") || skip(";") || skip("&&"))))
+        refuse(ImportFault::Cause::ShellSpecial, m_place, 1); // a shell reports a syntax error
+    return m_fault ? Command() : command;
+}
+
+/// Returns the last command of the pipeline.
+ExactShell::Command ExactShell::readPipeline()
+{
+    Command command{readCommand()};
+    while (isReading() && skip("|")) {
+        const qsizetype pipe = m_place - 1;
+        command.input = m_isPowerShell ? std::nullopt : shellOutputOf(command);
+        skipBlanks(true);
+        command.words = command.input ? readCommand() : QList<Word>();
+        if (command.words.isEmpty())
+            refuse(ImportFault::Cause::ShellPipe, pipe);
+    }
+    return command;
+}
+
+QList<ExactShell::Word> ExactShell::readCommand()
 {
     QList<Word> words;
-    while (isReading()) {
-        if (skip(" ") || skip("\t") || skipContinuation())
-            continue;
-        if (peek() == '#') {
-            while (peek() != '\n')
-                ++m_place;
-        } else if (skip("\n") || skip(";") || skip("&&")) {
-            if (!words.isEmpty())
-                break;
-            if (peek(-1) != '\n' && !m_isPowerShell) // a shell reports a syntax error
-                refuse(ImportFault::Cause::ShellSpecial, m_place - 1, 1);
-        } else if (!words.isEmpty() || !skipDecoration()) {
-            if (words.isEmpty())
-                m_commandLine = lineAt(m_place);
-            words += readWord();
-        }
+    if (!m_isPowerShell && skip("{ ")) { // the group stands for one command that prints the same
+        words = {{"printf"}, {"%s"}, {readOutput('}', ImportFault::Cause::ShellPipe)}};
+        skipBlanks();
+        return words;
     }
-    return m_fault ? QList<Word>() : words;
+    // Copy As protects the last line break of a key or value with a dot: (a=$(printf 'k\012.'); … "${a%.}")
+    const bool isSubshell = !m_isPowerShell && skip("(a=$(");
+    const auto assign = [this](const QByteArray &expansion) {
+        const QByteArray text = readSubstitution();
+        m_expansions.insert(expansion, text.chopped(text.endsWith('.') ? 1 : 0));
+    };
+    if (isSubshell) {
+        assign("${a%.}");
+        if (skip("; b=$("))
+            assign("${b%.}");
+        if (!skip(";"))
+            refuse(ImportFault::Cause::ShellSubstitution, m_place);
+    }
+    for (skipBlanks(); isReading() && !isAtWordEnd(); skipBlanks())
+        words += readWord();
+    if (isSubshell) {
+        if (words.isEmpty() || !skip(")"))
+            refuse(ImportFault::Cause::ShellSubstitution, m_place);
+        m_expansions.clear();
+        skipBlanks();
+    }
+    return words;
+}
+
+/// Returns what the commands up to `closing` print. If that is unknown, `cause` is the fault.
+QByteArray ExactShell::readOutput(char closing, ImportFault::Cause cause)
+{
+    constexpr int maxDepth = 8;
+    const qsizetype start = m_place;
+    QByteArray output;
+    bool isKnown = ++m_depth <= maxDepth;
+    for (skipBlanks(true); isKnown && isReading() && peek() != closing; skipBlanks(true)) {
+        const std::optional<QByteArray> printed = shellOutputOf(readPipeline());
+        isKnown = printed && (skip(";") || isAnyOf(peek(), "\n)"));
+        output += printed.value_or(QByteArray());
+    }
+    --m_depth;
+    if (!isKnown || !skip({&closing, 1}))
+        refuse(cause, start);
+    return output;
+}
+
+/// The inside of $(…). bash would drop a NUL, and zsh would keep it.
+QByteArray ExactShell::readSubstitution()
+{
+    const qsizetype start = m_place;
+    QByteArray text = readOutput(')', ImportFault::Cause::ShellSubstitution);
+    if (text.contains('\0'))
+        refuse(ImportFault::Cause::ShellSubstitution, start);
+    while (text.endsWith('\n'))
+        text.chop(1);
+    return text;
 }
 
 ExactShell::Word ExactShell::readWord()
 {
+    // Copy As leaves these parts of the connection to variables. They do not change what is written.
+    static const QRegularExpression connection(
+        uR"re(^(--(endpoints|cacert|cert|key)|ETCDCTL_\w+)="(\w+://)?\$\{\w+:\?[\w ]*\}")re"_s);
     const qsizetype start = m_place;
-    Word word;
+    m_place += matchAt(connection, m_text, m_place, 400).capturedLength();
+    Word word{m_text.mid(start, m_place - start), m_place > start ? '$' : '\0'};
     while (isReading() && !isAtWordEnd()) {
         const bool isFirst = m_place == start;
         if (isAnyOf(peek(), "'\"")) {
@@ -148,14 +231,14 @@ void ExactShell::readUnquoted(Word &word)
         return readDollar(word.text, false);
     if (c == '`')
         return m_isPowerShell ? refuse(ShellSpecial, m_place, 1) : refuse(ShellSubstitution, m_place);
-    if (isAnyOf(c, "|<>"))
-        return refuse(c == '|' ? ShellPipe : ShellRedirection, m_place);
+    if (isAnyOf(c, "<>"))
+        return refuse(ShellRedirection, m_place);
     if (startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place)))
         return refuse(ShellSpecial, m_place, 3);
     const bool isEscape = c == '\\' && !m_isPowerShell;
     // A shell would drop the backslash of C:\dir or a\nb, which is never what the author meant.
     const bool isLostBackslash = isEscape && (std::isalnum(uchar(peek(1))) != 0 || peek(1) == '\n');
-    if (isLostBackslash || isAnyOf(c, QByteArrayView("&()\0", 4)))
+    if (isLostBackslash || isAnyOf(c, QByteArrayView("&(\0", 3)))
         return refuse(ShellSpecial, m_place, 1);
     const bool isHome = c == '~' && (word.text.isEmpty() || isAnyOf(word.text.back(), "=:"));
     if (isHome || isAnyOf(c, m_isPowerShell ? "*?[{}@," : "*?[{"))
@@ -217,6 +300,11 @@ void ExactShell::readDollar(QByteArray &text, bool isQuoted)
     }
     if (!characters.isEmpty())
         text += characters.toUtf8();
+    else if (isQuoted && !m_isPowerShell && skip("$("))
+        text += readSubstitution();
+    else if (const QByteArray name = m_text.mid(m_place, 6);
+             isQuoted && m_expansions.contains(name) && skip(name))
+        text += m_expansions.take(name); // only once, so that a short text cannot fill the memory
     else if (isAnyOf(peek(1), isQuoted ? " \t\n\"'),./|}" : " \t\n"))
         text += m_text[m_place++];
     else
@@ -227,24 +315,19 @@ void ExactShell::readDollar(QByteArray &text, bool isQuoted)
 /// The inside of $'…'. The result of `\u` depends on the locale, and a NUL would end the argument.
 void ExactShell::readEscapedString(QByteArray &text)
 {
-    static const QRegularExpression number(uR"(^\\(?:x([\da-fA-F]{1,2})|([0-7]{1,3})))"_s);
     const qsizetype start = m_place;
     while (isReading()) {
+        const qsizetype place = m_place;
         if (skip("'"))
             return;
-        if (peek() != '\\') {
-            text += m_text[m_place++];
-            continue;
-        }
-        const qsizetype letter = QByteArrayView("abefnrtv\\'\"").indexOf(peek(1));
-        const QRegularExpressionMatch match = matchAt(number, m_text, m_place, 4);
-        const int byte = letter >= 0
-                             ? "\a\b\x1b\f\n\r\t\v\\'\""[letter]
-                             : match.captured(1).toInt(nullptr, 16) + match.captured(2).toInt(nullptr, 8);
-        if (byte == 0 || byte > 0xff)
-            return refuse(ImportFault::Cause::ShellSpecial, m_place, 1);
-        text += char(byte);
-        m_place += letter >= 0 ? 2 : match.capturedLength();
+        const bool isEscape = peek() == '\\';
+        const bool isQuote = isEscape && isAnyOf(peek(1), "'\"");
+        m_place += isQuote ? 1 : 0;
+        const std::optional<char> byte =
+            isEscape && !isQuote ? readShellEscape(m_text, m_place) : m_text[m_place++];
+        if (byte.value_or('\0') == '\0')
+            return refuse(ImportFault::Cause::ShellSpecial, place, 1);
+        text += *byte;
     }
     refuse(ImportFault::Cause::OpenQuote, start);
 }

@@ -95,12 +95,12 @@ public:
         if (!m_shell)
             begin();
         while (!m_fault) {
-            const ShellWords words = m_shell->next();
+            const auto [words, input] = m_shell->next();
             m_facts.bytesRead = m_shell->bytesRead();
             if (words.isEmpty())
                 return m_shell->fault() ? fail(*m_shell->fault()) : std::nullopt;
             if (!isShellSetup(words))
-                return keyOf(PutArguments(etcdctlArguments(words)), m_shell->line());
+                return keyOf(PutArguments(etcdctlArguments(words)), input, m_shell->line());
         }
         return std::nullopt;
     }
@@ -119,7 +119,8 @@ private:
             fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
     }
 
-    std::optional<ImportedKey> keyOf(const PutArguments &put, qint64 line)
+    std::optional<ImportedKey> keyOf(const PutArguments &put, const std::optional<QByteArray> &input,
+                                     qint64 line)
     {
         using Cause = ImportFault::Cause;
         if (put.operands.value(0).text != "put")
@@ -130,11 +131,14 @@ private:
             if (word.wildcard != 0)
                 return fail({Cause::ShellSpecial, line, QString(QLatin1Char(word.wildcard))});
         }
-        if (put.operands.size() != 3 || put.operands[1].text.isEmpty())
+        // etcdctl does not accept an empty input as a value.
+        const bool hasOneValue =
+            input ? put.operands.size() == 2 && !input->isEmpty() : put.operands.size() == 3;
+        if (!hasOneValue || put.operands[1].text.isEmpty())
             return fail({Cause::PutArguments, line});
         m_facts.unknownTtls += put.lease != 0;
         return ImportedKey{.key = put.operands[1].text,
-                           .value = put.operands[2].text,
+                           .value = input ? *input : put.operands[2].text,
                            .lease = put.lease,
                            .seconds = put.lease != 0 ? SourcePart::ended : 0,
                            .line = line};

@@ -170,14 +170,21 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
                                    uR"(([\w./\\~-]*[/\\])?etcdctl(\.exe)? )"_s;
     static const QRegularExpression indented(u"^\\s*"_s + command);
     static const QRegularExpression unindented(u'^' + command);
+    // A value that is printed first may have many lines, and may push etcdctl out of `start`.
+    static const QRegularExpression printing(
+        u"^("_s + ExactShell::promptPattern() +
+        uR"()?((\{ |\(a=\$\()?(echo|printf) [^=:]|\(\[ -n "\$\{ETCDCTL_PASSWORD))"_s);
+    static const QRegularExpression put(uR"((^|\s)put\s)"_s);
+    const bool isCut = start.size() > 60'000;
     const bool isOurScript = start.startsWith("#!") && start.contains(yamlHeadStart);
-    if (!start.contains("etcdctl") || formatNamedBy(fileName) || isOurScript)
+    if (formatNamedBy(fileName) || isOurScript)
         return false;
     const FirstLines lines(start);
-    static const QRegularExpression put(uR"((^|\s)put\s)"_s);
-    if (lines.count(put) == 0) // other commands describe a connection
-        return false;
-    return lines.begins(indented) || (!lines.begins(linePatterns().yamlEntry) && lines.count(unindented) > 0);
+    // Commands other than put describe a connection.
+    if (!start.contains("etcdctl") || !QString::fromLatin1(start).contains(put))
+        return isCut && (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.begins(printing));
+    return lines.begins(indented) || lines.begins(printing) ||
+           (!lines.begins(linePatterns().yamlEntry) && lines.count(unindented) + lines.count(printing) > 0);
 }
 
 std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName)

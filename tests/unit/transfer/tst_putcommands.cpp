@@ -11,6 +11,7 @@
 #include <QJsonObject>
 #include <QProcess>
 #include <QRandomGenerator>
+#include <QTemporaryFile>
 #include <QTest>
 
 #include <map>
@@ -44,6 +45,46 @@ class TestPutCommands : public QObject
         return word;
     }
 
+    QByteArray randomBytes(bool mayHaveNul)
+    {
+        QByteArray bytes;
+        for (int count = m_random.bounded(5); count > 0; --count) {
+            bytes += pick({"\n", "\n", "\r\n", ".", "-", "%s", "\\", "'", "\"", ")", "}", "$(a)", "é", " ",
+                           "OK", "7", QByteArray(900, 'x'), QByteArray(1, char(m_random.bounded(1, 256))),
+                           QByteArray(1, mayHaveNul ? '\0' : '\1')});
+        }
+        return bytes;
+    }
+
+    /// Runs the script on an empty server. An import must find the `count` keys that it has written.
+    static void compareWithBash(EtcdServer &server, const QByteArray &script, size_t count)
+    {
+        const QTemporaryDir empty;
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write(script) == script.size() && file.flush());
+        QProcess bash;
+        bash.setWorkingDirectory(empty.path());
+        bash.start(u"bash"_s, {u"-e"_s, file.fileName()});
+        QVERIFY2(bash.waitForFinished(120'000) && bash.exitCode() == 0,
+                 bash.readAllStandardError().constData());
+
+        std::map<QByteArray, QByteArray> written;
+        const QJsonArray all =
+            QJsonDocument::fromJson(server.etcdctl({"get", "--prefix", "", "-w", "json"}))[u"kvs"].toArray();
+        for (const QJsonValue one : all)
+            written[QByteArray::fromBase64(one[u"key"].toString().toLatin1())] =
+                QByteArray::fromBase64(one[u"value"].toString().toLatin1());
+        QCOMPARE(written.size(), count);
+        for (const QByteArray &text : {script, QByteArray(script).replace("\n", "\r\n")}) {
+            const TextImport read(text, "(pasted text)");
+            QCOMPARE(read.keys.size(), count);
+            for (const ImportedKey &key : read.keys) {
+                QVERIFY2(written.contains(key.key), key.key.constData());
+                QCOMPARE(key.value, written[key.key]);
+            }
+        }
+    }
+
     QRandomGenerator m_random;
 
 private slots:
@@ -70,28 +111,7 @@ private slots:
                 ++accepted;
             }
         }
-        const QTemporaryDir empty;
-        QProcess bash;
-        bash.setWorkingDirectory(empty.path());
-        bash.start(u"bash"_s, {u"-ec"_s, QString::fromUtf8(script)});
-        QVERIFY2(bash.waitForFinished(120'000) && bash.exitCode() == 0,
-                 bash.readAllStandardError().constData());
-
-        std::map<QByteArray, QByteArray> written;
-        const QJsonArray all =
-            QJsonDocument::fromJson(server.etcdctl({"get", "--prefix", "", "-w", "json"}))[u"kvs"].toArray();
-        for (const QJsonValue one : all)
-            written[QByteArray::fromBase64(one[u"key"].toString().toLatin1())] =
-                QByteArray::fromBase64(one[u"value"].toString().toLatin1());
-        QCOMPARE(written.size(), count);
-        for (const QByteArray &text : {script, QByteArray(script).replace("\n", "\r\n")}) {
-            const TextImport read(text, "(pasted text)");
-            QCOMPARE(read.keys.size(), count);
-            for (const ImportedKey &key : read.keys) {
-                QVERIFY2(written.contains(key.key), key.key.constData());
-                QCOMPARE(key.value, written[key.key]);
-            }
-        }
+        compareWithBash(server, script, count);
     }
 
     void whatCopyAsWritesIsReadBack()
@@ -116,6 +136,81 @@ private slots:
         }
     }
 
+    void anyBytesThatCopyAsWritesAreReadBack()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        m_random.seed(testSeed(96));
+        const QString endpoint = server.url().toString();
+        const EtcdctlAccess accesses[] = {{.endpoint = endpoint},
+                                          {.endpoint = endpoint, .user = u"ann"_s},
+                                          {.endpoint = endpoint, .isTunnelled = true, .usesToken = true}};
+        QByteArray script = "export ETCDCTL_PASSWORD=unused\n";
+        size_t count = 0;
+        for (int round = 0; round < 300; ++round) {
+            EtcdctlAccess access = accesses[round % 3];
+            if (access.isTunnelled) {
+                access.tls.authorityFile = access.tls.certificateFile = u"/pki/a.pem"_s;
+                access.tls.isOnSshHost = true;
+            }
+            QStringList commands;
+            QByteArrayList expected;
+            for (int i = m_random.bounded(1, 3); i > 0; --i) {
+                const QByteArray key =
+                    pick({"/", "-"}) + QByteArray::number(round * 10 + i) + '/' + randomBytes(false);
+                // The first values are longer than the part of a text by which its format is recognised.
+                const QByteArray value = round < 3 ? QByteArray(110'000, 'x') : randomBytes(true);
+                commands += etcdctlPut(key, value, 0, access).value();
+                expected += key + '=' + value;
+            }
+            const QByteArray text = etcdctlCommands(commands, access).toUtf8();
+            QVERIFY2(formatOfPastedKeys(text) == ImportFormat::EtcdctlPuts, text.left(300).constData());
+            QVERIFY2(TextImport(text, "a").text() == expected.join('|'), text.constData());
+            if (round < 60 && !access.isTunnelled) {
+                script += text + '\n';
+                count += size_t(commands.size());
+            }
+        }
+        compareWithBash(server, script, count);
+    }
+
+    void pipesGiveTheSameValuesAsInBash()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        m_random.seed(testSeed(97));
+        const QByteArrayList usual{"echo 'text'",
+                                   "echo -n a  'b c' 5%",
+                                   "echo '-a: 1\nb: 2'",
+                                   "echo",
+                                   "echo -e 'a\\tb\\x41'",
+                                   "printf '%s\\n' a b",
+                                   "printf 'a\\0\\xff%%%s'",
+                                   "echo AP8K | base64 -d",
+                                   "printf %s \"$(echo YQoK | base64 --decode)\"",
+                                   "echo " + QByteArray(2'000, 'A') + " |\n  base64 -d"};
+        QByteArray script = "export ETCDCTL_ENDPOINTS=" + server.url().toEncoded() + '\n';
+        constexpr qsizetype count = 80;
+        for (qsizetype accepted = 0; accepted < count;) {
+            const bool isUsual = accepted < usual.size();
+            QByteArray line =
+                isUsual ? usual[accepted]
+                        : pick({"echo ", "echo -n ", "echo -e ", "printf ", "printf '%s-' "}) + randomWord();
+            const QByteArray put = "etcdctl put /" + QByteArray::number(accepted);
+            line = isUsual || accepted % 2 == 0 ? QByteArray(line + " | " + put + '\n')
+                                                : QByteArray(put + " -- \"$(" + line + ")\"\n");
+            const TextImport read(line + "etcdctl put end end\n", "a");
+            if (!read.fault && read.keys.size() == 2 && read.keys.back().key == "end") {
+                QVERIFY2(!isUsual || formatOfPastedKeys(line) == ImportFormat::EtcdctlPuts, line.constData());
+                script += line;
+                ++accepted;
+            } else {
+                QVERIFY2(!isUsual, line.constData());
+            }
+        }
+        compareWithBash(server, script, count);
+    }
+
     void aTranscriptIsRead()
     {
         for (const QByteArray prompt : {"$ ", "ann@node:~/app$ ", "[root@node ~]# ", "PS C:\\app> "}) {
@@ -136,6 +231,25 @@ private slots:
             {"etcdctl --endpoints=$E put a b", ShellVariable},
             {"etcdctl put a $?", ShellVariable},
             {"cat a.json | etcdctl put a", ShellPipe},
+            {"echo 'a\\nb' | etcdctl put a", ShellPipe},
+            {"echo * | etcdctl put a", ShellPipe},
+            {"echo -E a | etcdctl put a", ShellPipe},
+            {"printf %d 1 | etcdctl put a", ShellPipe},
+            {"printf '\\u20ac' | etcdctl put a", ShellPipe},
+            {"echo YQ | base64 -d | etcdctl put a", ShellPipe},
+            {"echo a || etcdctl put a", ShellPipe},
+            {"echo a |", ShellPipe},
+            {"{ echo a; id; } | etcdctl put a", ShellPipe},
+            {"etcdctl put a b | cat", ShellPipe},
+            {"PS> echo a | etcdctl put a", ShellPipe},
+            {"echo \"$A\" | etcdctl put a", ShellVariable},
+            {"etcdctl put a \"${a%.}\"", ShellVariable},
+            {"etcdctl put a $(echo b c)", ShellSubstitution},
+            {"etcdctl put a \"$(printf 'b\\0')\"", ShellSubstitution},
+            {"etcdctl put a \"$(echo b", ShellSubstitution},
+            {"etcdctl put -- a --key=\"${B:?}\"", ShellSpecial},
+            {"echo -n | etcdctl put a", PutArguments},
+            {"echo b | etcdctl put a c", PutArguments},
             {"etcdctl put a < a.json", ShellRedirection},
             {"etcdctl put a b >/dev/null", ShellRedirection},
             {"etcdctl put a {\"b\":1}", ShellSpecial},
@@ -155,6 +269,8 @@ private slots:
         for (const auto &[line, cause] : rows)
             QCOMPARE(TextImport("etcdctl put x 'y\nz'\n"_ba + line, "a").text(),
                      TextImport::refusal(cause, 3));
+        QCOMPARE(TextImport("etcdctl put a " + "\"$(echo "_ba.repeated(100'000), "a").text(),
+                 TextImport::refusal(ShellSubstitution, 1));
         QCOMPARE(TextImport("cat a.json | etcdctl put a", "a").text(), TextImport::refusal(ShellPipe, 1));
         QCOMPARE(TextImport("$ etcdctl put a 'b\n> c'", "a").text(),
                  TextImport::refusal(ShellRedirection, 2));

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/import/exactshell.h"
+
+namespace etcdscope {
+
+/// Returns the byte for the backslash escape at `place`, such as `\n`, `\x41` or `\101`, and moves `place`
+/// behind it. Returns std::nullopt for an escape that depends on the shell or the locale.
+[[nodiscard]] std::optional<char> readShellEscape(const QByteArray &text, qsizetype &place);
+
+/// Returns what `echo`, `printf` or `base64 -d` would print, without running it. Returns std::nullopt for any
+/// other command, and where bash and zsh would differ or fail.
+[[nodiscard]] std::optional<QByteArray> shellOutputOf(const ExactShell::Command &command);
+
+} // namespace etcdscope
