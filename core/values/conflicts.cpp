@@ -101,7 +101,7 @@ Conflicts findConflicts(const QByteArray &base, const QByteArray &mine, const QB
             return opaqueConflicts(values);
         side = *text;
     }
-    found.merge = mergeOf(texts[0], texts[1], texts[2]);
+    found.merge = mergeTexts(texts[0], texts[1], texts[2], used);
     for (MergeChunk &chunk : found.merge.chunks) {
         if (members && (chunk.kind == MergeKind::Mine || chunk.kind == MergeKind::Theirs)) {
             chunk.kind = MergeKind::Conflict;

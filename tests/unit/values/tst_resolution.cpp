@@ -55,6 +55,48 @@ private slots:
         QCOMPARE(resolved(findConflicts("a\nb\nc", "A\nb\nc", "a\nb\nC"), {}), "A\nb\nC");
     }
 
+    void onlyTheSettingThatBothChangedConflicts()
+    {
+        // .env, properties, INI, and a text that is detected as TOML
+        for (const QByteArray form :
+             {"TIMEOUT=<t>\nPASSWORD=<p>\n", "A=1\r\nexport TIMEOUT=<t>\r\nPASSWORD=<p>",
+              "db.password=<p>\ndb.timeout=<t>\n", "[db]\ntimeout: <t>\npassword = <p>\n",
+              "timeout = <t>\npassword = \"<p>\"\n"}) {
+            for (const Encoding &wrapped : {Encoding{"text"}, {"text", {"gzip"}}}) {
+                const auto stored = [&](const char *timeout, const char *password) {
+                    return wrapValue({wrapped},
+                                     QByteArray(form).replace("<t>", timeout).replace("<p>", password));
+                };
+                const Conflicts found =
+                    findConflicts(stored("1", "old"), stored("2", "old"), stored("3", "new"));
+                QCOMPARE(resolved(found, {Choice::Mine}), stored("2", "new"));
+                QCOMPARE(resolved(found, {Choice::Theirs}), stored("3", "new"));
+                QCOMPARE(
+                    resolved(findConflicts(stored("1", "old"), stored("2", "old"), stored("1", "new")), {}),
+                    stored("2", "new"));
+            }
+        }
+        QCOMPARE(resolved(findConflicts("A=1\nB=1\n", "A=2\nB=1\n", "A=3\nN=3\nB=3\n"), {Choice::Mine}),
+                 "A=2\nN=3\nB=3\n");
+        QCOMPARE(resolved(findConflicts("A=1\nB=1\n", "A=1\nB=2\n", "B=1\n"), {}), "B=2\n");
+    }
+
+    void linesThatAreNoSettingsOfTheirOwnStayOneConflict()
+    {
+        const QByteArrayList rows[] = {
+            {"Z=0\nY=0\nA=\"\nx=1\ny=1\n\"\n", "Z=0\nY=0\nA=\"\nx=2\ny=1\n\"\n",
+             "Z=0\nY=0\nA=\"\nx=1\ny=3\n\"\n"},
+            {"a.b=x\na.c=y\\\n d=1\n", "a.b=x\na.c=z\\\n d=1\n", "a.b=x\na.c=y\\\n d=3\n"},
+            {"A=1\nB=1", "A=1\nB=2", "A=1\nB=1\nC=3"},
+            {"A=1\nB=1\n", "A=1\nB=1\nN=2\n", "A=1\nB=1\nN=3\n"},
+            {"if (a) {\nx=1\ny=1\n}\n", "if (a) {\nx=2\ny=1\n}\n", "if (a) {\nx=1\ny=3\n}\n"}};
+        for (const QByteArrayList &texts : rows) {
+            const Conflicts found = findConflicts(texts[0], texts[1], texts[2]);
+            QCOMPARE(resolved(found, {Choice::Mine}), texts[1]);
+            QCOMPARE(resolved(found, {Choice::Theirs}), texts[2]);
+        }
+    }
+
     void binaryValuesAreTakenWhole()
     {
         const Conflicts found = findConflicts("\xff\1\n-\nx", "\xff\2\n-\nx", "\xff\1\n-\ny");
