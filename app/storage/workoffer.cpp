@@ -2,6 +2,7 @@
 #include "app/storage/workoffer.h"
 
 #include "app/storage/keychainnotice.h"
+#include "app/storage/workshelf.h"
 #include "core/base/chained.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
@@ -198,6 +199,7 @@ void WorkOffer::takeOver(const QString &path)
             }
             if (WorkKeeper *const keeper = ownKeeper())
                 keeper->addStoredSecrets(*work);
+            WorkShelf::reportLostWork(m_view, path, work->withheld);
             if (!m_keys.pending().restore(*work, m_keys.templates()))
                 return m_view.showInformation(
                     tr("Some edits were restored. The rest stay on disk, because this tab has other edits of "

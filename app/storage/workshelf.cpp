@@ -322,14 +322,6 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                     m_view.messages().withdraw(text);
             });
         });
-    connect(&keeper, &WorkKeeper::restored, this, [this, &stage = space.stage()] {
-        if (const qint64 lost = lostChangesOf(stage); lost > 0)
-            m_view.messages().show("lost changes",
-                                   {.severity = Severity::Warning,
-                                    .text = tr("%n staged change(s) with secrets could not be restored. "
-                                               "Review the rest before you apply it.",
-                                               nullptr, int(lost))});
-    });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
         m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
                               "cluster before you close this window."),
@@ -362,6 +354,33 @@ void WorkShelf::followJournal(KeySpace &space, WorkKeeper &keeper)
     noteOrigin();
     followKey(keeper);
     followSecrets(keeper);
+    connect(&keeper, &WorkKeeper::restored, this,
+            [this, &keeper] { reportLostWork(m_view, keeper.path(), lostWorkOf(keeper)); });
+}
+
+void WorkShelf::reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost)
+{
+    constexpr qsizetype maxListedKeys = 1'000;
+    if (lost.isEmpty())
+        return;
+    QByteArrayList keys = lost.keys.mid(0, maxListedKeys);
+    std::ranges::replace(keys, QByteArray(), tr("a new key without a name").toUtf8());
+    QString text = tr("Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.", nullptr,
+                      int(lost.keys.size()))
+                       .arg(namesOf(keys));
+    if (keys.isEmpty())
+        text =
+            tr("%n staged change(s) with secrets could not be restored. Review the rest before you apply it.",
+               nullptr, int(lost.changes));
+    else if (lost.changes > 0)
+        text += u' ' + tr("Staged changes are among them, so review the Changes page before you apply.");
+    QStringList names;
+    for (const QByteArray &key : std::as_const(keys))
+        names += printable(key);
+    view.messages().show("lost " + path.toUtf8(),
+                         {.severity = Severity::Warning,
+                          .text = text,
+                          .details = keys.size() > mostNames ? names.join(u'\n') : QString()});
 }
 
 QString WorkShelf::missingKeyText()

@@ -23,6 +23,7 @@ class WorkKeySource;
 class WorkOffer;
 struct SavedWork;
 struct SessionSettings;
+struct WithheldWork;
 
 /// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
 /// answers. There is one file for each combination of profile (or address), cluster, user and API; a
@@ -42,6 +43,8 @@ public:
 
     /// Says that a work file cannot be decrypted, and what the user can do.
     [[nodiscard]] static QString missingKeyText();
+    /// Names the edits that the file at `path` lacked, if there are any. Opens no prompt and takes no focus.
+    static void reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost);
 
 private:
     struct Place

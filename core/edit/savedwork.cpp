@@ -8,12 +8,12 @@
 #include <QDataStream>
 #include <QIODevice>
 #include <QSet>
-#include <QVariant>
 
 #include <algorithm>
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace etcdscope {
@@ -24,6 +24,9 @@ constexpr auto magic = "etcdscope work\n";
 constexpr QByteArrayView encryptedMagic("etcdscope encrypted work 1\n");
 constexpr quint32 formatVersion = 7;
 constexpr auto checksum = QCryptographicHash::Sha256;
+/// The file lists each withheld key among WorkOrigin::otherClusters, as this prefix and the key in
+/// hexadecimal. No file name has a slash, so older releases ignore these entries and still open the file.
+constexpr QLatin1String withheldKeyPrefix("withheld/");
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
 /// differ.
@@ -255,9 +258,11 @@ QByteArray SavedWork::toBytes() const
     stream.setVersion(QDataStream::Qt_6_4);
     stream << formatVersion;
     SavedWork work = *this;
+    for (const QByteArray &name : withheld.keys)
+        work.origin.otherClusters += withheldKeyPrefix + QString::fromLatin1(name.toHex());
     WorkFields(stream, formatVersion)
         .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
-             work.openIntents, work.newKey, work.withheldChanges);
+             work.openIntents, work.newKey, work.withheld.changes);
     return magic + QCryptographicHash::hash(body, checksum) + body;
 }
 
@@ -290,10 +295,16 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
     if (version > 5)
         fields.all(work.newKey);
     if (version > 6)
-        fields.all(work.withheldChanges);
+        fields.all(work.withheld.changes);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
+    for (const QString &entry : std::exchange(work.origin.otherClusters, {})) {
+        if (entry.startsWith(withheldKeyPrefix))
+            work.withheld.keys += QByteArray::fromHex(entry.sliced(withheldKeyPrefix.size()).toLatin1());
+        else
+            work.origin.otherClusters += entry;
+    }
     return work;
 }
 
@@ -363,17 +374,25 @@ void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
 
 bool SavedWork::withhold(const SecretFilter &filter)
 {
-    drafts.removeIf([&filter](const Draft &draft) { return filter.withholds(draft); });
+    std::set<QByteArray> keys;
+    for (const Draft &draft : std::as_const(drafts)) {
+        if (filter.withholds(draft))
+            keys.insert(draft.key);
+    }
+    drafts.removeIf([&keys](const Draft &draft) { return keys.contains(draft.key); });
     if (filter.withholds(newKey.name.toUtf8(), newKey.value))
-        newKey = {};
+        keys.insert(std::exchange(newKey, {}).name.toUtf8());
     for (const QString &name : templates.keys()) {
         if (filter.withholdsTemplate(templates.value(name)))
             templates.remove(name);
     }
-    const qsizetype changes = staged.size();
-    staged = filter.passed(staged);
-    withheldChanges = changes - staged.size();
-    bool hasWithheld = withheldChanges > 0;
+    const StagedChanges all = std::exchange(staged, filter.passed(staged));
+    for (const SharedChange &change : all) {
+        if (staged.size() < all.size() && !changeOf(staged, change->write.key))
+            keys.insert(change->write.key);
+    }
+    withheld = {.keys = QByteArrayList(keys.begin(), keys.end()), .changes = all.size() - staged.size()};
+    bool hasWithheld = withheld.changes > 0;
     for (JournalRun &run : runs) {
         const qsizetype entries = run.size();
         run = filter.passed(run);
@@ -382,15 +401,9 @@ bool SavedWork::withhold(const SecretFilter &filter)
     return hasWithheld;
 }
 
-qint64 lostChangesOf(const Stage &stage)
-{
-    return stage.property("lostChanges").toLongLong();
-}
-
 bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
                  TemplateStore &templates)
 {
-    stage.setProperty("lostChanges", work.withheldChanges);
     bool isWhole = work.staged.isEmpty() || stage.restore(work.staged) == 0;
     for (const Draft &draft : work.drafts)
         isWhole = (drafts.restore(draft) || drafts.find(draft.key)->value == draft.value) && isWhole;

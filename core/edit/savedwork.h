@@ -10,12 +10,15 @@
 #include "core/edit/workorigin.h"
 #include "core/edit/writeaheadfile.h"
 
+#include <QByteArrayList>
 #include <QList>
 #include <QSet>
 
 #include <vector>
 
 namespace etcdscope {
+
+class WorkKeeper;
 
 /// What the start page shows of a work file. An encrypted file has it in the clear, so it needs no key.
 struct WorkSummary
@@ -26,6 +29,15 @@ struct WorkSummary
 
     /// Takes the contents of a work file, encrypted or not. Errors are those of SavedWork::fromBytes().
     [[nodiscard]] static Result<WorkSummary> ofFile(const QByteArray &bytes);
+};
+
+/// The work that was left out of a file because it has secrets.
+struct WithheldWork
+{
+    QByteArrayList keys = {}; ///< of drafts and staged changes, sorted; empty key = an unnamed new key
+    qint64 changes = 0;       ///< how many were staged; releases up to 1.2.0 stored only this number
+
+    [[nodiscard]] bool isEmpty() const { return keys.isEmpty() && changes == 0; }
 };
 
 /// The person's work on a key space, as it is saved in a file. This is plain data, so that a worker thread
@@ -46,7 +58,7 @@ struct SavedWork
     QList<quint64> openIntents;
     bool isOfOlderFormat = false;      ///< the file was written before files had an origin
     qsizetype draftsLeftOut = 0;       ///< drafts that did not fit; this number is not saved
-    qint64 withheldChanges = 0;        ///< staged changes that withhold() has left out
+    WithheldWork withheld;             ///< what withhold() has left out
     QSet<QByteArray> secrets;          ///< after findSecrets(), for SecretFilter::stored
     bool hasKubernetesSecrets = false; ///< among `secrets`
     std::optional<WorkKey> key = {};   ///< of the file that was read, if that is encrypted
@@ -86,8 +98,8 @@ struct SavedWork
 bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
                  TemplateStore &templates);
 
-/// How many staged changes were missing in the work that restoreWork() has last put into `stage`. The user
-/// must learn that the rest is not the whole.
-[[nodiscard]] qint64 lostChangesOf(const Stage &stage);
+/// What was missing in the file that `keeper` has restored. The user must be told when WorkKeeper::restored()
+/// is emitted, because the next save removes this record from the file.
+[[nodiscard]] WithheldWork lostWorkOf(const WorkKeeper &keeper);
 
 } // namespace etcdscope

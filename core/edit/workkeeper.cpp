@@ -17,6 +17,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QVariant>
 
 #include <algorithm>
 #include <limits>
@@ -32,6 +33,13 @@ constexpr int firstWait = 100;
 constexpr int waitsUntilSaid = 3;
 constexpr int mostDoublings = 5;
 constexpr int usualKeyWait = 2'000; // milliseconds
+constexpr auto lostWorkProperty = "lostWork";
+
+bool needsFile(const SavedWork &work)
+{
+    return !work.isEmpty() || !work.withheld.isEmpty() || !work.openIntents.isEmpty() ||
+           !work.origin.otherClusters.isEmpty();
+}
 
 Result<QByteArray> workFileBytes(const QString &path)
 {
@@ -86,7 +94,7 @@ struct WorkKeeper::File
     [[nodiscard]] Result<void> write(const SavedWork &work, const std::optional<WorkKey> &key)
     {
         const QString &path = stored.path();
-        if (work.isEmpty() && work.openIntents.isEmpty() && work.origin.otherClusters.isEmpty()) {
+        if (!needsFile(work)) {
             log->removeUpTo(work.lastIntent);
             if (QFile::exists(path) && !removeFile(path))
                 return Error::local(QStringLiteral("the file cannot be removed"));
@@ -454,7 +462,8 @@ void WorkKeeper::take(const Reading &reading)
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
-    if (hadWork || reading.hasLog || needsMigration)
+    setProperty(lostWorkProperty, QVariant::fromValue(reading.work.withheld));
+    if (hadWork || reading.hasLog || needsMigration || !reading.work.withheld.isEmpty())
         changed();
     m_journal.setLog(m_started ? m_log.get() : nullptr);
     m_started ? m_log->start(reading.work.lastIntent) : m_log->giveUp();
@@ -463,6 +472,11 @@ void WorkKeeper::take(const Reading &reading)
               "staged changes, encrypted", reading.work.key.has_value(), "problem",
               !reading.complaint.isEmpty()});
     emit restored(keys);
+}
+
+WithheldWork lostWorkOf(const WorkKeeper &keeper)
+{
+    return keeper.property(lostWorkProperty).value<WithheldWork>();
 }
 
 void WorkKeeper::addOrigin(const WorkOrigin &origin)

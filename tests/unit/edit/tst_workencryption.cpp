@@ -322,7 +322,7 @@ private slots:
         const Result<SavedWork> read = SavedWork::fromBytes(work.toBytes());
         QVERIFY(read);
         QCOMPARE(read->staged.size(), 1);
-        QCOMPARE(read->withheldChanges, 1);
+        QCOMPARE(read->withheld.changes, 1);
     }
 
 private:

@@ -84,6 +84,25 @@ private slots:
         QCOMPARE(run.missing, 2);
     }
 
+    void aFileWithNoOtherWorkNamesTheLostEditsOnce()
+    {
+        openWork();
+        m_work->drafts.put({.key = "/db/password\xff", .base = {}, .isNew = true, .value = "hunter2"});
+        m_work->drafts.setNewKey({.name = u"/form"_s, .value = yamlSecret("hunter2")});
+        m_work->stage.put({Write::create("/copy", jsonSecret("hunter2"))});
+        QVERIFY(save() && !isOnDisk());
+        const QString path = m_work->keeper->path();
+
+        openWork();
+        const WithheldWork lost = lostWorkOf(*m_work->keeper);
+        QCOMPARE(lost.keys, (QByteArrayList{"/copy", "/db/password\xff", "/form"}));
+        QCOMPARE(lost.changes, 1);
+        QVERIFY(m_work->keeper->origin().otherClusters.isEmpty());
+
+        openWork();
+        QVERIFY(lostWorkOf(*m_work->keeper).isEmpty() && !QFile::exists(path));
+    }
+
     void whatIsOnDiskStaysUntilItIsRemoved()
     {
         openWork(true);
