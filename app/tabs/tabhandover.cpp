@@ -2,8 +2,11 @@
 #include "app/tabs/tabhandover.h"
 
 #include "core/edit/savedwork.h"
+#include "core/keys/livefeed.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
+#include "core/timeline/timelinerecorder.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -45,6 +48,33 @@ bool moveWork(KeySpace &from, KeySpace &to)
     from.drafts().setNewKey({});
     from.pending().discardStaged([](const StagedChange &) { return true; });
     return true;
+}
+
+bool hasConfirmedHistory(const LiveFeed &feed)
+{
+    return feed.state() == LiveFeed::State::Live || feed.isPolling();
+}
+
+/// The copied timeline file lacks the latest times, and a tab that stores nothing has no such file. The times
+/// wait until `to` is live, because a feed may empty its clock before that.
+void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
+{
+    if (!hasConfirmedHistory(from))
+        return;
+    auto *const waiting = new QObject(&next);
+    const auto copyIfLive = [&to, &next, waiting, marks = from.clock().marks(), cluster = from.clusterId()] {
+        if (!hasConfirmedHistory(to) && !to.lastError())
+            return;
+        to.disconnect(waiting);
+        waiting->deleteLater();
+        if (!hasConfirmedHistory(to) || to.clusterId() != cluster) // an outage could hide a restore
+            return;
+        to.clock().takeEarlier(marks);
+        if (TimelineRecorder *const recorder = next.observers().recorder())
+            recorder->saveSoon();
+    };
+    QObject::connect(&to, &LiveFeed::stateChanged, waiting, copyIfLive);
+    copyIfLive();
 }
 
 } // namespace
@@ -117,8 +147,10 @@ void TabHandover::finishIfReady()
     const QJsonObject states = m_former->workspaceStates();
     bool isAllMoved = true;
     for (Link *const link : m_former->session().links()) {
-        if (KeySpace *const destination = destinationOf(*link))
+        if (KeySpace *const destination = destinationOf(*link)) {
+            copyRevisionTimes(link->keys().feed(), destination->feed(), m_next);
             isAllMoved = moveWork(link->keys(), *destination) && isAllMoved;
+        }
     }
     m_next.restoreWorkspaces(states);
     if (!isAllMoved)

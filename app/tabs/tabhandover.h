@@ -13,9 +13,9 @@ class MainWindow;
 class SessionView;
 
 /// Replaces a tab by one with other settings, without losing its work. Once the new tab has reached the same
-/// cluster, it takes over the unsaved edits, the stage, the change history, the preferences and what each
-/// page shows. Then the former tab is closed. Until then, both tabs stay open, so a wrong setting loses
-/// nothing. The new tab owns this object.
+/// cluster, it takes over the unsaved edits, the stage, the change history, the preferences, the times of
+/// revisions and what each page shows. Then the former tab is closed. Until then, both tabs stay open, so a
+/// wrong setting loses nothing. The new tab owns this object.
 class TabHandover final : public QObject
 {
     Q_OBJECT

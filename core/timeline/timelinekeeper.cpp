@@ -10,6 +10,7 @@
 
 #include <QDateTime>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -40,6 +41,10 @@ TimelineKeeper::TimelineKeeper(TimelineStore &store, Timeline &timeline, Cluster
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &TimelineKeeper::checkHistory);
     connect(&m_timer, &QTimer::timeout, this, &TimelineKeeper::saveIfDue);
     m_timer.start(60'000);
+    m_nextSave.setSingleShot(true);
+    connect(&m_nextSave, &QTimer::timeout, this, &TimelineKeeper::saveWhenReady);
+    connect(&keys.feed(), &LiveFeed::positionChanged, this, &TimelineKeeper::scheduleSave);
+    connect(&store, &TimelineStore::tookOver, this, [this] { m_nextSave.start(0); });
     store.open();
 }
 
@@ -128,6 +133,26 @@ void TimelineKeeper::judge(bool isSame)
     });
 }
 
+/// The file is rewritten as a whole, so a large one waits longer.
+void TimelineKeeper::scheduleSave()
+{
+    const qint64 revision = m_keys.feed().position().value; // a feed that polls repeats it
+    if (std::exchange(m_lastRevision, revision) == revision || m_nextSave.isActive())
+        return;
+    size_t samples = m_keys.feed().clock().marks().size() + m_timeline.events().size();
+    for (const TimelineContents::Series &series : m_timeline.contents().series)
+        samples += series.line.points.size();
+    m_nextSave.start(int(std::clamp<size_t>(samples, 5'000, 60'000))); // a millisecond for each
+}
+
+void TimelineKeeper::saveWhenReady()
+{
+    if (!m_isLoaded || m_check.isActive())
+        m_nextSave.start(100);
+    else
+        save();
+}
+
 void TimelineKeeper::saveIfDue()
 {
     checkHistory();
@@ -139,12 +164,14 @@ void TimelineKeeper::saveIfDue()
 void TimelineKeeper::save()
 {
     m_unsavedMinutes = 0;
-    if (!m_isLoaded || !m_store.isWriter() || (m_timeline.seen().empty() && m_timeline.events().empty()))
+    const LiveFeed &feed = m_keys.feed();
+    const bool isEmpty =
+        m_timeline.seen().empty() && m_timeline.events().empty() && feed.clock().marks().empty();
+    if (!m_isLoaded || !m_store.isWriter() || isEmpty)
         return;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     SavedTimeline saved{.contents = m_timeline.contents(), .cluster = m_observer.known(), .savedAt = now};
     saved.counter = counterOf(m_keys.store());
-    const LiveFeed &feed = m_keys.feed();
     if (m_earlier) { // a file has the revisions of one history only
         saved.witness = m_earlier->witness;
         saved.marks = m_earlier->marks;

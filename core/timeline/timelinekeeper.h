@@ -16,9 +16,10 @@ class ClusterObserver;
 class KeySpace;
 class TimelineStore;
 
-/// Brings a timeline back from its store, and saves it: a minute after new events, each ten minutes, and when
-/// this object ends. The revisions of old events and the marks of the clock come back only when the cluster
-/// has confirmed that it has the same history. All arguments are borrowed.
+/// Brings a timeline back from its store, and saves it: 5 to 60 seconds after a new revision, a minute after
+/// new events, each ten minutes, and when this object ends. The revisions of old events and the marks of the
+/// clock come back only when the cluster has confirmed that it has the same history. All arguments are
+/// borrowed.
 class TimelineKeeper final : public QObject
 {
     Q_OBJECT
@@ -32,6 +33,8 @@ public:
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     /// The cluster has another history, so the revisions of the file will not come back.
     void dropEarlierRevisions();
+    /// Saves now, or as soon as the file is read and its history is checked.
+    void saveWhenReady();
 
 signals:
     void loaded();
@@ -59,6 +62,7 @@ private:
     void takeOver(const SavedTimeline &saved);
     void checkHistory();
     void judge(bool isSame);
+    void scheduleSave();
     void saveIfDue();
     void save();
 
@@ -69,9 +73,11 @@ private:
     std::optional<Earlier> m_earlier;
     Call<bool> m_check;
     QTimer m_timer;
+    QTimer m_nextSave;       // runs while the clock has times that the file lacks
     qint64 m_loadedAt = 0;   // since 1970
     qint64 m_knownUntil = 0; // when the file that was loaded had been saved
     qint64 m_savedEvents = 0;
+    qint64 m_lastRevision = 0; // for which a save was scheduled
     int m_unsavedMinutes = 0;
     bool m_isLoaded = false;
 };

@@ -250,6 +250,12 @@ TimelineSources TimelineRecorder::sources() const
             .cluster = &d->observer.known()};
 }
 
+void TimelineRecorder::saveSoon()
+{
+    if (d->keeper)
+        d->keeper->saveWhenReady();
+}
+
 bool TimelineRecorder::isKept() const
 {
     return d->store && d->store->isKept();

@@ -35,6 +35,8 @@ public:
     [[nodiscard]] TimelineSources sources() const;
     /// The timeline is saved on disk, and comes back at the next start.
     [[nodiscard]] bool isKept() const;
+    /// Saves without the usual pause, if there is a store. Call it after adding earlier times to the clock.
+    void saveSoon();
 
 signals:
     void keptChanged();

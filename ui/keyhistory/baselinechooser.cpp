@@ -88,10 +88,18 @@ void BaselineChooser::takeVisits()
 
 void BaselineChooser::takeTyped()
 {
-    const TypedRevision typed = readRevision(m_revision->text(), m_keys);
+    const QDateTime now = QDateTime::currentDateTime();
+    const TypedRevision typed = readRevision(m_revision->text(), m_keys, now);
     if (typed.nearest > 0)
         return choose({.visit = {.revision = typed.nearest, .history = Visit::History::Same},
                        .caveat = nearestRevisionText(typed.nearest)});
+    const qint64 time = typed.isTime ? readPastTime(m_revision->text(), now).value_or(0) : 0;
+    if (const auto range = m_keys.feed().clock().revisionAt(time); range && range->lowest < range->highest)
+        return choose({.visit = {.revision = range->lowest, .history = Visit::History::Same},
+                       .caveat = tr("At %1 the cluster was between %2 and %3. The list starts at the earlier "
+                                    "one, so it may include older changes.")
+                                     .arg(momentText(time), revisionText(range->lowest),
+                                          revisionText(range->highest))});
     if (typed.revision > 0)
         choose({.visit = {.revision = typed.revision, .history = Visit::History::Same}});
     if (typed.isTime)
@@ -108,9 +116,8 @@ QString BaselineChooser::nearestRevisionText(qint64 revision) const
         return tr("etcd stores no timestamps, and Etcdscope has recorded them only since %1. Earlier changes "
                   "are not listed. To see them, enter a lower revision.")
             .arg(momentText(firstKnown));
-    return tr("Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so "
-              "it "
-              "may include earlier changes.")
+    return tr("Etcdscope has no record of that time. The list starts at %1, the last one known before it, so "
+              "it may include older changes.")
         .arg(revisionText(revision));
 }
 

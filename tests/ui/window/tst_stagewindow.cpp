@@ -57,6 +57,33 @@ private slots:
         ETCDSCOPE_SOON(w->part("changes.applyButton") && !w->part("changes.undoButton"));
     }
 
+    void changesSinceSaysWhenItMayIncludeOlderChanges()
+    {
+        for (const char *words : {"put /a 1", "put /b 1", "put /c 1"})
+            ctl(words);
+        open();
+        RevisionClock &clock = keys().feed().clock();
+        ETCDSCOPE_SOON(!clock.marks().empty());
+        const auto minutesAgo = [now = clock.now()](int minutes) { return now - minutes * 60'000; };
+        clock.takeEarlier({{1, minutesAgo(60), minutesAgo(50)},
+                           {2, minutesAgo(30), minutesAgo(11)},
+                           {4, minutesAgo(8), minutesAgo(7)}});
+        const auto since = [this](const char *text) {
+            QVERIFY(w->type("sinceRevision", text));
+            QTest::keyClick(w->part("sinceRevision"), Qt::Key_Return);
+        };
+        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton"));
+        since("10 min");
+        ETCDSCOPE_SOON(w->says("sinceUnknown", "between revision 2 and revision 4") &&
+                       w->says("sinceUnknown", "may include older changes"));
+        since("40 min");
+        ETCDSCOPE_SOON(w->says("sinceUnknown", "no record of that time") &&
+                       w->says("sinceUnknown", "may include older changes"));
+        since("20 min");
+        ETCDSCOPE_SOON(w->part("restoreTable") && w->says("sinceTitle", "revision 2"));
+        QVERIFY(!w->part("sinceUnknown"));
+    }
+
     void aRollbackIsReachedFromChangesAndLeavesNoEdit()
     {
         for (const char *words : {"put /a 1", "put /b 1", "put /gone 1", "put /a 2", "put /b 2", "del /gone"})

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/storedfile.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
 #include "core/profiles/memorysecretstore.h"
 #include "core/profiles/production.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
+#include "core/timeline/savedtimeline.h"
 #include "core/transfer/copyrun.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
@@ -84,12 +86,12 @@ class TestTabStorage : public QObject
         part("form.save").click();
         ETCDSCOPE_SOON(!before && hasTheWork());
     }
-    void openSaved()
+    void openSaved(bool hasKeychain = true)
     {
         quit();
         CommandLine line;
         line.profile = u"lab"_s;
-        m_run.emplace(*m_folder, line, &m_keychain);
+        m_run.emplace(*m_folder, line, hasKeychain ? &m_keychain : nullptr);
         ETCDSCOPE_SOON(isLive());
     }
     /// No file but the one work file, and that does not name the edited key.
@@ -99,6 +101,26 @@ class TestTabStorage : public QObject
         QFile file(m_folder->filePath(u"work/"_s + files.value(0)));
         return files.size() == 1 && file.open(QIODevice::ReadOnly) &&
                file.readAll().startsWith("etcdscope encrypted work");
+    }
+    const RevisionClock &revisionClock() const { return keys().feed().clock(); }
+    /// Returns the revision of a new write once its time is known, or 0.
+    qint64 writeAtKnownTime() const
+    {
+        const auto hasProof = [this] {
+            return !revisionClock().marks().empty() && revisionClock().marks().back().notBeyondAt > 0;
+        };
+        if (!QTest::qWaitFor(hasProof, 30'000))
+            return 0;
+        m_server.etcdctl({"put", "/timed", "1"});
+        const qint64 revision = awaited(keys().store().get("/timed", {}))->entry->modRevision;
+        return QTest::qWaitFor([&] { return revisionClock().timeOf(revision).has_value(); }, 30'000)
+                   ? revision
+                   : 0;
+    }
+    bool hasTime(qint64 revision, const RevisionClock::Times &known) const
+    {
+        const auto times = revisionClock().timeOf(revision);
+        return times && times->earliest >= known.earliest && times->latest <= known.latest;
     }
     void quit()
     {
@@ -151,6 +173,62 @@ private slots:
         line.profile = u"lab"_s;
         m_run.emplace(*m_folder, line);
         ETCDSCOPE_SOON(hasTheWork());
+    }
+
+    void editsThatCouldNotBeStoredAreNamedOnce()
+    {
+        saveConnection();
+        ETCDSCOPE_SOON(keys().drafts().isKept());
+        keys().drafts().put({.key = "/db/password", .base = {}, .isNew = true, .value = "hunter2"});
+        putOnStage(keys(), {Write::create("/mail/password", "hunter2")});
+        openSaved(false);
+        ETCDSCOPE_SOON(hasTheWork() && m_run->said().contains(u"are lost: /db/password, /mail/password."));
+        QVERIFY(m_run->said().contains(u"review the Changes page") && !QApplication::activeModalWidget());
+        for (const MessageBar *bar : view().findChildren<MessageBar *>())
+            QVERIFY(!bar->isAncestorOf(m_run->window->focusWidget()));
+        openSaved(false);
+        ETCDSCOPE_SOON(hasTheWork());
+        QVERIFY2(!m_run->said().contains(u"password"), qPrintable(m_run->said()));
+    }
+
+    void revisionTimesSurviveSavingTheConnectionAndACrash()
+    {
+        const qint64 before = writeAtKnownTime();
+        QVERIFY(before > 0);
+        const RevisionClock::Times knownBefore = *revisionClock().timeOf(before);
+        saveConnection();
+        ETCDSCOPE_SOON(hasTime(before, knownBefore));
+        const QString path = m_folder->filePath(u"timelines/%1.timeline"_s.arg(
+            view().session().settings().profile.toString(QUuid::WithoutBraces)));
+        const auto isOnDisk = [&path](qint64 revision) {
+            const Result<SavedTimeline> saved = StoredFile::read(path, &SavedTimeline::fromBytes);
+            RevisionClock stored;
+            if (saved)
+                stored.takeEarlier(saved->marks);
+            return stored.timeOf(revision).has_value();
+        };
+        ETCDSCOPE_SOON(isOnDisk(before));
+        const qint64 after = writeAtKnownTime();
+        QVERIFY(after > 0);
+        const RevisionClock::Times knownAfter = *revisionClock().timeOf(after);
+        ETCDSCOPE_SOON(isOnDisk(after));
+
+        // A crash leaves the file as it is now.
+        const Result<QByteArray> bytes = StoredFile::readBytes(path, SavedTimeline::maxBytes);
+        quit();
+        QVERIFY(bytes && StoredFile::write(path, *bytes));
+        QVERIFY(QDir(m_folder->filePath(u"visits"_s)).removeRecursively());
+        openSaved(false);
+        ETCDSCOPE_SOON(hasTime(before, knownBefore) && hasTime(after, knownAfter));
+    }
+
+    void aTabSavedAsProductionKeepsItsRevisionTimes()
+    {
+        const qint64 revision = writeAtKnownTime();
+        QVERIFY(revision > 0);
+        const RevisionClock::Times known = *revisionClock().timeOf(revision);
+        saveConnection(true);
+        ETCDSCOPE_SOON(hasTime(revision, known));
     }
 
     void productionIsLockedAndLeavesNothingOnDisk()
