@@ -26,9 +26,9 @@ std::optional<QByteArray> valueInTarget(const ComparedKey &key)
 }
 
 /// A key that is refused without a start for an edit shows the source's value, so that it can be judged.
-std::optional<QByteArray> valueAfterStaging(const ComparedKey &key)
+std::optional<QByteArray> valueAfterStaging(const ComparedKey &key, const PromotedValue &promoted)
 {
-    return key.source ? std::optional(key.promoted.value.value_or(key.source->value)) : std::nullopt;
+    return key.source ? std::optional(promoted.value.value_or(key.source->value)) : std::nullopt;
 }
 
 } // namespace
@@ -47,6 +47,31 @@ CheckedComparison CheckedComparison::of(const std::shared_ptr<const RuledCompari
     for (const ComparedKey &key : result->keys())
         made.states.push_back(
             {key.kind, key.change != nullptr, startsChecked(key) && !unchecked.contains(key.name)});
+    return made;
+}
+
+PendingInTarget PendingInTarget::of(const RuledComparison &result, const StagedChanges &stage,
+                                    const QHash<QByteArray, QByteArray> &drafts)
+{
+    PendingInTarget made;
+    for (const ComparedKey &key : result.keys()) {
+        State &state = made.states.emplace_back(State::None);
+        const QByteArray name = result.targetKey(key);
+        const SharedChange staged = changeOf(stage, name);
+        if (key.kind == ComparedKey::Kind::Same || (!staged && !drafts.contains(name)))
+            continue;
+        const bool isEdit = key.promoted.refusal && key.promoted.value &&
+                            (!staged || staged->write.wanted == Write::Wanted::Value);
+        const bool isOwnChange = staged && key.change &&
+                                 staged->write.valueAfter() == key.change->write.valueAfter() &&
+                                 staged->write.changesExpiry() == key.change->write.changesExpiry();
+        state = !staged ? State::Edited : isEdit || isOwnChange ? State::Staged : State::OtherChange;
+        if (!isEdit)
+            continue;
+        made.edits[key.name] = result.checkEdit(key, staged ? staged->write.value : drafts[name]);
+        if (staged && made.edits[key.name].refusal)
+            made.unfilled += name;
+    }
     return made;
 }
 
@@ -70,8 +95,23 @@ void DifferenceModel::setComparison(CheckedComparison comparison)
     beginResetModel();
     m_lines->clear();
     QThreadPool::globalInstance()->start([former = std::exchange(m_comparison, std::move(comparison))] {});
+    m_pending = {std::vector<PendingInTarget::State>(m_comparison.states.size())};
     listRows();
     endResetModel();
+}
+
+void DifferenceModel::setPending(PendingInTarget pending)
+{
+    m_pending = std::move(pending);
+    countChecks();
+    if (rowCount() > 0)
+        emit dataChanged(index(0, KeyColumn), index(rowCount() - 1, ChangeColumn));
+    emit checksChanged();
+}
+
+PromotedValue DifferenceModel::promotedOf(const ComparedKey &key) const
+{
+    return m_pending.edits.value(key.name, key.promoted);
 }
 
 void DifferenceModel::setLook(const ComparisonLook &look)
@@ -124,15 +164,12 @@ int DifferenceModel::rowOfPlace(size_t place) const
 
 void DifferenceModel::toggleChecks(const std::vector<int> &rows)
 {
-    if (!m_look.isTargetWritable)
-        return;
     const bool checks = std::ranges::any_of(rows, [this](int row) {
-        const CheckedComparison::State &state = m_comparison.states[placeOfRow(row)];
-        return state.hasChange && !state.isChecked;
+        return canStage(placeOfRow(row)) && !m_comparison.states[placeOfRow(row)].isChecked;
     });
     for (const int row : rows) {
-        CheckedComparison::State &state = m_comparison.states[placeOfRow(row)];
-        state.isChecked = checks && state.hasChange;
+        if (const size_t place = placeOfRow(row); canStage(place))
+            m_comparison.states[place].isChecked = checks;
     }
     countChecks();
     if (!rows.empty())
@@ -150,12 +187,11 @@ void DifferenceModel::toggleAllChecks()
 void DifferenceModel::countChecks()
 {
     m_tally = {};
-    if (!m_look.isTargetWritable)
-        return;
     for (const size_t place : m_shown) {
-        const CheckedComparison::State &state = m_comparison.states[place];
-        m_tally.stageable += state.hasChange;
-        m_tally.checked += state.isChecked;
+        if (!canStage(place))
+            continue;
+        ++m_tally.stageable;
+        m_tally.checked += m_comparison.states[place].isChecked;
     }
 }
 
@@ -163,7 +199,7 @@ StagedChanges DifferenceModel::checkedChanges() const
 {
     StagedChanges changes;
     for (const size_t place : m_shown) {
-        if (m_comparison.states[place].isChecked)
+        if (canStage(place) && m_comparison.states[place].isChecked)
             changes += m_comparison.result->keys()[place].change;
     }
     return changes;
@@ -202,7 +238,7 @@ QString DifferenceModel::refusalText(const PromotionRefusal &refusal)
 QString DifferenceModel::differenceText(const ComparedKey &key) const
 {
     const KeyPair &pair = *key.pair;
-    const LineCache::Row row{key.name, valueInTarget(key), valueAfterStaging(key),
+    const LineCache::Row row{key.name, valueInTarget(key), valueAfterStaging(key, key.promoted),
                              encodingOfPair(pair, m_look.formats)};
     QStringList parts;
     if (row.before != row.after)
@@ -218,9 +254,27 @@ QString DifferenceModel::differenceText(const ComparedKey &key) const
 
 ListCell DifferenceModel::changeCell(int row) const
 {
+    using enum PendingInTarget::State;
+    const PendingInTarget::State state = m_pending.states[placeOfRow(row)];
+    if (state == None)
+        return comparedCell(row);
     const ComparedKey &key = keyAt(row);
-    if (key.promoted.refusal)
-        return {.text = refusalText(*key.promoted.refusal), .tone = Tone::Warning, .glyph = Glyph::Warning};
+    const QString pending = state == Staged   ? tr("staged")
+                            : state == Edited ? tr("edited in %1").arg(m_look.target)
+                                              : tr("another change is staged");
+    if (!promotedOf(key).refusal && (state == Staged || m_pending.edits.contains(key.name)))
+        return {
+            .text = pending, .tone = Tone::Changed, .glyph = state == Staged ? Glyph::Check : Glyph::Edit};
+    ListCell cell = comparedCell(row);
+    cell.text += QStringLiteral(" · ") + pending;
+    return cell;
+}
+
+ListCell DifferenceModel::comparedCell(int row) const
+{
+    const ComparedKey &key = keyAt(row);
+    if (const std::optional<PromotionRefusal> refusal = promotedOf(key).refusal)
+        return {.text = refusalText(*refusal), .tone = Tone::Warning, .glyph = Glyph::Warning};
     switch (key.kind) {
     case ComparedKey::Kind::Different:
         return {.text = differenceText(key), .tone = Tone::Muted};
@@ -229,8 +283,8 @@ ListCell DifferenceModel::changeCell(int row) const
     case ComparedKey::Kind::OnlyInTarget:
         if (m_comparison.states[placeOfRow(row)].isChecked)
             return {.text = tr("will be deleted"), .tone = Tone::Removed, .glyph = Glyph::Remove};
-        return {.text =
-                    (canStage(key) ? tr("only in %1; check to delete") : tr("only in %1")).arg(m_look.target),
+        return {.text = (canStage(placeOfRow(row)) ? tr("only in %1; check to delete") : tr("only in %1"))
+                            .arg(m_look.target),
                 .tone = Tone::Muted};
     case ComparedKey::Kind::Same:
         break;
@@ -246,15 +300,16 @@ QString DifferenceModel::editText(const ComparedKey &key) const
 
 ReviewItem DifferenceModel::reviewItem(const RuledComparison &result, const ComparedKey &key) const
 {
+    const PromotedValue promoted = promotedOf(key);
     ReviewItem item{.key = result.targetKey(key),
                     .before = valueInTarget(key),
-                    .after = valueAfterStaging(key),
+                    .after = valueAfterStaging(key, promoted),
                     .encoding = encodingOfPair(*key.pair, m_look.formats)};
-    if (key.promoted.refusal)
-        item.alert = refusalText(*key.promoted.refusal);
+    if (promoted.refusal)
+        item.alert = refusalText(*promoted.refusal);
     else if (key.pair->there && item.before == item.after)
         item.note = differenceText(key);
-    for (const PromotionNote &note : key.promoted.notes) {
+    for (const PromotionNote &note : promoted.notes) {
         const QString inSource = shortName(note.inSource);
         const QString text = !note.targetWord.isEmpty()
                                  ? QStringLiteral("%1 → %2").arg(inSource, shortName(note.targetWord))
@@ -294,6 +349,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const ComparedKey &key = keyAt(index.row());
+    const size_t place = placeOfRow(index.row());
     const bool isKey = index.column() == KeyColumn;
     const auto text = [&] { return isKey ? shortName(key.name) : changeCell(index.row()).text; };
     switch (role) {
@@ -307,8 +363,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
     case Qt::CheckStateRole:
         if (!isKey)
             return {};
-        return int(canStage(key) && m_comparison.states[placeOfRow(index.row())].isChecked ? Qt::Checked
-                                                                                           : Qt::Unchecked);
+        return int(canStage(place) && m_comparison.states[place].isChecked ? Qt::Checked : Qt::Unchecked);
     default:
         return {};
     }
@@ -316,7 +371,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
 
 Qt::ItemFlags DifferenceModel::flags(const QModelIndex &index) const
 {
-    const bool isCheckable = index.column() == KeyColumn && canStage(keyAt(index.row()));
+    const bool isCheckable = index.column() == KeyColumn && canStage(placeOfRow(index.row()));
     return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, isCheckable);
 }
 

@@ -5,6 +5,8 @@
 #include "ui/review/reviewitem.h"
 
 #include <QAbstractTableModel>
+#include <QHash>
+#include <QSet>
 
 #include <array>
 #include <memory>
@@ -31,6 +33,20 @@ struct CheckedComparison
     /// Checks all that can be staged, except deletions and the keys that the user has unchecked in `former`.
     [[nodiscard]] static CheckedComparison of(const std::shared_ptr<const RuledComparison> &result,
                                               const CheckedComparison &former);
+};
+
+/// What is staged or edited in the target for the keys of a comparison.
+struct PendingInTarget
+{
+    enum class State { None, Staged, OtherChange, Edited };
+
+    std::vector<State> states = {};              ///< by RuledComparison::keys()
+    QHash<QByteArray, PromotedValue> edits = {}; ///< by ComparedKey::name; see RuledComparison::checkEdit()
+    QSet<QByteArray> unfilled = {};              ///< the staged keys that still need a value
+
+    /// `drafts` has the unsaved values by key. Call it on a worker.
+    [[nodiscard]] static PendingInTarget of(const RuledComparison &result, const StagedChanges &stage,
+                                            const QHash<QByteArray, QByteArray> &drafts);
 };
 
 /// How the keys of a comparison are put into words. Only the target can change.
@@ -63,6 +79,11 @@ public:
 
     void setComparison(CheckedComparison comparison);
     [[nodiscard]] const CheckedComparison &comparison() const { return m_comparison; }
+    /// It must have been made for the present comparison.
+    void setPending(PendingInTarget pending);
+    [[nodiscard]] const PendingInTarget &pending() const { return m_pending; }
+    /// The user's edit of the key in the target, or else ComparedKey::promoted.
+    [[nodiscard]] PromotedValue promotedOf(const ComparedKey &key) const;
     void setLook(const ComparisonLook &look);
     [[nodiscard]] const ComparisonLook &look() const { return m_look; }
     void setShownKinds(const Kinds &kinds);
@@ -100,16 +121,19 @@ signals:
     void checksChanged();
 
 private:
-    [[nodiscard]] bool canStage(const ComparedKey &key) const
+    [[nodiscard]] bool canStage(size_t place) const
     {
-        return key.change && m_look.isTargetWritable;
+        return m_look.isTargetWritable && m_comparison.states[place].hasChange &&
+               m_pending.states[place] != PendingInTarget::State::Staged;
     }
+    [[nodiscard]] ListCell comparedCell(int row) const;
     [[nodiscard]] QString differenceText(const ComparedKey &key) const;
     [[nodiscard]] static QString refusalText(const PromotionRefusal &refusal);
     void listRows();
     void countChecks();
 
     CheckedComparison m_comparison;
+    PendingInTarget m_pending;
     ComparisonLook m_look;
     Kinds m_kinds = {true, true, true, false};
     int m_sortColumn = KeyColumn;

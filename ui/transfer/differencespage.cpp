@@ -2,6 +2,7 @@
 #include "ui/transfer/differencespage.h"
 
 #include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "ui/review/comparepage.h"
 #include "ui/text/format.h"
@@ -10,7 +11,6 @@
 #include "ui/text/storetext.h"
 #include "ui/transfer/dropdown.h"
 #include "ui/transfer/ignoreform.h"
-#include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/flatstyle.h"
@@ -65,6 +65,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
     , m_view(new DifferenceView(this))
     , m_omissions(new NoteLine(Glyph::Warning, QStringLiteral("differencesOmissions"), this))
     , m_unmatched(new NoteLine(Glyph::Warning, QStringLiteral("differencesUnmatched"), this))
+    , m_outdated(new NoteLine(Glyph::Warning, QStringLiteral("differencesOutdated"), this))
     , m_pick(addButton(tr("Pick Changes…"), "SideBySide"))
     , m_compare(addButton(tr("Compare"), "Start"))
     , m_stage(addButton({}, "Stage"))
@@ -76,8 +77,10 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
                  session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_ignore = new IgnoreForm(*m_source, *m_destination, this);
-    m_body = newPane(
-        {.notices = {m_ignore->question()}, .content = m_view, .notes = {m_unmatched, m_omissions}}, this);
+    m_body = newPane({.notices = {m_ignore->question()},
+                      .content = m_view,
+                      .notes = {m_unmatched, m_omissions, m_outdated}},
+                     this);
     setBody(m_body);
     replaceCardWithFooter();
     buildBar(head);
@@ -89,6 +92,10 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
     }
     connect(&places, &OpenPlaces::changed, this, &DifferencesPage::showSides);
     connect(m_compare, &QPushButton::clicked, this, &DifferencesPage::compare);
+    connect(m_outdated, &NoteLine::linkClicked, this, [this] {
+        m_compare->setFocus(Qt::OtherFocusReason); // the link goes away
+        m_compare->click();
+    });
     connect(m_pick, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
     connect(m_stage, &QPushButton::clicked, this, &DifferencesPage::stageChecked);
     connect(m_view, &DifferenceView::changed, this, &DifferencesPage::updateButtons);
@@ -205,6 +212,7 @@ void DifferencesPage::showEvent(QShowEvent *event)
 {
     m_bar->show();
     SurveyPage::showEvent(event);
+    updatePending(); // the user may have edited keys meanwhile
 }
 
 void DifferencesPage::hideEvent(QHideEvent *event)
@@ -292,6 +300,16 @@ void DifferencesPage::surveyEnded(const Survey &ended)
         m_sideButtons[0]->setOpen(true);
 }
 
+void DifferencesPage::showChangedSides()
+{
+    const bool inSource = hasSideChanged(1 - sideOfTarget());
+    const bool inTarget = hasSideChanged(sideOfTarget());
+    const QString text = inSource && inTarget ? tr("Keys have changed on both sides since this comparison.")
+                                              : tr("Keys have changed in %1 since this comparison.")
+                                                    .arg((inSource ? source() : target()).title());
+    m_outdated->setText(inSource || inTarget ? text : QString(), tr("Compare Again"));
+}
+
 void DifferencesPage::forgetChecks()
 {
     QThreadPool::globalInstance()->start([former = std::exchange(m_former, {})] {}); // freeing takes long
@@ -309,6 +327,8 @@ void DifferencesPage::refresh()
         showSideBySide(false);
     if (m_view->isAncestorOf(window()->focusWidget()))
         m_compare->setFocus(Qt::OtherFocusReason);
+    m_findingPending.cancel();
+    showChangedSides();
     m_unmatched->setText({});
     m_ignore->showCounts({});
     m_omissions->setText(salvagedSides());
@@ -370,6 +390,35 @@ void DifferencesPage::showResult(CheckedComparison comparison)
     m_view->showComparison(std::move(comparison), counts, title, explanation);
     if (awaitsResult && m_view->model().rowCount() > 0)
         m_view->setFocus(Qt::OtherFocusReason);
+    updatePending();
+}
+
+void DifferencesPage::updatePending()
+{
+    const std::shared_ptr<const RuledComparison> result = m_view->model().comparison().result;
+    if (!result || !whyTargetIsReadOnly().isEmpty())
+        return;
+    KeySpace &keys = *target().keys();
+    connect(&keys.stage(), &Stage::changed, this, &DifferencesPage::updatePending, Qt::UniqueConnection);
+    QHash<QByteArray, QByteArray> drafts;
+    for (const QByteArray &key : keys.drafts().keys())
+        drafts.insert(key, keys.drafts().find(key)->value);
+    m_findingPending = onWorker(
+        this,
+        [result, stage = keys.stage().changes(), drafts] {
+            return PendingInTarget::of(*result, stage, drafts);
+        },
+        [this](const PendingInTarget &pending) { showPending(pending); });
+}
+
+/// The user stages an edit in the target's tab and may never come back here, so that tab warns too.
+void DifferencesPage::showPending(const PendingInTarget &pending)
+{
+    const QSet<QByteArray> unfilled = pending.unfilled - m_view->model().pending().unfilled;
+    if (const std::optional<Place> place = target().place(); place && !isVisible() && !unfilled.isEmpty())
+        emit place->workspace->messageRequested(
+            tr("“%1” is staged, but still needs a value.").arg(shortName(*unfilled.begin())));
+    m_view->setPending(pending);
 }
 
 /// A title and an explanation.
@@ -444,12 +493,11 @@ void DifferencesPage::updateButtons()
 void DifferencesPage::stageChecked()
 {
     const DifferenceModel &model = m_view->model();
-    const PendingChanges &pending = target().keys()->pending();
     int unfinished = 0;
     for (int row = 0; row < model.rowCount(); ++row) {
         const ComparedKey &key = model.keyAt(row);
         if (key.promoted.refusal && key.promoted.value)
-            unfinished += !pending.hasValue(model.comparison().result->targetKey(key));
+            unfinished += model.promotedOf(key).refusal.has_value();
     }
     message().dismiss();
     stage(
@@ -470,6 +518,7 @@ void DifferencesPage::editInTarget(const ComparedKey &key)
         if (key.promoted.beforeGap)
             placeCursorInNextEditor(*key.promoted.beforeGap, this);
     }
+    message().dismiss(); // it may count this key among those that need an edit
     OpenPlaces::lead(place, ToKey{name});
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "ui/transfer/differenceview.h"
+#include "ui/transfer/placeform.h"
 #include "ui/transfer/surveypage.h"
 
 #include <array>
@@ -64,10 +66,13 @@ private:
     void refresh() override;
     void applyFormats() override;
     void surveyEnded(const Survey &ended) override;
+    void showChangedSides() override;
     void forgetChecks();
     void showResult(CheckedComparison comparison);
     [[nodiscard]] std::pair<QString, QString> wordsForNoDifferences(const QString &ignored) const;
     [[nodiscard]] QString omissionsOfResult() const;
+    void updatePending();
+    void showPending(const PendingInTarget &pending);
     void updateButtons();
     void stageChecked();
     void editInTarget(const ComparedKey &key);
@@ -82,6 +87,7 @@ private:
     DifferenceView *m_view;
     NoteLine *m_omissions;
     NoteLine *m_unmatched;
+    NoteLine *m_outdated;
     QWidget *m_body = nullptr;
     ComparePage *m_sideBySide = nullptr; // made when it is needed
     QPushButton *m_pick;
@@ -89,6 +95,7 @@ private:
     QPushButton *m_stage;
     CheckedComparison m_former;                     // its unchecked keys stay so in the next result
     std::shared_ptr<std::atomic<bool>> m_isDropped; // of the work on the next result
+    Call<void> m_findingPending;
     bool m_isSwapped = false;
 };
 

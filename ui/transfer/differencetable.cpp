@@ -71,7 +71,7 @@ protected:
     }
 
 private:
-    /// The folders of a key are muted.
+    /// The folders of a key are muted, and are cut first in a narrow column.
     void paintKey(QPainter &painter, QStyleOptionViewItem option, const QModelIndex &index) const
     {
         initStyleOption(&option, index);
@@ -90,7 +90,7 @@ private:
         const QFontMetrics metrics(monospaceFont());
         QRect room =
             style.subElementRect(QStyle::SE_ItemViewItemText, &option, option.widget).adjusted(4, 0, -4, 0);
-        const QString text = metrics.elidedText(option.text, Qt::ElideMiddle, room.width());
+        const QString text = metrics.elidedText(option.text, Qt::ElideLeft, room.width());
         const qsizetype nameBegin = text.lastIndexOf(u'/') + 1;
         const auto behind =
             option.state.testFlag(QStyle::State_Selected) ? QPalette::Highlight : QPalette::Base;

@@ -13,6 +13,7 @@
 
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QSplitter>
 
@@ -74,6 +75,14 @@ void DifferenceView::showComparison(CheckedComparison comparison, const Counts &
     m_explanation = explanation;
     labelFilters();
     m_model->setComparison(std::move(comparison));
+}
+
+void DifferenceView::setPending(PendingInTarget pending)
+{
+    const bool concernsReview = !pending.edits.isEmpty() || !m_model->pending().edits.isEmpty();
+    m_model->setPending(std::move(pending));
+    if (concernsReview)
+        reviewSelection();
 }
 
 void DifferenceView::setLook(const ComparisonLook &look)
@@ -149,13 +158,25 @@ void DifferenceView::reviewSelection()
     });
 }
 
-void DifferenceView::resizeEvent(QResizeEvent *)
+bool DifferenceView::event(QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        chooseOrientation();
+    return QWidget::event(event);
+}
+
+/// A narrow window has the diff below the list, unless it is too low for a useful part of both.
+void DifferenceView::chooseOrientation()
 {
     constexpr int minWideWidth = 1'040; // a window of 1,100 without its rail
+    constexpr int minStackedRows = 20;  // six keys and three lines of a diff, with their heads and an alert
     const bool isWide = width() >= minWideWidth;
-    if (auto *const fullWidth = m_review->findChild<FullWidthButton *>()) // below the list, it has that width
+    if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
         fullWidth->setVisible(isWide);
-    m_halves->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
+    const bool isLow = height() < minStackedRows * listRowHeight(fontMetrics());
+    const bool fitsBoth = width() > m_filterRow->minimumSizeHint().width() + m_halves->handleWidth() +
+                                        m_review->minimumSizeHint().width();
+    m_halves->setOrientation(isWide || (isLow && fitsBoth) ? Qt::Horizontal : Qt::Vertical);
 }
 
 } // namespace etcdscope

@@ -34,6 +34,7 @@ public:
     /// differs.
     void showComparison(CheckedComparison comparison, const Counts &counts, const QString &title,
                         const QString &explanation);
+    void setPending(PendingInTarget pending);
     void setLook(const ComparisonLook &look);
 
     [[nodiscard]] const DifferenceModel &model() const { return *m_model; }
@@ -46,12 +47,13 @@ signals:
     void editRequested(const etcdscope::ComparedKey &key);
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    bool event(QEvent *event) override;
 
 private:
     void labelFilters();
     void applyFilters();
     void arrangeParts();
+    void chooseOrientation();
     void reviewSelection();
 
     DifferenceModel *m_model;

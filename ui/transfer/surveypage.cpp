@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
+#include "core/keys/watchedchanges.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/transfer/foldermemory.h"
@@ -21,6 +22,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -123,9 +125,35 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
         if (keys)
             connect(&keys->preferences(), &Preferences::changed, m_survey.get(), takeRules);
     }
+    watchSide(0, source);
+    watchSide(1, destination);
     connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
     beginWork(*m_survey, tr("Comparing: %1"));
     refresh();
+}
+
+void SurveyPage::watchSide(size_t side, const PlaceForm &form)
+{
+    m_lastChanges[side] = {};
+    if (originOf(form) != ValueOrigin::Cluster)
+        return;
+    const auto recordChanges = [this, side, prefix = form.prefix()](const WatchedChanges &changes) {
+        const bool hadChanged = hasSideChanged(side);
+        for (qsizetype i = changes.begin; !hadChanged && i < changes.end; ++i) {
+            if (changes.batch->key(i).startsWith(prefix))
+                m_lastChanges[side] =
+                    std::max(m_lastChanges[side], Position{changes.batch->at(i).modRevision});
+        }
+        if (!hadChanged && hasSideChanged(side))
+            showChangedSides();
+    };
+    connect(&form.keys()->feed(), &LiveFeed::changesTaken, m_survey.get(), recordChanges);
+}
+
+bool SurveyPage::hasSideChanged(size_t side) const
+{
+    return m_isSurveyed &&
+           m_lastChanges[side] > (side == 0 ? m_survey->sourceFacts().position : m_survey->startedAt());
 }
 
 void SurveyPage::applyFormats()

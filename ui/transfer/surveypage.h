@@ -49,6 +49,10 @@ protected:
     virtual void refresh() = 0;
     /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
     virtual void surveyEnded(const Survey & /*ended*/) {}
+    /// Whether a key with the prefix has changed on this side of survey() since it began; 0 = its source.
+    [[nodiscard]] bool hasSideChanged(size_t side) const;
+    /// hasSideChanged() has become true for a side.
+    virtual void showChangedSides() {}
     /// formats() have changed.
     virtual void applyFormats();
     /// Makes the changes on a worker, stages them, and leads to them. If `remaining` says what is left to do,
@@ -67,6 +71,7 @@ protected:
     PairList *m_list = nullptr; ///< only after setSides()
 
 private:
+    void watchSide(size_t side, const PlaceForm &form);
     void noteWrite();
     void takeSurvey();
     void rememberEqualFolder();
@@ -74,6 +79,7 @@ private:
 
     std::unique_ptr<Survey> m_survey;
     std::array<FormatRules, 2> m_formats;
+    std::array<Position, 2> m_lastChanges = {}; // on each side of m_survey
     bool m_isSurveyed = false;
     bool m_isOutdated = false;
     QDeadlineTimer m_quickUntil; // a survey that ends later is not repeated unasked

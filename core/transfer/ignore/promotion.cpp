@@ -3,6 +3,8 @@
 
 #include "core/transfer/ignore/memberinsertion.h"
 
+#include <QMap>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -56,6 +58,12 @@ std::optional<PromotionRefusal> missingValues(const RuledValue &source, const Ru
     fields.removeAll(QByteArray());
     fields.erase(std::unique(fields.begin(), fields.end()), fields.end());
     return PromotionRefusal{PromotionRefusal::Cause::NeedsValue, fields.join(", ")};
+}
+
+bool isPartFilled(const RuledValue &value, const RuledValue::Part &part)
+{
+    const QByteArray bytes = value.bytesOf(part);
+    return !bytes.isEmpty() && bytes != "\"\"" && bytes != "''";
 }
 
 /// Whether `result` is the source's value, except for the words and the ignored parts of the target.
@@ -157,6 +165,25 @@ PromotedValue RuledSides::promote(size_t to) const
         return {.refusal = PromotionRefusal{Unverified}};
     promoted.notes = notesOfPromotion(*this, to, result);
     return promoted;
+}
+
+/// Parts are counted by field, because an edit may change their ids, such as the user before a password.
+std::optional<PromotionRefusal> RuledSides::unfilledParts(size_t to, const QByteArray &edit) const
+{
+    const RuledValue edited = read(to, edit);
+    QMap<QByteArray, int> missing;
+    for (const RuledValue::Part &part : values[1 - to].parts()) {
+        const RuledValue::Part *const kept = values[to].find(part.id);
+        missing[rules.words.translated(part.field, to)] +=
+            kept ? isPartFilled(values[to], *kept) : isPartFilled(values[1 - to], part);
+    }
+    for (const RuledValue::Part &part : edited.parts())
+        missing[part.field] -= isPartFilled(edited, part);
+    missing.removeIf([](QMap<QByteArray, int>::iterator field) { return field.value() <= 0; });
+    if (missing.isEmpty() || !edited.isUnderstood())
+        return std::nullopt;
+    missing.remove(QByteArray());
+    return PromotionRefusal{PromotionRefusal::Cause::NeedsValue, missing.keys().join(", ")};
 }
 
 } // namespace etcdscope

@@ -63,6 +63,9 @@ struct RuledSides
     /// Returns the other side's value with the words and the ignored parts of the side `to`. The result is
     /// read back and checked.
     [[nodiscard]] PromotedValue promote(size_t to) const;
+    /// Names the ignored parts that `edit`, a value for the side `to`, leaves empty or lacks. Empty if there
+    /// are none, or if `edit` cannot be parsed.
+    [[nodiscard]] std::optional<PromotionRefusal> unfilledParts(size_t to, const QByteArray &edit) const;
 };
 
 } // namespace etcdscope

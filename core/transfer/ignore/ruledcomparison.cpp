@@ -60,6 +60,13 @@ QByteArray RuledComparison::targetKey(const ComparedKey &key) const
     return m_input.prefixes[m_input.target] + key.name;
 }
 
+PromotedValue RuledComparison::checkEdit(const ComparedKey &key, const QByteArray &value) const
+{
+    if (key.promoted.refusal->cause == PromotionRefusal::Cause::NeedsValue && value == key.promoted.value)
+        return key.promoted;
+    return {.value = value, .refusal = sidesOf(*key.pair).unfilledParts(m_input.target, value)};
+}
+
 /// Without its prefix.
 QByteArray RuledComparison::nameOf(const KeyPair &row) const
 {

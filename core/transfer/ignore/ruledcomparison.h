@@ -67,6 +67,9 @@ public:
     [[nodiscard]] const Counts &counts() const { return m_counts; }
     /// The name of a key in the target, with its prefix.
     [[nodiscard]] QByteArray targetKey(const ComparedKey &key) const;
+    /// Returns the user's own `value` for a key that has a refusal and a start for an edit. The result has a
+    /// refusal if the key still needs a value. Call it on a worker.
+    [[nodiscard]] PromotedValue checkEdit(const ComparedKey &key, const QByteArray &value) const;
     /// The key patterns, fields and word pairs that match nothing in any row of the input, as they are
     /// written.
     [[nodiscard]] QStringList unmatchedRules() const;

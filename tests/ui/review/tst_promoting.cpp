@@ -6,6 +6,8 @@
 #include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
+#include <QScrollArea>
+#include <QSignalSpy>
 #include <QTableView>
 
 using namespace etcdscope;
@@ -149,6 +151,112 @@ private slots:
         QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
                 w->select("differencesRows", "Needs a value") && w->click("differencesEditForTarget"));
         ETCDSCOPE_SOON(textOf("valueText") == "typed");
+    }
+
+    void rowsSayWhatIsPendingInTheTarget()
+    {
+        putAll(*server, {{"/db", R"({"user":"a","password":"hunter2"})"}, {"/port", "1"}});
+        openTransfer();
+        SessionView *const staging = w->view;
+        openOther();
+        SessionView *const production = w->view;
+        const QSignalSpy warnings(production->workspace("transfer"), &Workspace::messageRequested);
+        const auto rowSays = [&](const QByteArray &text) {
+            w->window.bringToFront(w->view = staging);
+            return w->select("differencesRows", text);
+        };
+        const auto inTarget = [&] {
+            w->window.bringToFront(w->view = production);
+            return true;
+        };
+        w->window.bringToFront(w->view = staging);
+        QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
+                rowSays("/db|Needs a value (password)|") && w->click("differencesStage"));
+        QVERIFY(rowSays("/port|staged|") && w->says("differencesStage", "Stage 0"));
+        QCOMPARE(listed(), "/db /port");
+        QVERIFY(rowSays("/db|") && w->click("differencesEditForTarget") && inTarget());
+        ETCDSCOPE_SOON(textOf("valueText").contains("password"));
+        QVERIFY(rowSays("/db|Needs a value (password) · edited in destination|"));
+        QVERIFY(!w->part("differencesMessage"));
+
+        // Another field is changed, and the secret stays empty.
+        QVERIFY(inTarget() && w->type("valueText", R"({"user":"b","password":""})") &&
+                w->trigger("keys.stage"));
+        ETCDSCOPE_SOON(warnings.size() == 1);
+        QCOMPARE(warnings[0][0].toString(), u"“/db” is staged, but still needs a value."_s);
+        QVERIFY(rowSays("/db|Needs a value (password) · staged|"));
+
+        QVERIFY(inTarget() && w->type("valueText", R"({"user":"b","password":"own"})") &&
+                w->trigger("keys.stage") && rowSays("/db|staged|"));
+        ETCDSCOPE_SOON(!w->part("reviewAlert") && textOf("reviewRows").contains("\"b\""));
+        QVERIFY(!textOf("reviewRows").contains("own"));
+        QVERIFY(inTarget());
+        keys().pending().unstage([](const StagedChange &) { return true; });
+        QVERIFY(rowSays("/db|edited in destination|") && rowSays("/port|new|"));
+        QCOMPARE(listed(), "/db [x]/port");
+
+        QVERIFY(inTarget() && save("/db", R"({"user":"a","password":"own"})"));
+        QCoreApplication::sendPostedEvents(); // the page hears of the write before it is shown again
+        QVERIFY(rowSays("/port|new|") && w->compares("0 1 0 1"));
+        QCOMPARE(warnings.size(), 1);
+    }
+
+    void aSecretThatWasSavedEmptyStillNeedsAValue()
+    {
+        putAll(*server, {{"/a.json", R"({"password":"hunter2"})"},
+                         {"/b.yaml", "password: hunter2\n"},
+                         {"/c.env", "DB_PASSWORD=hunter2\n"},
+                         {"/d/password", "hunter2"},
+                         {"/e", "pg://u:hunter2@db/x"}});
+        openTransfer();
+        openOther();
+        put({{"/a.json", R"({"password":""})"},
+             {"/b.yaml", "password: \"\"\n"},
+             {"/c.env", "DB_PASSWORD=\n"},
+             {"/d/password", ""},
+             {"/e", "pg://u:@db/x"}});
+        QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
+                w->select("differencesRows", "Needs a value"));
+        for (const auto &[key, value] : contentsOf(*server))
+            QVERIFY2(!w->row("differencesRows", key + "|Needs a value").isEmpty(), key.constData());
+    }
+
+    void changesSinceTheComparisonAreNamed()
+    {
+        putAll(*server, {{"/a/k", "1"}});
+        openTransfer();
+        openOther();
+        QVERIFY(compare("source", "destination") && w->compares("0 1 0 0"));
+        QVERIFY(w->type("leftPrefix", "/a/") && w->type("rightPrefix", "/a/") &&
+                w->click("differencesStart") && w->compares("0 1 0 0"));
+        putAll(*other, {{"/elsewhere", "1"}});
+        ETCDSCOPE_SOON(keys().index().find("/elsewhere").has_value());
+        QVERIFY(!w->part("differencesOutdated"));
+        putAll(*other, {{"/a/k", "2"}});
+        QVERIFY(tells("differencesOutdated", "changed in destination"));
+        QVERIFY(w->click("differencesOutdatedLink") && w->compares("1 0 0 0") &&
+                !w->part("differencesOutdated"));
+        ctl("del /a/k");
+        QVERIFY(tells("differencesOutdated", "changed in source"));
+        putAll(*other, {{"/a/k", "3"}});
+        QVERIFY(tells("differencesOutdated", "on both sides"));
+    }
+
+    /// 1366x768 at 150 %, without a task bar and the window's frame.
+    void aLowWindowShowsSixKeysAndTheirDiff()
+    {
+        putAll(*server, {{"/db", "{\n  \"user\": \"a\",\n  \"password\": \"hunter2\"\n}"}});
+        openTransfer();
+        openOther();
+        QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
+                w->select("differencesRows", "Needs a value"));
+        w->window.resize(910, 460);
+        ETCDSCOPE_SOON(w->part("reviewAlert") && w->part("reviewRows"));
+        const QWidget *const diff = w->part("reviewRows");
+        const QWidget *const shown = w->part("review")->findChild<QScrollArea *>()->viewport();
+        ETCDSCOPE_SOON(shown->height() - diff->mapTo(shown, QPoint()).y() > 4 * diff->fontMetrics().height());
+        QVERIFY(table().viewport()->height() >= 6 * table().rowHeight(0));
+        QCOMPARE(w->window.size(), QSize(910, 460));
     }
 
     void onlyShownAndCheckedKeysAreStaged()
