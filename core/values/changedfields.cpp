@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -26,6 +27,23 @@ bool isSameBehindMasks(const Datum &one, const Datum &other)
 bool containsMask(const Datum &datum)
 {
     return datum.text.find(secretMask) != std::string::npos || std::ranges::any_of(datum.items, containsMask);
+}
+
+/// Adds the text of each scalar of `clear` that is a mask in `masked`.
+void collectSecrets(const Datum &clear, const Datum &masked, std::set<std::string> &secrets)
+{
+    if (clear.isScalar() && isMask(masked))
+        secrets.insert(clear.text);
+    for (size_t i = 0; i < std::min(clear.items.size(), masked.items.size()); ++i)
+        collectSecrets(clear.items[i], masked.items[i], secrets);
+}
+
+void maskSecrets(Datum &datum, const std::set<std::string> &secrets)
+{
+    if (datum.isScalar() && !datum.text.empty() && !isMask(datum) && secrets.contains(datum.text))
+        datum = Datum::ofText(secretMask);
+    for (Datum &item : datum.items)
+        maskSecrets(item, secrets);
 }
 
 /// Both sides are masked, and differ behind their masks.
@@ -109,6 +127,7 @@ public:
         m_result.hasFields = true;
         m_result.count = int(found.size());
         m_result.omitsBookkeeping = !m_fields.empty() && !m_bookkeeping.empty();
+        collectRenamedSecrets(found);
         for (int i = 0; i < std::min(m_result.count, maxListed); ++i)
             m_result.first += describe(found[size_t(i)]);
     }
@@ -120,6 +139,21 @@ private:
         std::array<const Datum *, 2> sides;
         std::string secretPath;
     };
+
+    /// A renamed field is one removed and one added field. If it has a secret under one of its names, the
+    /// other name must not show that secret.
+    void collectRenamedSecrets(const std::vector<Found> &fields)
+    {
+        std::set<std::string> secrets;
+        for (const Found &found : fields) {
+            const size_t side = found.sides[0] == nullptr ? 1 : 0;
+            if (found.sides[1 - side] != nullptr)
+                continue;
+            if (const std::optional<Datum> hidden = masked(found, side))
+                collectSecrets(*found.sides[side], *hidden, secrets);
+        }
+        m_renamedSecrets = std::move(secrets);
+    }
 
     [[nodiscard]] FieldChange describe(const Found &found) const
     {
@@ -138,6 +172,8 @@ private:
         Datum copy = *found.sides[side];
         maskFields(copy, m_encoding, found.secretPath);
         m_secrets[side].mask(copy);
+        if (found.sides[1 - side] == nullptr)
+            maskSecrets(copy, m_renamedSecrets);
         return copy;
     }
 
@@ -239,6 +275,7 @@ private:
     Encoding m_encoding;
     std::array<ConfigSecrets, 2> m_secrets;
     std::string m_secretPath; // of the field that is being compared
+    std::set<std::string> m_renamedSecrets;
     bool m_isKubernetes;
     std::vector<Found> m_fields;
     std::vector<Found> m_bookkeeping;

@@ -8,6 +8,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <iterator>
 #include <span>
 #include <string_view>
 
@@ -77,6 +78,38 @@ std::span<LineMask> masksWithin(std::vector<LineMask> &masks, SecretSpan bytes)
             std::ranges::lower_bound(masks, bytes.end, {}, &LineMask::begin)};
 }
 
+/// Returns the places where the secrets of `from` stand as whole words in the lines `block` of `to`. Secrets
+/// that `to` masks there anyway are not searched for, so an ordinary edit costs no search.
+std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<const LineMask> masksOfFrom,
+                                           const QByteArray &to, std::span<const LineMask> masksOfTo,
+                                           SecretSpan block)
+{
+    constexpr int maxSearches = 200;
+    const auto isWordByte = [&to](qsizetype at) {
+        return at >= 0 && at < to.size() && QChar::isLetterOrNumber(char32_t(uchar(to[at])));
+    };
+    QSet<QByteArrayView> known;
+    for (const LineMask &mask : masksOfTo)
+        known.insert(mask.in(to));
+    const QByteArrayView searched = QByteArrayView(to).first(block.end);
+    std::vector<SecretSpan> found;
+    int searches = 0;
+    for (const LineMask &mask : masksOfFrom) {
+        const QByteArrayView secret = mask.in(from);
+        if (known.contains(secret))
+            continue;
+        if (++searches > maxSearches)
+            break;
+        known.insert(secret);
+        for (qsizetype at = searched.indexOf(secret, block.begin); at >= 0;
+             at = searched.indexOf(secret, at + secret.size())) {
+            if (!isWordByte(at - 1) && !isWordByte(at + secret.size()))
+                found.push_back({at, at + secret.size()});
+        }
+    }
+    return found;
+}
+
 /// With as many masks on both sides they are compared in pairs, which also finds two that were swapped.
 void markChangedMasks(const Difference &difference, std::span<const LineMask> left, std::span<LineMask> right)
 {
@@ -91,6 +124,11 @@ void markChangedMasks(const Difference &difference, std::span<const LineMask> le
 }
 
 } // namespace
+
+bool containsMaskDots(const QByteArray &text)
+{
+    return text.contains(secretMask);
+}
 
 std::vector<SecretSpan> linesOfSecret(const QByteArray &text, SecretSpan secret)
 {
@@ -138,10 +176,17 @@ Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> 
     std::vector<SecretSpan> allLeft = left;
     std::vector<SecretSpan> allRight = right;
     for (const DifferenceBlock &block : std::as_const(difference.blocks)) {
-        if (!block.equal)
-            continue;
         const SecretSpan inLeft = bytesOfLines(difference.leftLines, block.left);
         const SecretSpan inRight = bytesOfLines(difference.rightLines, block.right);
+        if (!block.equal) {
+            const std::span<const LineMask> old = masksWithin(leftMasks, inLeft);
+            const std::span<const LineMask> now = masksWithin(rightMasks, inRight);
+            std::ranges::copy(findRenamedSecrets(difference.left, old, difference.right, now, inRight),
+                              std::back_inserter(allRight));
+            std::ranges::copy(findRenamedSecrets(difference.right, now, difference.left, old, inLeft),
+                              std::back_inserter(allLeft));
+            continue;
+        }
         const qsizetype shift = inRight.begin - inLeft.begin;
         for (const LineMask &mask : masksWithin(leftMasks, inLeft))
             allRight.push_back({mask.begin + shift, mask.end + shift});

@@ -10,6 +10,9 @@
 
 namespace etcdscope {
 
+/// Whether the text has the dots that diffs and lists show in place of a secret.
+[[nodiscard]] bool containsMaskDots(const QByteArray &text);
+
 /// Sorts the spans, and joins those that touch.
 [[nodiscard]] std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans);
 
@@ -23,7 +26,8 @@ namespace etcdscope {
 [[nodiscard]] QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
                                          QByteArrayList &hidden);
 /// Masks both sides of a line diff, and marks and counts the secrets that differ. An unchanged line is masked
-/// if either side has a secret in it.
+/// if either side has a secret in it. A secret also stays masked where the other side has it under a name
+/// that no rule knows, as after renaming `password` to `pword`.
 [[nodiscard]] Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> &left,
                                          const std::vector<SecretSpan> &right);
 

@@ -3,7 +3,7 @@
 
 #include "core/base/utf8.h"
 #include "core/values/charsetedit.h"
-#include "core/values/secret.h"
+#include "core/values/maskedlines.h"
 #include "ui/widgets/editormasks.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/softbreaks.h"
@@ -180,7 +180,7 @@ void CodeEditor::insertFromMimeData(const QMimeData *source)
         return;
     }
     // Diffs and lists show such dots in place of a secret. They must not replace it.
-    if (!copied && text.contains(QString::fromUtf8(secretMask)) && !m_bytes.contains(secretMask)) {
+    if (!copied && containsMaskDots(text.toUtf8()) && !containsMaskDots(m_bytes)) {
         emit commandRefused(tr("Nothing was pasted: the text has dots in place of a secret. Copy it from "
                                "the key's editor, or remove the dots first."));
         return;

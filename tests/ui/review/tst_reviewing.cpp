@@ -12,7 +12,6 @@
 #include <QPlainTextEdit>
 
 using namespace etcdscope;
-using namespace etcdscope::testing;
 using namespace Qt::StringLiterals;
 
 /// What a review says about a change, in the save sheet and on the Changes page.
@@ -68,6 +67,26 @@ private slots:
         QVERIFY(summaryOf(R"({"n":[1,1,1,1,1,1],"password":"hunter2"})", R"({"n":[2,2,2,2,2,2]})")
                     .endsWith(u"1 more\n1 secret(s) deleted"));
         QVERIFY(summaryOf("password: hunter2\n", "password: ••••••••\n").contains(u"dots of a mask"));
+    }
+
+    void aSecretStaysMaskedWhenItsFieldIsRenamed()
+    {
+        for (const QByteArray text : {R"({"a":1,"password":"hunter2"})", R"({"password":12345,"a":1})",
+                                      "a: 1\ndb:\n  password: hunter2\n", "[db]\npassword = hunter2\n",
+                                      "<a><password>hunter2</password></a>", "run --password hunter2 now"}) {
+            const QByteArray renamed = QByteArray(text).replace("password", "pword");
+            for (const auto &[before, after] : {std::pair(text, renamed), std::pair(renamed, text)}) {
+                const ReviewRows rows =
+                    ReviewRows::of({.before = before,
+                                    .after = after,
+                                    .encoding = {.secrets = std::make_shared<const SecretRules>()}});
+                QString shown = summaryOf(before, after);
+                for (const TextRow &row : rows.left)
+                    shown += row.text;
+                QVERIFY2(shown.contains(u"pword") && !shown.contains(u"hunter2") && !shown.contains(u"12345"),
+                         qPrintable(shown));
+            }
+        }
     }
 
     void keysMoveBetweenChangesAndUnfold()
