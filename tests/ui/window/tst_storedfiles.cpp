@@ -22,6 +22,7 @@
 #include "ui/settings/programsettings.h"
 #include "ui/window/sessionview.h"
 
+#include <QAbstractButton>
 #include <QCryptographicHash>
 #include <QHeaderView>
 #include <QJsonDocument>
