@@ -487,7 +487,7 @@ private:
     size_t takeLines(const Assignment &field, size_t at, bool isBelow)
     {
         size_t end = until(at, "\r\n");
-        const std::string_view line = part(at, end);
+        std::string_view line = part(at, end);
         // In `PGPASSWORD=x /bin/backup`, the command is no secret.
         if (const size_t space = line.find(' ');
             field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower) &&
@@ -495,9 +495,16 @@ private:
             add(field.role, at, at + space);
             return at + space;
         }
+        // A YAML comment is no part of the secret. After `=`, or without a space on both sides, a `#` may be.
+        const size_t comment = field.separator == ':' && byte(at - 1) == ' ' ? line.find(" # ") : nowhere;
+        line = line.substr(0, comment);
         if (isBelow || (field.separator == ':' && startsWithOneOf(line, {"|", ">"}) &&
-                        line.find_first_not_of("|>+-123456789 ") == nowhere))
+                        line.find_first_not_of("|>+-123456789 ") == nowhere)) {
             at = end;
+        } else if (comment != nowhere) {
+            add(field.role, at, at + comment);
+            at = end;
+        }
         for (size_t next = skip(end, whitespace); next < m_text.size(); next = skip(end, whitespace)) {
             const size_t column = part(end, next).size() - (part(end, next).rfind('\n') + 1);
             const bool isItem = isBelow && column == field.column && from(next).starts_with("- ");

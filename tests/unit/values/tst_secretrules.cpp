@@ -55,6 +55,8 @@ private slots:
         add("APISIX certificate", "{\"id\":\"1\",\"key\":\"§\"}", "/apisix/ssls/1");
         add("name and value", "- name: DB_PASSWORD\n  value: §\n- name: HOST\n  value: h\n");
         add("YAML", "db:\n  password: §\n  pool: 10\n");
+        add("YAML comment", "db:\n  password: §  # rotated in May\n  pool: 10\n");
+        add("YAML block with a comment", "secret: | # two lines\n  §\nnext: 1\n");
         add("YAML block", "secret: |\n  §\nnext: 1\n");
         add("YAML next line", "token:\n  §\nnext: 1\n");
         add("YAML flow", "db: {password: §, pool: 10}");
@@ -98,6 +100,14 @@ private slots:
                 verifyMaskedEverywhere(packed(value), packed(with(text, secret + "2")), rulesOf(key));
             }
         }
+    }
+
+    void aHashThatMayBelongToThePasswordIsMasked()
+    {
+        for (const QByteArray name : {"password=", "password = ", "password:"})
+            QCOMPARE(SecretRules().maskedField("/config", {}, name + "a # b"), QByteArray(name + secretMask));
+        QCOMPARE(SecretRules().maskedField("/config", {}, "token: a #b"),
+                 QByteArray("token: "_ba + secretMask));
     }
 
     void harmlessValuesAreShown()
