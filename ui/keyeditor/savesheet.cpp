@@ -210,62 +210,78 @@ void SaveSheet::follow(const Write &write, const QString &cause)
     compare();
 }
 
+/// The diff and the validation take about equally long, so each gets a worker of its own.
 void SaveSheet::compare()
 {
     m_checking.cancel();
-    m_comparing.cancel();
+    m_validating.cancel();
+    m_rows.reset();
+    m_validation.reset();
+    m_source = {.before = m_write.expected.value_or(Entry()).value,
+                .after = m_write.value,
+                .isSideBySide = m_layout->checkedId() == 1,
+                .encoding = m_encoding,
+                .showsSecret = m_secret->showsValues()};
+    m_comparing = onWorker(
+        this, [source = m_source] { return ReviewRows::of(source); },
+        [this](ReviewRows rows) {
+            m_rows = std::move(rows);
+            showReviewIfComplete();
+        });
     const AppCheck apps = AppCheck::of(m_write);
     if (!apps.isWorthRunning(m_keys))
-        return compareWith({});
-    m_checking =
-        apps.run(m_keys).then(this, [this](const Result<AppProblems> &found) { compareWith(*found); });
+        return validate({});
+    m_checking = apps.run(m_keys).then(this, [this](const Result<AppProblems> &found) { validate(*found); });
 }
 
-void SaveSheet::compareWith(const AppProblems &apps)
+void SaveSheet::validate(const AppProblems &apps)
 {
-    const ReviewRows::Source source{.before = m_write.expected.value_or(Entry()).value,
-                                    .after = m_write.value,
-                                    .isSideBySide = m_layout->checkedId() == 1,
-                                    .encoding = m_encoding,
-                                    .showsSecret = m_secret->showsValues()};
-    m_comparing = onWorker(
+    m_validating = onWorker(
         this,
-        [apps, source, write = m_write, siblings = m_siblings] {
-            ProblemReport report;
+        [apps, source = m_source, write = m_write, siblings = m_siblings] {
+            Validation validation{.mendsObject =
+                                      mendsStoredObject(source.before, source.after, source.encoding)};
             AppProblems others = apps;
-            addWriteProblems(write, source.encoding, siblings, others, report);
+            addWriteProblems(write, source.encoding, siblings, others, validation.report);
             for (const auto &[key, problems] : others)
-                report.add(key, problems);
-            return std::tuple(ReviewRows::of(source), report,
-                              mendsStoredObject(source.before, source.after, source.encoding));
+                validation.report.add(key, problems);
+            return validation;
         },
-        [this, source](const auto &compared) {
-            const auto &[rows, report, mends] = compared;
-            if (mends)
-                m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
-            m_secret->setVisible(rows.hasSecret);
-            m_changedSecrets = rows.changedSecrets;
-            showProblems(report, std::ranges::any_of(report.rows, [this](const auto &row) {
-                             return row.key != m_encoding.key;
-                         }));
-            nameButton();
-            title().setText(m_write.expected ? rows.summary.title : tr("New key"));
-            setAccessibleName(title().text());
-            m_difference->setRows(source, rows);
-            constexpr int readingTime = 300; // milliseconds; an earlier click was meant for the former diff
-            if (m_unseen.isForever())
-                m_unseen.setRemainingTime(readingTime);
-            if (m_stack->currentIndex() == 1)
-                return;
-            m_stack->setCurrentIndex(1);
-            m_compared = true;
-            check();
-            if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
-                (warnsOfApiServer() || hasProblems() || m_overwrites
-                     ? backButton()
-                     : static_cast<QAbstractButton &>(confirmButton()))
-                    .setFocus();
+        [this](Validation validation) {
+            m_validation = std::move(validation);
+            showReviewIfComplete();
         });
+}
+
+void SaveSheet::showReviewIfComplete()
+{
+    if (!m_rows || !m_validation)
+        return;
+    const ReviewRows rows = std::move(*m_rows);
+    const ProblemReport report = std::move(m_validation->report);
+    if (m_validation->mendsObject)
+        m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
+    m_secret->setVisible(rows.hasSecret);
+    m_changedSecrets = rows.changedSecrets;
+    showProblems(report, std::ranges::any_of(report.rows,
+                                             [this](const auto &row) { return row.key != m_encoding.key; }));
+    nameButton();
+    title().setText(m_write.expected ? rows.summary.title : tr("New key"));
+    setAccessibleName(title().text());
+    m_difference->setRows(m_source, rows);
+    constexpr int readingTime = 300; // milliseconds; an earlier click was meant for the former diff
+    if (m_unseen.isForever())
+        m_unseen.setRemainingTime(readingTime);
+    if (m_stack->currentIndex() == 1)
+        return;
+    m_stack->setCurrentIndex(1);
+    m_compared = true;
+    check();
+    if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
+        (warnsOfApiServer() || hasProblems() || m_overwrites
+             ? backButton()
+             : static_cast<QAbstractButton &>(confirmButton()))
+            .setFocus();
 }
 
 void SaveSheet::keyPressEvent(QKeyEvent *event)

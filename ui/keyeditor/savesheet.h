@@ -6,6 +6,7 @@
 
 #include "core/edit/write.h"
 #include "core/validation/validator.h"
+#include "ui/values/reviewrows.h"
 #include "ui/workspace/sheet.h"
 
 #include <QDeadlineTimer>
@@ -56,12 +57,19 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    struct Validation
+    {
+        ProblemReport report = {};
+        bool mendsObject = false; ///< an API server can read the new value, but not the old one
+    };
+
     [[nodiscard]] bool warnsOfApiServer() const;
     void buildHeader();
     void showWrite(const Write &write, const QString &cause);
     void nameButton();
     void compare();
-    void compareWith(const AppProblems &apps);
+    void validate(const AppProblems &apps);
+    void showReviewIfComplete();
 
     KeySpace &m_keys;
     MessageBar *m_cause;
@@ -80,7 +88,11 @@ private:
     QString m_problem;       // why the store cannot have the value
     qint64 m_changedSecrets = 0;
     bool m_compared = false;
+    ReviewRows::Source m_source;
+    std::optional<ReviewRows> m_rows;
+    std::optional<Validation> m_validation;
     Call<AppProblems> m_checking;
+    Call<void> m_validating;
     Call<void> m_comparing;
 };
 
