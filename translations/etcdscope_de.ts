@@ -6588,10 +6588,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Zeile %1 verwendet eine Shell-Variable, deren Wert unbekannt ist. Schreiben Sie den Wert aus, oder setzen Sie ihn in einfache Anführungszeichen.</translation>
     </message>
     <message>
-        <source>Line %1 has a pipe, but an import runs no commands. Write the value after the key, in single quotes.</source>
-        <translation>Zeile %1 enthält eine Pipe, aber ein Import führt keine Befehle aus. Schreiben Sie den Wert in einfachen Anführungszeichen hinter den Schlüssel.</translation>
-    </message>
-    <message>
         <source>Line %1 has a redirection or a “&gt;” prompt. Remove it, and write the value after the key.</source>
         <translation>Zeile %1 enthält eine Umleitung oder den Prompt „&gt;“. Entfernen Sie das, und schreiben Sie den Wert hinter den Schlüssel.</translation>
     </message>
@@ -6610,6 +6606,10 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Line %1 has an invalid or unsupported option. Remove it, or put -- before a key or value that starts with a dash.</source>
         <translation>Zeile %1 enthält eine ungültige oder nicht unterstützte Option. Entfernen Sie sie, oder schreiben Sie -- vor einen Schlüssel oder Wert, der mit einem Minus beginnt.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a pipe whose output depends on the shell or on a program, but an import runs no commands. Write the value after the key, in single quotes.</source>
+        <translation>Zeile %1 enthält eine Pipe, deren Ausgabe von der Shell oder einem Programm abhängt, aber ein Import führt keine Befehle aus. Schreiben Sie den Wert in einfachen Anführungszeichen hinter den Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -17355,8 +17355,12 @@ Nicht verfügbar: %2</translation>
         <translation>etcd speichert keine Zeitstempel, und Etcdscope zeichnet sie erst seit %1 auf. Frühere Änderungen fehlen in der Liste. Geben Sie eine niedrigere Revision ein, um sie zu sehen.</translation>
     </message>
     <message>
-        <source>Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so it may include earlier changes.</source>
-        <translation>Etcdscope war zu dieser Zeit nicht verbunden. Die Liste beginnt bei %1, der letzten davor bekannten, und kann deshalb frühere Änderungen enthalten.</translation>
+        <source>At %1 the cluster was between %2 and %3. The list starts at the earlier one, so it may include older changes.</source>
+        <translation>Um %1 stand der Cluster zwischen %2 und %3. Die Liste beginnt bei der früheren und kann deshalb ältere Änderungen enthalten.</translation>
+    </message>
+    <message>
+        <source>Etcdscope has no record of that time. The list starts at %1, the last one known before it, so it may include older changes.</source>
+        <translation>Etcdscope hat zu dieser Zeit keine Aufzeichnung. Die Liste beginnt bei %1, der letzten davor bekannten, und kann deshalb ältere Änderungen enthalten.</translation>
     </message>
 </context>
 <context>
@@ -20596,6 +20600,18 @@ Nicht verfügbar: %2</translation>
         <source>Change</source>
         <translation>Änderung</translation>
     </message>
+    <message>
+        <source>staged</source>
+        <translation>vorgemerkt</translation>
+    </message>
+    <message>
+        <source>edited in %1</source>
+        <translation>in %1 bearbeitet</translation>
+    </message>
+    <message>
+        <source>another change is staged</source>
+        <translation>eine andere Änderung ist vorgemerkt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DifferenceTable</name>
@@ -20805,6 +20821,18 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln markierter Schlüssel muss noch bearbeitet werden.</numerusform>
             <numerusform>%Ln markierte Schlüssel müssen noch bearbeitet werden.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Keys have changed on both sides since this comparison.</source>
+        <translation>Seit diesem Vergleich haben sich auf beiden Seiten Schlüssel geändert.</translation>
+    </message>
+    <message>
+        <source>Keys have changed in %1 since this comparison.</source>
+        <translation>Seit diesem Vergleich haben sich in %1 Schlüssel geändert.</translation>
+    </message>
+    <message>
+        <source>“%1” is staged, but still needs a value.</source>
+        <translation>„%1“ ist vorgemerkt, braucht aber noch einen Wert.</translation>
     </message>
 </context>
 <context>
@@ -37764,6 +37792,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
         <translation>Der Änderungsverlauf bleibt nur, bis Sie den Tab schließen, weil kein Schlüsselbund zum Verschlüsseln verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>a new key without a name</source>
+        <translation>ein neuer Schlüssel ohne Namen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>Ihre Änderungen an %n Schlüssel mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
+            <numerusform>Ihre Änderungen an %n Schlüsseln mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged changes are among them, so review the Changes page before you apply.</source>
+        <translation>Darunter sind vorgemerkte Änderungen. Prüfen Sie deshalb vor dem Anwenden die Seite „Änderungen“.</translation>
     </message>
 </context>
 <context>

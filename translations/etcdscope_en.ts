@@ -2536,5 +2536,12 @@
             <numerusform>%n stored edits conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>Your edits to %n key with a secret were not kept on disk and are lost: %1.</numerusform>
+            <numerusform>Your edits to %n keys with secrets were not kept on disk and are lost: %1.</numerusform>
+        </translation>
+    </message>
 </context>
 </TS>

@@ -6555,10 +6555,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>第 %1 行使用了 shell 变量，其值未知。请直接写出值，或用单引号括起来。</translation>
     </message>
     <message>
-        <source>Line %1 has a pipe, but an import runs no commands. Write the value after the key, in single quotes.</source>
-        <translation>第 %1 行含有管道，但导入不会执行命令。请把值写在键之后，并用单引号括起来。</translation>
-    </message>
-    <message>
         <source>Line %1 has a redirection or a “&gt;” prompt. Remove it, and write the value after the key.</source>
         <translation>第 %1 行含有重定向或“&gt;”提示符。请将其删除，并把值写在键之后。</translation>
     </message>
@@ -6577,6 +6573,10 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Line %1 has an invalid or unsupported option. Remove it, or put -- before a key or value that starts with a dash.</source>
         <translation>第 %1 行含有无效或不支持的选项。请将其删除，或在以短横线开头的键或值之前加上 --。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a pipe whose output depends on the shell or on a program, but an import runs no commands. Write the value after the key, in single quotes.</source>
+        <translation>第 %1 行含有管道，其输出取决于 shell 或某个程序，但导入不会执行命令。请将值用单引号括起来写在键的后面。</translation>
     </message>
 </context>
 <context>
@@ -17197,8 +17197,12 @@ Not available: %2</source>
         <translation>etcd 不保存时间戳，Etcdscope 从 %1 才开始记录。更早的变更未列出。要查看它们，请输入更小的修订版本。</translation>
     </message>
     <message>
-        <source>Etcdscope was not connected at that time. The list starts at %1, the last one seen before, so it may include earlier changes.</source>
-        <translation>Etcdscope 当时未连接。列表从此前最后已知的%1 开始，因此可能包含更早的变更。</translation>
+        <source>At %1 the cluster was between %2 and %3. The list starts at the earlier one, so it may include older changes.</source>
+        <translation>在 %1，集群处于%2 与%3 之间。列表从较早者开始，因此可能包含更早的变更。</translation>
+    </message>
+    <message>
+        <source>Etcdscope has no record of that time. The list starts at %1, the last one known before it, so it may include older changes.</source>
+        <translation>Etcdscope 没有该时间的记录。列表从此前最后已知的%1 开始，因此可能包含更早的变更。</translation>
     </message>
 </context>
 <context>
@@ -20403,6 +20407,18 @@ Not available: %2</source>
         <source>Change</source>
         <translation>更改</translation>
     </message>
+    <message>
+        <source>staged</source>
+        <translation>已暂存</translation>
+    </message>
+    <message>
+        <source>edited in %1</source>
+        <translation>已在 %1 中编辑</translation>
+    </message>
+    <message>
+        <source>another change is staged</source>
+        <translation>已暂存另一项更改</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DifferenceTable</name>
@@ -20609,6 +20625,18 @@ Not available: %2</source>
         <translation>
             <numerusform>还有 %Ln 个标记的键需要编辑。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Keys have changed on both sides since this comparison.</source>
+        <translation>自本次比较以来，两侧都有键发生了更改。</translation>
+    </message>
+    <message>
+        <source>Keys have changed in %1 since this comparison.</source>
+        <translation>自本次比较以来，%1 中有键发生了更改。</translation>
+    </message>
+    <message>
+        <source>“%1” is staged, but still needs a value.</source>
+        <translation>“%1”已暂存，但仍需要填写值。</translation>
     </message>
 </context>
 <context>
@@ -37455,6 +37483,20 @@ Not available: %2</source>
     <message>
         <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
         <translation>没有可用于加密的密钥环，因此变更历史仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>a new key without a name</source>
+        <translation>未命名的新键</translation>
+    </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>对 %n 个含机密的键所做的编辑未保留到磁盘，已丢失：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged changes are among them, so review the Changes page before you apply.</source>
+        <translation>其中包含暂存变更，因此应用前请检查“变更”页面。</translation>
     </message>
 </context>
 <context>
