@@ -479,6 +479,7 @@ void KeyPage::confirmSave()
         if (m_save->overwrites())
             m_key.rebase();
         m_key.save(m_save->consent());
+        m_editor->maskTypedSecrets();
     }
     focusValue();
 }
@@ -492,7 +493,9 @@ void KeyPage::stage(bool isVerbatim)
         return startSave(); // which says it
     m_body->setCurrentIndex(EditorPage);
     focusValue();
-    if (!m_key.stage(isVerbatim))
+    if (m_key.stage(isVerbatim))
+        m_editor->maskTypedSecrets();
+    else
         askToReplaceStaged(isVerbatim);
 }
 

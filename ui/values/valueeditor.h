@@ -124,6 +124,8 @@ public:
     void maskSecrets();
     /// Shows all secrets until the next openValue(), or masks them again, also those that were typed.
     void setShowsSecrets(bool shows);
+    /// Masks the secrets that were typed, unless the user has chosen to see all of them.
+    void maskTypedSecrets();
 
     void setEditable(bool editable);
     [[nodiscard]] bool isEditable() const { return m_editable; }

@@ -49,6 +49,12 @@ void ValueEditor::setShowsSecrets(bool shows)
         updateMasks();
 }
 
+void ValueEditor::maskTypedSecrets()
+{
+    if (!m_showsSecrets)
+        setShowsSecrets(false);
+}
+
 /// Call it whenever the value or the rules change, and before a viewer is filled.
 void ValueEditor::updateSecretFinders()
 {

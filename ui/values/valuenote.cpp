@@ -198,8 +198,8 @@ void ValueNote::sayMasked()
 
 void ValueNote::sayUnrecognizedMask()
 {
-    m_bar.showMessage(Severity::Warning, tr("After this edit, a masked secret is no longer recognized. The "
-                                            "review and other views will show it."));
+    m_bar.showMessage(Severity::Warning, tr("After this edit, a masked secret is no longer recognized. "
+                                            "Once the edit is saved, it is shown in the clear."));
 }
 
 void ValueNote::sayPasteRefused(qint64 bytes, qint64 limit)

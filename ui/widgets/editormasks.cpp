@@ -3,6 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "core/base/utf8.h"
+#include "core/values/maskedlines.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/valueclipboard.h"
@@ -12,6 +13,7 @@
 #include <QGuiApplication>
 
 #include <algorithm>
+#include <iterator>
 
 namespace etcdscope {
 
@@ -69,15 +71,38 @@ std::vector<TextReplacement> replacementsFor(const TextSnapshot &document, const
     return replacements;
 }
 
+bool recognizesAllMasks(const SecretFinder &finder, const TextSnapshot &document)
+{
+    const UnmaskedText clear = document.masks.restore(document.text().toUtf8());
+    const std::vector<SecretSpan> found = finder.find(clear.text);
+    return std::ranges::all_of(clear.secrets, [&found](SecretSpan mask) {
+        const auto secret = std::ranges::upper_bound(found, mask.begin, {}, &SecretSpan::end);
+        return secret != found.end() && secret->begin <= mask.begin && secret->end >= mask.end;
+    });
+}
+
+/// Masks what the finder finds, and also what is masked already.
+MaskedValue withAddedMasks(const TextSnapshot &document, const SecretFinder &finder)
+{
+    UnmaskedText clear = document.masks.restore(document.text().toUtf8());
+    std::ranges::copy(finder.find(clear.text), std::back_inserter(clear.secrets));
+    MaskedValue masked{document.masks};
+    masked.text = masked.table.hideInValue(clear.text, unitedSpans(std::move(clear.secrets)));
+    return masked;
+}
+
 struct MaskUpdate
 {
     TextMasks table;
     std::optional<std::vector<TextReplacement>> replacements = {}; ///< none = the text has to be loaded
 };
 
-MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<SecretFinder> &finder)
+MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<SecretFinder> &finder,
+                        bool keepsMasks)
 {
-    const MaskedValue masked = maskedValueOf(document.bytes(), finder, document.masks);
+    const MaskedValue masked = keepsMasks && finder && !recognizesAllMasks(*finder, document)
+                                   ? withAddedMasks(document, *finder)
+                                   : maskedValueOf(document.bytes(), finder, document.masks);
     const TextForm form = toTextForm(masked.text);
     if (masked.table.isWhole() || !form.exact || form.text.count(u'\n') != document.text().count(u'\n'))
         return {};
@@ -88,16 +113,6 @@ MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<Secret
     if (size > maxShownInPlace || std::ssize(replacements) > maxPlacesAtOnce)
         return {};
     return {masked.table, std::move(replacements)};
-}
-
-bool recognizesAllMasks(const SecretFinder &finder, const TextSnapshot &document)
-{
-    const UnmaskedText clear = document.masks.restore(document.text().toUtf8());
-    const std::vector<SecretSpan> found = finder.find(clear.text);
-    return std::ranges::all_of(clear.secrets, [&found](SecretSpan mask) {
-        const auto secret = std::ranges::upper_bound(found, mask.begin, {}, &SecretSpan::end);
-        return secret != found.end() && secret->begin <= mask.begin && secret->end >= mask.end;
-    });
 }
 
 } // namespace
@@ -128,6 +143,7 @@ void EditorMasks::load(const QByteArray &bytes)
     m_showsSecrets = m_showsSecrets && !m_finder;
     m_isEdited = false;
     m_hasUnrecognizedMask = false;
+    m_appliedRules = m_finder ? m_finder->encoding.secrets : nullptr;
     const auto work = [bytes, finder = m_finder] { return maskedValueOf(bytes, finder, {}); };
     const auto show = [this](const MaskedValue &masked) {
         m_loading.cancel();
@@ -150,12 +166,15 @@ void EditorMasks::update()
     m_updating.cancel();
     if (!m_finder && m_table.isEmpty() && !isLoading())
         return;
+    const std::shared_ptr<const SecretRules> rules = m_finder ? m_finder->encoding.secrets : nullptr;
+    const bool keepsMasks =
+        std::exchange(m_appliedRules, rules) == rules && (m_isEdited || m_hasUnrecognizedMask);
     m_showsSecrets = !m_finder;
     m_isEdited = false;
     if (!m_editor.canEditValue() || m_table.isWhole())
         return m_editor.updateBytes(m_editor.bytes());
-    const auto work = [document = m_editor.snapshot(), finder = m_finder] {
-        return maskUpdateOf(document, finder);
+    const auto work = [document = m_editor.snapshot(), finder = m_finder, keepsMasks] {
+        return maskUpdateOf(document, finder, keepsMasks);
     };
     const auto apply = [this](const MaskUpdate &update) {
         if (!update.replacements)

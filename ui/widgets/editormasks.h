@@ -31,8 +31,9 @@ public:
 
     /// Counts for the next text, and for update(). Without a finder, nothing is masked.
     void setFinder(const std::optional<SecretFinder> &finder) { m_finder = finder; }
-    /// Masks what the finder finds in the present text, and shows the rest. The bytes stay, and so do the
-    /// steps of undo, unless the text has to be loaded again.
+    /// Masks what the finder finds in the present text, and shows the rest. While the secret rules are the
+    /// same, a mask stays even if an edit has hidden it from the finder. The bytes stay, and so do the steps
+    /// of undo, unless the text has to be loaded again.
     void update();
     /// Shows the secret of the mask at this position of a QTextCursor. Undo masks it again.
     void showSecretAt(int position);
@@ -74,6 +75,7 @@ private:
 
     CodeEditor &m_editor;
     std::optional<SecretFinder> m_finder;
+    std::shared_ptr<const SecretRules> m_appliedRules; // those of the last load() or update()
     TextMasks m_table;
     Call<void> m_loading;
     Call<void> m_updating;

@@ -359,6 +359,18 @@ private slots:
         QTRY_COMPARE(note(), QString());
     }
 
+    void aMaskThatIsNoLongerRecognizedStaysWhileAnotherKeyIsOpen()
+    {
+        open(config);
+        text().goTo(3, 12);
+        f->type(u"_hint"_s);
+        f->select("/other");
+        f->select("/key");
+        QVERIFY(text().toPlainText().contains(u"password_hint") && !shows());
+        QTRY_VERIFY(note().contains(u"no longer recognized"));
+        QCOMPARE(editor().value(), QByteArray(config).replace("password", "password_hint"));
+    }
+
     void aMaskedWholeAnswersWithShowSecret_data()
     {
         QTest::addColumn<QByteArray>("key");

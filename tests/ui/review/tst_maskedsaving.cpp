@@ -96,6 +96,19 @@ private slots:
         QCOMPARE(stored(), config("5000"));
     }
 
+    void stagingMasksATypedSecret()
+    {
+        put(config("4500", ""));
+        open();
+        QVERIFY(goTo("/k"));
+        ETCDSCOPE_SOON(editor() && !editor()->isReadOnly());
+        editor()->goTo(4, 16);
+        QTest::keyClicks(editor(), u"hunter2"_s);
+        QVERIFY(showsPassword() && w->trigger("keys.stage"));
+        ETCDSCOPE_SOON(keys().stage().find("/k") && !showsPassword());
+        QCOMPARE(keys().stage().find("/k")->write.value, config("4500", "hunter2"));
+    }
+
     void aRestartKeepsTheSecret()
     {
         const QTemporaryDir folder;
