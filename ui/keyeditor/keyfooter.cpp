@@ -84,7 +84,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     });
     m_statusUpdate.setSingleShot(true); // the cursor also moves in the middle of an edit
     connect(&m_statusUpdate, &QTimer::timeout, this, &KeyFooter::updateStatus);
-    connect(&m_key.keys().drafts(), &DraftStore::keptChanged, &m_statusUpdate, qOverload<>(&QTimer::start));
+    connect(&m_key.keys().drafts(), &DraftStore::keptChanged, this, &KeyFooter::updateNote);
     setEditor(editor);
 }
 
