@@ -425,6 +425,12 @@ void DifferencesPage::showPending(const PendingInTarget &pending)
 std::pair<QString, QString> DifferencesPage::wordsForNoDifferences(const QString &ignored) const
 {
     const Survey &found = *survey();
+    const std::optional<Place> from = source().place();
+    const std::optional<Place> to = target().place();
+    if (from && to && from->keys == to->keys && source().prefix() == target().prefix())
+        return {
+            tr("No differences"),
+            tr("The source and the target are the same keys. Choose another target, or change its prefix.")};
     if (found.notCompared() > 0 || !found.hasAllRows())
         return {tr("No differences found"),
                 QString(tr("Some keys were not compared.") + u' ' + ignored).trimmed()};

@@ -98,6 +98,16 @@ private slots:
 
     /// A step is a click, a shortcut or a filled field. It begins with the folder selected, and without
     /// rules.
+    void comparingKeysWithThemselvesSaysSo()
+    {
+        putAll(*server, {{"/stg/web", "a: 1\n"}});
+        openTransfer();
+        openOther();
+        QVERIFY(compare("source", "source") && w->type("leftPrefix", "/stg/") &&
+                w->type("rightPrefix", "/stg/") && w->click("differencesStart"));
+        QVERIFY(tells("differencesEmpty", "Choose another target"));
+    }
+
     void aNewServiceWithASecretTakesTwelveSteps()
     {
         putAll(*server, {{"/config/giftcards/api_url", "https://giftcards.stg.internal"},
