@@ -146,7 +146,9 @@ void PendingChanges::keepReplacedValues(const StagedChanges &before)
         const SharedChange now = m_stage.find(change.write.key);
         if (!now || now->write.wanted != Write::Wanted::Gone || !now->write.partner.isEmpty())
             continue;
-        if (const auto draft = change.write.isVerbatim ? std::nullopt : draftOfChange(change, before);
+        const bool wasTyped =
+            (change.write.isTyped || change.write.isTypedInForm) && !change.write.isVerbatim;
+        if (const auto draft = wasTyped ? draftOfChange(change, before) : std::nullopt;
             draft && (change.write.isTyped || ++kept <= maxUnstagedEdits))
             keepAsDraft(*draft, m_drafts);
     }

@@ -46,9 +46,10 @@ struct Write
     QByteArray partner = {};
     /// The value is copied to a new key, or restored from an older version. The validator skips it.
     bool isVerbatim = false;
-    // These two are for the review, and are not saved.
-    bool isUndo = false;    ///< it takes back a write of this program, and is no redo
-    bool hadExpiry = false; ///< it brings back a key that had a lease or a time to live
+    // These three are not saved.
+    bool isTypedInForm = false; ///< the user typed the change into a table cell or into Replace in Keys
+    bool isUndo = false;        ///< it takes back a write of this program, and is no redo
+    bool hadExpiry = false;     ///< it brings back a key that had a lease or a time to live
 
     /// Changes the value of a key. The key keeps its lease and its time to live.
     [[nodiscard]] static Write save(const Entry &base, const QByteArray &value);

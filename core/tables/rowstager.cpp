@@ -163,6 +163,8 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
                 entry ? Write::remove(*entry) : Write{.key = link.key, .wanted = Write::Wanted::Gone};
     }
     std::vector<Write> writes = plan.writes;
+    for (Write &write : writes)
+        write.isTypedInForm = true;
     for (const auto &[key, write] : linked)
         writes.push_back(write);
     if (const QByteArray key = m_keys.pending().put(writes, plan.seen, indexedRows).blockedKey;

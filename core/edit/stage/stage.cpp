@@ -145,6 +145,7 @@ bool Stage::takeOver(const SharedChange &change, const StagedChanges &added, Edi
         to.value = *staged->write.valueAfter();
         to.isVerbatim = staged->write.isVerbatim;
         to.isTyped = staged->write.isTyped;
+        to.isTypedInForm = staged->write.isTypedInForm;
         to.lease = staged->write.changesExpiry() ? staged->write.lease : to.lease;
         to.timeToLive = staged->write.timeToLive;
         edits[from.key] = sharedChange({from});

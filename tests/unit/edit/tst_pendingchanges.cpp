@@ -68,6 +68,19 @@ private slots:
         QCOMPARE(m_pending->drafts().keys(), QByteArrayList{m_stored.key});
     }
 
+    void aDeletionKeepsOnlyTypedValuesAsEdits()
+    {
+        const Entry imported{.key = "/import", .value = "0", .modRevision = 5};
+        const Entry row{.key = "/row", .value = "0", .modRevision = 5};
+        Write cell = Write::save(row, "1");
+        cell.isTypedInForm = true;
+        QVERIFY(m_pending->put({Write::save(imported, "1"), cell}).blockedKey.isEmpty());
+        QVERIFY(m_pending->put({Write::remove(imported), Write::remove(row)}).blockedKey.isEmpty());
+        QVERIFY(m_pending->drafts().contains(row.key) && !m_pending->drafts().contains(imported.key));
+        m_pending->undoStaging();
+        QCOMPARE(m_pending->stage().find(imported.key)->write.value, "1");
+    }
+
     void typedTextSurvivesACellEditAndARename()
     {
         m_pending->drafts().remove(m_stored.key);

@@ -53,6 +53,7 @@ ReplacedKeys replaceChecked(const std::deque<KeyMatches> &keys)
                                    .arg(printable(key.write.key), DecodingText::damage(*value.error))};
         StagedChange change{key.write};
         change.write.value = value.bytes;
+        change.write.isTypedInForm = true;
         if (value.bytes != key.write.value)
             result.changes.append(sharedChange(std::move(change)));
     }
