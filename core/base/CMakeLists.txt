@@ -14,6 +14,8 @@ etcdscope_room(
   crc32c.h
   diagnosticlog.cpp
   diagnosticlog.h
+  envelope.cpp
+  envelope.h
   error.cpp
   error.h
   fileaccess.cpp

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/savedwork.h"
 
+#include "core/base/envelope.h"
 #include "core/kubernetes/secretmarks.h"
 #include "core/kubernetes/storedobject.h"
 
-#include <QCryptographicHash>
 #include <QDataStream>
 #include <QIODevice>
 #include <QSet>
@@ -20,10 +20,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr auto magic = "etcdscope work\n";
+constexpr auto workFormat = "work";
 constexpr QByteArrayView encryptedMagic("etcdscope encrypted work 1\n");
 constexpr quint32 formatVersion = 7;
-constexpr auto checksum = QCryptographicHash::Sha256;
 /// The file lists each withheld key among WorkOrigin::otherClusters, as this prefix and the key in
 /// hexadecimal. No file name has a slash, so older releases ignore these entries and still open the file.
 constexpr QLatin1String withheldKeyPrefix("withheld/");
@@ -263,20 +262,16 @@ QByteArray SavedWork::toBytes() const
     WorkFields(stream, formatVersion)
         .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
              work.openIntents, work.newKey, work.withheld.changes);
-    return magic + QCryptographicHash::hash(body, checksum) + body;
+    return Envelope{.body = body}.toBytes(workFormat);
 }
 
 Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
 {
-    const qsizetype head = qsizetype(qstrlen(magic));
-    const qsizetype sum = QCryptographicHash::hashLength(checksum);
-    if (!bytes.startsWith(magic) || bytes.size() < head + sum)
-        return unreadable("this is no file of saved work");
-    const QByteArray body = bytes.mid(head + sum);
-    if (QCryptographicHash::hash(body, checksum) != bytes.mid(head, sum))
-        return unreadable("the file is damaged: its checksum is wrong");
+    const Result<Envelope> envelope = Envelope::fromBytes(bytes, workFormat, Envelope::unversioned);
+    if (!envelope)
+        return envelope.error();
 
-    QDataStream stream(body);
+    QDataStream stream(envelope->body);
     stream.setVersion(QDataStream::Qt_6_4);
     quint32 version = 0;
     stream >> version;

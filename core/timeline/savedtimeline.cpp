@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The file is a line with its format, the SHA-256 of the rest, and the fields in the order of transfer(), as
-// QDataStream writes them. A list begins with its length. Enumerations are stored by number.
+// The file is an Envelope whose body has the fields in the order of transfer(), as QDataStream writes them.
+// A list begins with its length. Enumerations are stored by number.
 #include "core/timeline/savedtimeline.h"
 
-#include <QCryptographicHash>
+#include "core/base/envelope.h"
+
 #include <QDataStream>
 #include <QIODevice>
 
@@ -15,9 +16,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr QByteArrayView timelineFormat = "etcdscope timeline ";
+constexpr auto timelineFormat = "timeline";
 constexpr int timelineVersion = 6; // the versions up to 5 have only added kinds of events
-constexpr qsizetype timelineChecksumSize = 32;
 
 struct TimelineWriter
 {
@@ -161,28 +161,20 @@ QByteArray SavedTimeline::toBytes() const
     stream.setVersion(QDataStream::Qt_6_4);
     TimelineWriter writer{stream};
     transfer(writer, *this, timelineVersion);
-    return timelineFormat.toByteArray() + QByteArray::number(timelineVersion) + '\n' +
-           QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+    return Envelope{timelineVersion, body}.toBytes(timelineFormat);
 }
 
 Result<SavedTimeline> SavedTimeline::fromBytes(const QByteArray &bytes)
 {
-    const QByteArray line = bytes.left(64).split('\n').front();
-    const int version = line.startsWith(timelineFormat) ? line.sliced(timelineFormat.size()).toInt() : 0;
-    if (version > timelineVersion)
-        return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
-    if (version < 1)
-        return Error::local(QStringLiteral("this is no file of a timeline"));
-    const QByteArray body = bytes.mid(line.size() + 1 + timelineChecksumSize);
-    if (bytes.mid(line.size() + 1, timelineChecksumSize) !=
-        QCryptographicHash::hash(body, QCryptographicHash::Sha256))
-        return Error::local(QStringLiteral("the checksum does not fit"));
+    const Result<Envelope> envelope = Envelope::fromBytes(bytes, timelineFormat, timelineVersion);
+    if (!envelope)
+        return envelope.error();
 
-    QDataStream stream(body);
+    QDataStream stream(envelope->body);
     stream.setVersion(QDataStream::Qt_6_4);
     TimelineReader reader{stream};
     SavedTimeline saved;
-    transfer(reader, saved, version);
+    transfer(reader, saved, envelope->version);
     if (stream.status() != QDataStream::Ok || !stream.atEnd() || !isInOrder(saved.contents))
         return Error::local(QStringLiteral("the contents are not valid"));
     return saved;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The file is a line with its format, the SHA-256 of the rest, and the visits as QDataStream writes them.
+// The file is an Envelope whose body has the visits as QDataStream writes them.
 #include "core/timeline/savedvisits.h"
 
-#include <QCryptographicHash>
+#include "core/base/envelope.h"
+
 #include <QDataStream>
 #include <QIODevice>
 
@@ -15,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr QByteArrayView visitsFormat = "etcdscope visits ";
+constexpr auto visitsFormat = "visits";
 constexpr int visitsVersion = 1;
 
 /// The numbers of a visit that are never negative, in the order of the file.
@@ -57,26 +58,17 @@ QByteArray SavedVisits::toBytes() const
         for (const qint64 *number : numbersOfVisit(visit))
             stream << *number;
     }
-    return visitsFormat.toByteArray() + QByteArray::number(visitsVersion) + '\n' +
-           QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+    return Envelope{visitsVersion, body}.toBytes(visitsFormat);
 }
 
 Result<SavedVisits> SavedVisits::fromBytes(const QByteArray &bytes)
 {
-    constexpr qsizetype checksumSize = 32;
     constexpr qint64 largest = qint64(1) << 61; // so that no later sum overflows
-    const QByteArray line = bytes.left(64).split('\n').front();
-    const int version = line.startsWith(visitsFormat) ? line.sliced(visitsFormat.size()).toInt() : 0;
-    if (version > visitsVersion)
-        return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
-    if (version < 1)
-        return Error::local(QStringLiteral("not a file of visits"));
-    const QByteArray body = bytes.mid(line.size() + 1 + checksumSize);
-    if (bytes.mid(line.size() + 1, checksumSize) !=
-        QCryptographicHash::hash(body, QCryptographicHash::Sha256))
-        return Error::local(QStringLiteral("checksum mismatch"));
+    const Result<Envelope> envelope = Envelope::fromBytes(bytes, visitsFormat, visitsVersion);
+    if (!envelope)
+        return envelope.error();
 
-    QDataStream stream(body);
+    QDataStream stream(envelope->body);
     stream.setVersion(QDataStream::Qt_6_4);
     SavedVisits saved;
     while (!stream.atEnd()) {

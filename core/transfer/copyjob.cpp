@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/copyjob.h"
 
-#include <QCryptographicHash>
+#include "core/base/envelope.h"
+
 #include <QDataStream>
 #include <QIODevice>
 #include <QJsonDocument>
@@ -12,6 +13,7 @@ namespace etcdscope {
 
 namespace {
 
+constexpr auto jobFormat = "copy";
 constexpr int jobVersion = 4; // 3 lacks takesTtl and lastWins, 2 also the query, and 1 all of ImportChoice
 
 /// The one list of the fields, for writing and for reading. The ImportChoice, the query and the ranges
@@ -85,12 +87,6 @@ bool readJobQuery(QDataStream &in, CopyJob &job)
     return true;
 }
 
-QByteArray headOf(int version, const QByteArray &body)
-{
-    return "etcdscope copy " + QByteArray::number(version) + '\n' +
-           QCryptographicHash::hash(body, QCryptographicHash::Sha256);
-}
-
 } // namespace
 
 QByteArray CopyJob::toBytes() const
@@ -113,19 +109,17 @@ QByteArray CopyJob::toBytes() const
         writeJobQuery(out, *this);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
-    return headOf(version, body) + body;
+    return Envelope{version, body}.toBytes(jobFormat);
 }
 
 std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
 {
-    const QByteArray body = bytes.mid(headOf(jobVersion, {}).size());
-    int version = jobVersion;
-    while (version > 0 && !bytes.startsWith(headOf(version, body)))
-        --version;
-    if (version == 0)
+    const Result<Envelope> envelope = Envelope::fromBytes(bytes, jobFormat, jobVersion);
+    if (!envelope)
         return std::nullopt;
+    const int version = envelope->version;
     CopyJob job;
-    QDataStream in(body);
+    QDataStream in(envelope->body);
     in.setVersion(QDataStream::Qt_6_4);
     forEachField(job, [&in](auto &...fields) { (readJobField(in, fields), ...); });
     if (version >= 2 && !readImportChoice(in, job.source.import))

@@ -18,7 +18,8 @@ endfunction()
 
 etcdscope_sanitized_sources(apps appanalysis appchanges appdefinition appexpression appfieldchecks apppattern appvalues
                             definitionparser)
-etcdscope_sanitized_sources(base crc32c diagnosticlog error filepaths fileaccess owneronly printable steadytime threadclock utf8 wholefile)
+etcdscope_sanitized_sources(base crc32c diagnosticlog envelope error filepaths fileaccess owneronly printable steadytime threadclock
+                            utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics metricseries)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+
+#include <QByteArray>
+
+namespace etcdscope {
+
+/// The frame of a binary file of local data: a line such as `etcdscope timeline 6\n` with the format's name
+/// and version, the 32 bytes of the body's SHA-256, and the body. Released files have it, so it cannot
+/// change.
+struct Envelope
+{
+    /// For a format that has its version in the body. Its first line has no number: `etcdscope work\n`.
+    static constexpr int unversioned = 0;
+
+    int version = unversioned;
+    QByteArray body = {};
+
+    [[nodiscard]] QByteArray toBytes(const QByteArray &format) const;
+    /// Accepts the versions 1 to `newestVersion`. A later version is an error of the kind Unsupported,
+    /// whatever follows its first line. Any other first line, or a wrong checksum, is an error of the kind
+    /// Local.
+    [[nodiscard]] static Result<Envelope> fromBytes(const QByteArray &bytes, const QByteArray &format,
+                                                    int newestVersion);
+};
+
+} // namespace etcdscope
