@@ -4,7 +4,6 @@
 #include "core/cluster/clusterstate.h"
 #include "ui/text/cluster/chartscale.h"
 
-#include <QFont>
 #include <QPainter>
 #include <QRect>
 #include <QRectF>
@@ -80,7 +79,6 @@ private:
     [[nodiscard]] ChartScale scaleOf(const Chart &chart) const;
     void rebuild();
 
-    [[nodiscard]] QFont smallFont() const;
     [[nodiscard]] QRect areaOf(int chart) const;
     [[nodiscard]] QRectF plotIn(const QRect &area) const;
     [[nodiscard]] QString limitText(const Chart &chart, const ChartScale &scale) const;

@@ -35,13 +35,6 @@ constexpr int chartMargin = 8;
 
 } // namespace
 
-QFont ChartGrid::smallFont() const
-{
-    QFont look = font();
-    look.setPointSizeF(look.pointSizeF() * 8 / 9);
-    return look;
-}
-
 QRect ChartGrid::areaOf(int chart) const
 {
     const int column = chart % columns();
@@ -56,7 +49,7 @@ QRectF ChartGrid::plotIn(const QRect &area) const
 {
     const int line = fontMetrics().height();
     const int labels =
-        QFontMetrics(smallFont()).horizontalAdvance(MemberText::figure(Figure::Sent, 800 << 20));
+        QFontMetrics(chartLabelFont(font())).horizontalAdvance(MemberText::figure(Figure::Sent, 800 << 20));
     return area.adjusted(labels + chartMargin + 2, 2 * line + 12, -chartMargin, -line / 2 - 3);
 }
 
@@ -80,7 +73,7 @@ void ChartGrid::paintEvent(QPaintEvent *)
         if (m_scales[i].hasData)
             paintLines(painter, plotIn(area), charts()[i], m_scales[i]);
     }
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     painter.setPen(toneText(palette(), Tone::Muted));
     for (int column = 0; column < columns() && m_end != 0; ++column) {
         QRectF axis = plotIn(areaOf(column));
@@ -119,7 +112,7 @@ void ChartGrid::paintTitle(QPainter &painter, const QRect &area, const Chart &ch
     painter.drawText(first, Qt::AlignLeft,
                      fontMetrics().elidedText(MemberText::title(chart.figure), Qt::ElideRight, room));
 
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     if (chart.second)
         painter.drawText(second, Qt::AlignRight,
                          tr("··· %1: %2", "a dotted line")
@@ -134,7 +127,7 @@ void ChartGrid::paintScale(QPainter &painter, const QRect &area, const Chart &ch
                            const ChartScale &scale) const
 {
     const QRectF plot = plotIn(area);
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     painter.setPen(toneText(palette(), Tone::Muted));
     if (!scale.hasData)
         return painter.drawText(QRectF(area.left(), plot.top(), area.width(), plot.height()), Qt::AlignCenter,
@@ -146,7 +139,7 @@ void ChartGrid::paintScale(QPainter &painter, const QRect &area, const Chart &ch
                          Qt::AlignRight | Qt::AlignVCenter, label);
     }
     if (scale.showsLimit()) {
-        const double y = plot.bottom() - plot.height() * scale.limit / scale.top;
+        const double y = scale.yOf(scale.limit, plot);
         painter.setPen(QPen(toneText(palette(), Tone::Error), 0, Qt::DashLine));
         painter.drawLine(QLineF(plot.left(), y, plot.right(), y));
     }
@@ -158,7 +151,7 @@ void ChartGrid::paintLines(QPainter &painter, const QRectF &plot, const Chart &c
     const auto pointOf = [&](qint64 time, double value) {
         return QPointF(plot.left() + plot.width() * double(std::max(time, m_begin) - m_begin) /
                                          double(std::max<qint64>(m_end - m_begin, 1)),
-                       plot.bottom() - plot.height() * std::clamp(value / scale.top, 0.0, 1.0));
+                       scale.yOf(value, plot));
     };
     const auto draw = [&](const Series &series, Figure figure, int strokes) {
         QPolygonF line;

@@ -30,20 +30,18 @@ struct ChartKindFacts
 {
     TimelineChart::Kind kind;
     const char *name; ///< as it is stored
-    Figure unit;
 };
 
 /// In the order in which they are shown until the user chooses.
-constexpr std::array chartKindFacts{
-    ChartKindFacts{TimelineChart::Kind::DatabaseSize, "database", Figure::DatabaseSize},
-    ChartKindFacts{TimelineChart::Kind::WrittenBytes, "written", Figure::Sent},
-    ChartKindFacts{TimelineChart::Kind::SlowestRequest, "slowest", Figure::Commit},
-    ChartKindFacts{TimelineChart::Kind::Memory, "memory", Figure::Memory},
-    ChartKindFacts{TimelineChart::Kind::LogSync, "logSync", Figure::LogSync},
-    ChartKindFacts{TimelineChart::Kind::Writes, "writes", Figure::Calls},
-    ChartKindFacts{TimelineChart::Kind::RoundTrip, "roundTrip", Figure::RoundTrip},
-    ChartKindFacts{TimelineChart::Kind::Commit, "commit", Figure::Commit},
-    ChartKindFacts{TimelineChart::Kind::Calls, "calls", Figure::Calls}};
+constexpr std::array chartKindFacts{ChartKindFacts{TimelineChart::Kind::DatabaseSize, "database"},
+                                    ChartKindFacts{TimelineChart::Kind::WrittenBytes, "written"},
+                                    ChartKindFacts{TimelineChart::Kind::SlowestRequest, "slowest"},
+                                    ChartKindFacts{TimelineChart::Kind::Memory, "memory"},
+                                    ChartKindFacts{TimelineChart::Kind::LogSync, "logSync"},
+                                    ChartKindFacts{TimelineChart::Kind::Writes, "writes"},
+                                    ChartKindFacts{TimelineChart::Kind::RoundTrip, "roundTrip"},
+                                    ChartKindFacts{TimelineChart::Kind::Commit, "commit"},
+                                    ChartKindFacts{TimelineChart::Kind::Calls, "calls"}};
 
 const ChartKindFacts &factsOfChart(TimelineChart::Kind kind)
 {
@@ -155,7 +153,7 @@ void TimelineCharts::rebuild()
                 row.highest = &line;
             }
         }
-        row.scale = ChartScale::fit(factsOfChart(kind).unit, highest, chart->limit);
+        row.scale = ChartScale::fit(*chart, highest);
         if (row.highest)
             m_rows.push_back(row);
     }

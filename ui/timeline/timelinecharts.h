@@ -105,7 +105,6 @@ private:
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int namesWidth() const;
     [[nodiscard]] int markWidth() const;
-    [[nodiscard]] QFont smallFont() const;
     [[nodiscard]] QRect marksArea() const;
     void paintBands(QPainter &painter) const;
     void paintScale(QPainter &painter, const Row &row, const QRectF &plot) const;

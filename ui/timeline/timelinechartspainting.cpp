@@ -23,11 +23,6 @@ namespace {
 
 constexpr int timelineMargin = 16;
 
-double heightInPlot(const QRectF &plot, const ChartScale &scale, double value)
-{
-    return plot.bottom() - plot.height() * std::clamp(value / scale.top, 0.0, 1.0);
-}
-
 double middleOfPoint(const TimeAxis &axis, const TimelineChart::Point &point)
 {
     return (axis.xOf(point.span.begin) + axis.xOf(point.span.end)) / 2;
@@ -40,7 +35,7 @@ void drawTimelineLine(QPainter &painter, const TimelineChart::Line &line, const 
     QPolygonF part;
     for (size_t i = 0; i < line.points.size(); ++i) {
         const TimelineChart::Point &point = line.points[i];
-        const double y = heightInPlot(plot, scale, point.value);
+        const double y = scale.yOf(point.value, plot);
         const bool isWide = axis.xOf(point.span.end) - axis.xOf(point.span.begin) > 2;
         const bool isLast = i + 1 == line.points.size() || line.points[i + 1].span.begin > point.span.end + 1;
         if (part.isEmpty() && isWide)
@@ -54,13 +49,6 @@ void drawTimelineLine(QPainter &painter, const TimelineChart::Line &line, const 
 }
 
 } // namespace
-
-QFont TimelineCharts::smallFont() const
-{
-    QFont look = font();
-    look.setPointSizeF(look.pointSizeF() * 8 / 9);
-    return look;
-}
 
 int TimelineCharts::rowHeight() const
 {
@@ -128,7 +116,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
             painter.fillRect(band({event.time(), extentOf(event).end}, 2),
                              toneBackground(palette(), Tone::Error));
     }
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     painter.setPen(toneText(palette(), Tone::Muted));
     const auto hatch = [&](TimeSpan span, const QString &words, bool isLogged) {
         const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
@@ -164,11 +152,11 @@ void TimelineCharts::paintBands(QPainter &painter) const
 
 void TimelineCharts::paintScale(QPainter &painter, const Row &row, const QRectF &plot) const
 {
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     painter.setPen(toneText(palette(), Tone::Muted));
     const QColor grid = blended(palette().color(QPalette::Base), palette().color(QPalette::Midlight), 0.6);
     for (const double value : {0.0, row.scale.top / 2, row.scale.top}) {
-        const double y = qRound(heightInPlot(plot, row.scale, value));
+        const double y = qRound(row.scale.yOf(value, plot));
         painter.fillRect(QRectF(plot.left(), y, plot.width(), 1), grid);
         painter.drawText(QRectF(QPointF(0, y - 20), QPointF(plot.left() - 6, y + 20)),
                          Qt::AlignRight | Qt::AlignVCenter,
@@ -176,7 +164,7 @@ void TimelineCharts::paintScale(QPainter &painter, const Row &row, const QRectF 
     }
     if (!row.scale.showsLimit())
         return;
-    const double y = qRound(heightInPlot(plot, row.scale, row.scale.limit));
+    const double y = qRound(row.scale.yOf(row.scale.limit, plot));
     painter.setPen(QPen(toneText(palette(), Tone::Error), 0, Qt::DashLine));
     painter.drawLine(QLineF(plot.left(), y, plot.right(), y));
     painter.drawText(QRectF(plot.left() + 4, y + 1, plot.width(), rowHeight()), Qt::AlignLeft | Qt::AlignTop,
@@ -198,7 +186,7 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
     painter.setFont(bold);
     painter.setPen(palette().color(QPalette::Text));
     painter.drawText(words, Qt::AlignLeft | Qt::TextDontClip, readout.value);
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     painter.setPen(toneText(palette(), Tone::Muted));
     painter.drawText(words.translated(0, text + 1), Qt::AlignLeft | Qt::TextSingleLine,
                      painter.fontMetrics().elidedText(readout.note, Qt::ElideRight, words.width()));
@@ -210,7 +198,7 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
         for (const TimelineChart::Line &one : row.chart->lines) {
             for (const TimelineChart::Point &point : one.points) {
                 const double left = line.xOf(point.span.begin);
-                const double y = std::min(heightInPlot(plot, row.scale, point.value), plot.bottom() - 2);
+                const double y = std::min(row.scale.yOf(point.value, plot), plot.bottom() - 2);
                 painter.fillRect(
                     QRectF(left, y, std::max(line.xOf(point.span.end) - left - 1, 3.0), plot.bottom() - y),
                     accent);
@@ -230,9 +218,9 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(palette().color(QPalette::Base));
         painter.setBrush(accent);
-        painter.drawEllipse(QPointF(qRound(line.xOf(cursorTime())) + 0.5,
-                                    heightInPlot(plot, row.scale, readout.point->value)),
-                            3.2, 3.2);
+        painter.drawEllipse(
+            QPointF(qRound(line.xOf(cursorTime())) + 0.5, row.scale.yOf(readout.point->value, plot)), 3.2,
+            3.2);
     }
     painter.restore();
 }
@@ -245,7 +233,7 @@ void TimelineCharts::paintMarks(QPainter &painter) const
     painter.drawText(area.adjusted(timelineMargin, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, tr("Events"));
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     const TimelineEvent *const selected = selectedEvent();
     for (const Mark &mark : m_marks) {
         const TimelineEvent &first = m_excerpt->events[mark.first];
@@ -280,7 +268,7 @@ void TimelineCharts::paintAxis(QPainter &painter) const
     painter.fillRect(QRectF(line.left, top, line.right - line.left, 1), palette().mid());
     if (line.span.end == 0)
         return;
-    painter.setFont(smallFont());
+    painter.setFont(chartLabelFont(font()));
     const auto placeOf = [&](double x, const QString &text) {
         const double room = painter.fontMetrics().horizontalAdvance(text) + 12;
         return QRectF(std::min(x - room / 2, width() - room - 2), top + 4, room, fontMetrics().height() + 2);

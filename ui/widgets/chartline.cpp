@@ -25,4 +25,10 @@ void drawChartLine(QPainter &painter, QPolygonF line, int strokes)
         painter.drawPolyline(line);
 }
 
+QFont chartLabelFont(QFont font)
+{
+    font.setPointSizeF(font.pointSizeF() * 8 / 9);
+    return font;
+}
+
 } // namespace etcdscope

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/cluster/chartscale.h"
 
+#include "core/timeline/timeline.h"
+
+#include <QRectF>
+
 #include <algorithm>
 #include <cmath>
 
@@ -55,6 +59,21 @@ ChartScale ChartScale::fit(Figure figure, double highest, double limit)
     const double shown = 2 * highest >= scale.limit ? std::max(highest, scale.limit) : highest;
     scale.top = roundTopOf(figure, std::clamp(shown * headroom, 0.0, largest));
     return scale;
+}
+
+ChartScale ChartScale::fit(const TimelineChart &chart, double highest)
+{
+    using enum TimelineChart::Kind;
+    // Only the unit of the figure matters: bytes, a rate or seconds.
+    if (chart.kind == DatabaseSize || chart.kind == WrittenBytes || chart.kind == Memory)
+        return fit(Figure::DatabaseSize, highest, chart.limit);
+    return fit(chart.kind == Writes || chart.kind == Calls ? Figure::Calls : Figure::RoundTrip, highest,
+               chart.limit);
+}
+
+double ChartScale::yOf(double value, const QRectF &plot) const
+{
+    return plot.bottom() - plot.height() * std::clamp(value / top, 0.0, 1.0);
 }
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/report/reportcharts.h"
 
-#include "core/cluster/clusterstate.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineexcerpt.h"
 #include "ui/text/cluster/chartscale.h"
@@ -166,15 +165,6 @@ private:
         addLine(Kind::Line, Ink::Grid, {left, bottom}, {right, bottom});
     }
 
-    /// A figure with the same unit.
-    [[nodiscard]] static Figure unitOf(TimelineChart::Kind kind)
-    {
-        using enum TimelineChart::Kind;
-        if (kind == DatabaseSize || kind == WrittenBytes || kind == Memory)
-            return Figure::DatabaseSize;
-        return kind == Writes || kind == Calls ? Figure::Calls : Figure::RoundTrip;
-    }
-
     void addChart(const TimelineChart &chart)
     {
         const auto figure = [&chart](double value) { return EventText::figureOf(chart.kind, value); };
@@ -189,7 +179,7 @@ private:
                  line.member.isEmpty() ? u"–"_s : shortName(line.member.toUtf8()), figure(peak->value),
                  m_facts.timesText(peak->span.begin, peak->span.end), figure(line.points.back().value)};
         }
-        const ChartScale scale = ChartScale::fit(unitOf(chart.kind), highest, chart.limit);
+        const ChartScale scale = ChartScale::fit(chart, highest);
         const double top = m_y + 32;
         m_y = top + plotHeight;
         addText(Kind::BoldText, Ink::Text, {left, top - 7}, EventText::titleOf(chart.kind));
