@@ -17,6 +17,8 @@ target_compile_definitions(
 target_compile_options(
   etcdscope_options INTERFACE -Wall -Wextra -Wpedantic $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local> -Wnon-virtual-dtor
                               -Woverloaded-virtual -Wimplicit-fallthrough)
+# A switch over an enum that has no default must name every value, also in builds where other warnings are not errors.
+target_compile_options(etcdscope_options INTERFACE -Werror=switch)
 # Errors are a Result, and nothing catches an exception. No shared library replaces a function of ours. So the
 # compiler need not write code for either.
 target_compile_options(etcdscope_options INTERFACE -fno-exceptions -fvisibility-inlines-hidden
