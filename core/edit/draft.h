@@ -45,7 +45,8 @@ struct NewKeyDraft
 };
 
 /// The unsaved edits of one key space, at most one for each key. Only the user removes a draft. Changes in
-/// the cluster, another selection or a lost connection never do.
+/// the cluster, another selection or a lost connection never do. PendingChanges owns the store, and only that
+/// class changes it.
 class DraftStore final : public QObject
 {
     Q_OBJECT
@@ -68,7 +69,8 @@ public:
     /// As put(), for an edit that was made outside of the key's editor. The editor shows it as one undo step.
     void replace(const Draft &draft);
     /// Asks all editors for the text that they still hold back. Call it before saving, staging or discarding.
-    void collect(const QByteArray &key) { emit collecting(key); }
+    /// The editors hand the text to PendingChanges, so a pointer from find() does not survive this call.
+    void collect(const QByteArray &key) const { emit collecting(key); }
 
     /// Removes the draft, and remembers it in memory for undoDiscard().
     void discard(const QByteArray &key);
@@ -101,7 +103,7 @@ signals:
     /// After changed(), if discard() was the reason.
     void discarded(const QByteArray &key);
     /// See collect(). Receivers update the draft before they return.
-    void collecting(const QByteArray &key);
+    void collecting(const QByteArray &key) const;
     void newKeyChanged();
     void newKeyRestored();
 

@@ -186,7 +186,7 @@ void JournalRecovery::removeWrittenWork()
     for (const QByteArray &key : m_keys.drafts().keys()) {
         const Draft *const draft = m_keys.drafts().find(key);
         if (draft && wasWritten(key, draft->base.modRevision, draft->value))
-            m_keys.drafts().remove(key);
+            m_keys.pending().endEdit(key);
     }
 }
 

@@ -17,8 +17,9 @@ namespace {
 
 /// A key can get a lease after an edit has begun. The edit has to know, or recreating the key would make it
 /// permanent without a word.
-void noteGainedExpiries(DraftStore &drafts, const KeyIndex &index)
+void noteGainedExpiries(PendingChanges &pending, const KeyIndex &index)
 {
+    const DraftStore &drafts = pending.drafts();
     const QList<QByteArray> edited = drafts.keys();
     for (const QByteArray &key : edited) {
         const std::optional<RowRef> found = index.find(key);
@@ -35,7 +36,7 @@ void noteGainedExpiries(DraftStore &drafts, const KeyIndex &index)
         known.base.lease = row.lease;
         if (row.lease == 0)
             known.base.timeToLive = std::max<qint64>((row.expires - steadyNow()) / 1'000, 1);
-        drafts.put(known);
+        pending.updateEdit(known);
     }
 }
 
@@ -50,14 +51,15 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_bulk(*m_store, m_journal, m_guard)
     , m_preferences(std::make_unique<Preferences>())
     , m_pending(m_journal, *m_preferences)
-    , m_apply(std::make_unique<StageApply>(*this, m_pending.m_stage))
+    , m_apply(std::make_unique<StageApply>(*this))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
+    m_pending.trackRenames();
     useJobs(m_ownJobs);
     followQuietRefreshes(*this);
     m_guard.setValidator(
         [this](std::shared_ptr<const Writes> writes) { return validateRun(*this, std::move(writes)); });
-    connect(&m_feed, &LiveFeed::applied, this, [this] { noteGainedExpiries(m_pending.m_drafts, m_index); });
+    connect(&m_feed, &LiveFeed::applied, this, [this] { noteGainedExpiries(m_pending, m_index); });
     connect(&m_feed, &LiveFeed::historyReplaced, &m_bulk, &BulkRunner::forgetHistory);
     connect(&m_bulk, &BulkRunner::currentChanged, this, [this] {
         if (BulkRun *const run = m_bulk.current())
@@ -75,8 +77,7 @@ KeySpace::~KeySpace()
 WorkKeeper &KeySpace::keepWork(const QString &path)
 {
     Q_ASSERT(!m_work);
-    m_work =
-        std::make_unique<WorkKeeper>(m_pending.m_drafts, m_journal, m_pending.m_stage, m_templates, path);
+    m_work = std::make_unique<WorkKeeper>(m_pending, m_journal, m_templates, path);
     const auto passRules = [this] { m_work->setSecretRules(m_preferences->rules().secrets()); };
     connect(m_preferences.get(), &Preferences::changed, m_work.get(), passRules);
     passRules();
@@ -96,12 +97,12 @@ void KeySpace::stopKeepingWork()
 
 qsizetype KeySpace::draftsInMemoryOnly() const
 {
-    const NewKeyDraft &newKey = m_pending.m_drafts.newKey();
-    if (!m_pending.m_drafts.isKept() || !m_work)
-        return m_pending.m_drafts.isKept() ? 0 : m_pending.m_drafts.size() + (newKey.isEmpty() ? 0 : 1);
+    const NewKeyDraft &newKey = drafts().newKey();
+    if (!drafts().isKept() || !m_work)
+        return drafts().isKept() ? 0 : drafts().size() + (newKey.isEmpty() ? 0 : 1);
     const SecretFilter &secrets = m_work->secrets();
-    const qsizetype withheld = std::ranges::count_if(m_pending.m_drafts.keys(), [&](const QByteArray &key) {
-        const Draft &draft = *m_pending.m_drafts.find(key);
+    const qsizetype withheld = std::ranges::count_if(drafts().keys(), [&](const QByteArray &key) {
+        const Draft &draft = *drafts().find(key);
         return secrets.withholds(draft) || hasDecryptedText(draft);
     });
     return withheld + (secrets.withholds(newKey.name.toUtf8(), newKey.value) ? 1 : 0);
@@ -109,16 +110,16 @@ qsizetype KeySpace::draftsInMemoryOnly() const
 
 qsizetype KeySpace::changesInMemoryOnly() const
 {
-    if (!m_pending.m_drafts.isKept() || !m_work)
-        return m_pending.m_drafts.isKept() ? 0 : m_pending.m_stage.counts().changes;
-    return m_pending.m_stage.counts().changes -
-           std::ranges::count_if(m_work->secrets().passed(m_pending.m_stage.changes()),
+    if (!drafts().isKept() || !m_work)
+        return drafts().isKept() ? 0 : stage().counts().changes;
+    return stage().counts().changes -
+           std::ranges::count_if(m_work->secrets().passed(stage().changes()),
                                  [](const SharedChange &change) { return !change->isNewName(); });
 }
 
 bool KeySpace::keepsTemplate(const QString &text) const
 {
-    return m_pending.m_drafts.isKept() && !(m_work && m_work->secrets().withholdsTemplate(text));
+    return drafts().isKept() && !(m_work && m_work->secrets().withholdsTemplate(text));
 }
 
 void KeySpace::useJobs(JobList &jobs)

@@ -49,7 +49,7 @@ public:
     [[nodiscard]] LiveFeed &feed() { return m_feed; }
     [[nodiscard]] const LiveFeed &feed() const { return m_feed; }
     [[nodiscard]] PendingChanges &pending() { return m_pending; }
-    [[nodiscard]] DraftStore &drafts() { return m_pending.drafts(); }
+    [[nodiscard]] const DraftStore &drafts() const { return m_pending.drafts(); }
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] WriteGuard &guard() { return m_guard; }
     [[nodiscard]] KeyWriter &writer() { return m_writer; }

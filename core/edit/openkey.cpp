@@ -292,7 +292,7 @@ void OpenKey::followSameValue()
         return;
     Draft next = *edited;
     next.base = *m_current;
-    m_keys.drafts().put(next);
+    m_keys.pending().updateEdit(next);
 }
 
 /// A write whose answer was lost is known to have happened when the key holds just what it wrote.
@@ -304,7 +304,7 @@ bool OpenKey::settleUnknown()
         m_current->modRevision == edited->base.modRevision || m_current->value != edited->value)
         return false;
     m_troubles.remove(m_key);
-    m_keys.drafts().remove(m_key);
+    m_keys.pending().endEdit(m_key);
     return true;
 }
 
@@ -426,7 +426,8 @@ void OpenKey::startEdit()
 {
     if (draft() || !hasValue())
         return;
-    m_keys.drafts().put({.key = m_key, .base = base(), .isNew = base().modRevision == 0, .value = value()});
+    m_keys.pending().updateEdit(
+        {.key = m_key, .base = base(), .isNew = base().modRevision == 0, .value = value()});
     emit factsChanged();
 }
 
@@ -445,9 +446,9 @@ void OpenKey::edit(const QByteArray &value, const std::optional<QByteArray> &une
         : m_current ? value == m_current->value
                     : !next.isNew && value == next.base.value && !isOvertaken();
     if (isSaved && !unencodedText)
-        m_keys.drafts().remove(m_key);
+        m_keys.pending().endEdit(m_key);
     else
-        m_keys.drafts().put(next);
+        m_keys.pending().updateEdit(next);
     emit factsChanged();
 }
 
@@ -455,7 +456,7 @@ void OpenKey::discard()
 {
     if (!draft())
         return;
-    m_keys.drafts().discard(m_key);
+    m_keys.pending().discardEdit(m_key);
     m_troubles.remove(m_key);
     emit valueReplaced();
     emit factsChanged();
@@ -468,7 +469,7 @@ bool OpenKey::canBringBack() const
 
 void OpenKey::bringBack()
 {
-    m_keys.drafts().undoDiscard(m_key);
+    m_keys.pending().undoDiscard(m_key);
 }
 
 void OpenKey::rebase()
@@ -476,7 +477,7 @@ void OpenKey::rebase()
     const Draft *edited = draft();
     if (!edited)
         return;
-    m_keys.drafts().put(edited->rebased(m_current));
+    m_keys.pending().updateEdit(edited->rebased(m_current));
     m_troubles.remove(m_key);
     emit factsChanged();
 }

@@ -128,7 +128,7 @@ signals:
     void opened();
     /// value() has changed, and edit() was not the reason.
     void valueReplaced();
-    /// The draft was edited outside of the editor; see DraftStore::replace().
+    /// The draft was edited outside of the editor; see PendingChanges::replaceEdit().
     void draftReplaced();
     /// Anything but value() has changed, such as current(), draft(), isOvertaken() or isWriting().
     void factsChanged();

@@ -3,6 +3,7 @@
 
 #include "core/edit/journal.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/templatestore.h"
 #include "core/preferences/preferences.h"
 #include "core/values/valuemerge.h"
 
@@ -71,7 +72,11 @@ PendingChanges::PendingChanges(Journal &journal, const Preferences &preferences)
 {
     m_following.setSingleShot(true);
     connect(&m_following, &QTimer::timeout, this, &PendingChanges::followRenames);
-    connect(&journal, &Journal::renamed, this,
+}
+
+void PendingChanges::trackRenames()
+{
+    connect(&m_journal, &Journal::renamed, this,
             [this](const QByteArray &from, const QByteArray &to, Position at) {
                 m_renames.insert(from, {to, at});
                 if (!m_following.isActive())
@@ -340,9 +345,58 @@ bool PendingChanges::settle(const SharedChange &seen, const QByteArray &value)
     return isSettled;
 }
 
+void PendingChanges::clear()
+{
+    const QList<QByteArray> edited = m_drafts.keys();
+    for (const QByteArray &key : edited)
+        m_drafts.remove(key);
+    m_drafts.setNewKey({});
+    m_stage.dropIf([](const StagedChange &) { return true; });
+}
+
 bool PendingChanges::restore(const SavedWork &work, TemplateStore &templates)
 {
-    return restoreWork(work, m_drafts, m_journal, m_stage, templates);
+    bool isWhole = work.staged.isEmpty() || m_stage.restore(work.staged) == 0;
+    for (const Draft &draft : work.drafts)
+        isWhole = (m_drafts.restore(draft) || m_drafts.find(draft.key)->value == draft.value) && isWhole;
+    isWhole = m_drafts.restoreNewKey(work.newKey) && isWhole;
+    TemplateStore::Texts texts = work.templates;
+    texts.insert(templates.texts());
+    for (auto one = work.templates.begin(); one != work.templates.end(); ++one)
+        isWhole = isWhole && texts.value(one.key()) == one.value();
+    templates.setTexts(texts);
+    m_journal.restore(work.runs);
+    return isWhole && std::ranges::all_of(
+                          work.runs, [this](const JournalRun &run) { return m_journal.find(run.tag.id); });
+}
+
+bool PendingChanges::restoreUnwritten(const SavedWork &work)
+{
+    bool isWhole = m_stage.restore(work.staged) == 0;
+    for (const Draft &draft : work.drafts)
+        isWhole = m_drafts.restore(draft) && isWhole;
+    return m_drafts.restoreNewKey(work.newKey) && isWhole;
+}
+
+void PendingChanges::replaceWithStored(const Draft &stored)
+{
+    m_drafts.collect(stored.key);
+    if (const Draft *const present = m_drafts.find(stored.key))
+        m_drafts.remember(*present);
+    m_drafts.replace(stored);
+}
+
+void PendingChanges::replaceWithStored(const NewKeyDraft &stored)
+{
+    m_drafts.setNewKey({});
+    m_drafts.restoreNewKey(stored);
+}
+
+void PendingChanges::replaceWithStored(const StagedChanges &stored)
+{
+    m_stage.dropIf(
+        [&stored](const StagedChange &present) { return bool(changeOf(stored, present.write.key)); });
+    m_stage.add(stored);
 }
 
 void PendingChanges::settleEdit(const Write &written, Position at)

@@ -9,6 +9,8 @@
 
 #include <functional>
 #include <map>
+#include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -17,10 +19,10 @@ class Preferences;
 class TemplateStore;
 struct SavedWork;
 
-/// Owns what is pending for the keys of a key space: the unsaved edits and the stage. Only this class changes
-/// the stage for the user, and it keeps one rule: **the unsaved edit of a key contains its staged change.**
-/// So saving, staging or unstaging the edit drops nothing. A change that cannot be merged into what is
-/// pending is left out, and the caller says so. Pending work follows a key that this program renames.
+/// Owns the unsaved edits (drafts) and the stage of a key space. Only this class changes them: all other code
+/// gets both as `const`. It keeps one rule: **the unsaved edit of a key contains its staged change.** So
+/// saving, staging or unstaging the edit drops nothing. A change that cannot be merged with the key's pending
+/// work is left out, and the caller tells the user.
 class PendingChanges final : public QObject
 {
     Q_OBJECT
@@ -44,11 +46,32 @@ public:
 
     /// Both are borrowed.
     PendingChanges(Journal &journal, const Preferences &preferences);
+    /// From now on, pending work moves to the new name of each key that the journal reports as renamed.
+    void trackRenames();
 
-    [[nodiscard]] DraftStore &drafts() { return m_drafts; }
+    [[nodiscard]] const DraftStore &drafts() const { return m_drafts; }
     [[nodiscard]] const Stage &stage() const { return m_stage; }
     /// Whether the key has an unsaved edit, or a staged value or deletion.
     [[nodiscard]] bool hasValue(const QByteArray &key) const;
+
+    // The user edits a key.
+
+    /// Returns false, and changes nothing, if the key already has an unsaved edit.
+    bool beginEdit(const Draft &draft) { return m_drafts.restore(draft); }
+    /// Adds or replaces the key's edit. The key's editor does not reload its text.
+    void updateEdit(const Draft &draft) { m_drafts.put(draft); }
+    /// As updateEdit(), for text from outside the key's editor. The editor shows it as one undo step.
+    void replaceEdit(const Draft &draft) { m_drafts.replace(draft); }
+    /// Removes an edit that has nothing left to save. undoDiscard() cannot bring it back.
+    void endEdit(const QByteArray &key) { m_drafts.remove(key); }
+    /// Unlike discard(), leaves the key's staged change.
+    void discardEdit(const QByteArray &key) { m_drafts.discard(key); }
+    /// Lets undoDiscard() bring back an edit that another edit is about to replace.
+    void rememberEdit(const Draft &draft) { m_drafts.remember(draft); }
+    void undoDiscard(const QByteArray &key) { m_drafts.undoDiscard(key); }
+    void updateNewKey(const NewKeyDraft &form) { m_drafts.setNewKey(form); }
+
+    // The user stages and unstages.
 
     /// Stages all writes or none; see Stage::put(). `seen` is the stage from which they were made. A value
     /// does not replace a staged value or deletion that is not in `seen`.
@@ -70,7 +93,7 @@ public:
     Unstaged unstage(const Test &test);
     /// Takes changes out of the stage. Only undoStaging() brings them back.
     void discardStaged(const Test &test);
-    /// Ends all that is pending for a key. DraftStore::undoDiscard() brings its text back.
+    /// Ends all that is pending for a key. undoDiscard() brings its text back.
     void discard(const QByteArray &key);
     /// Stage::undoLast() and Stage::redo(). Only typed values become edits. An edit whose value is staged
     /// again is removed.
@@ -79,13 +102,34 @@ public:
     /// Stage::rebase().
     bool settle(const SharedChange &seen, const QByteArray &value);
     void replaceEndedLeases(TimeToLive timeToLive) { m_stage.replaceEndedLeases(timeToLive); }
+    /// Removes all edits and staged changes, for example after they have moved to another tab.
+    void clear();
 
-    /// restoreWork() for this key space.
+    // Work is stored in a file, or comes back from a file.
+
+    /// Adds `work` to the edits, the stage, the journal and `templates`, and keeps what is there. Returns
+    /// whether all of `work` was added.
     bool restore(const SavedWork &work, TemplateStore &templates);
-    /// Stage::restore().
-    qint64 restoreStaged(const StagedChanges &changes) { return m_stage.restore(changes); }
+    /// Adds only the edits and staged changes. Returns false if pending work was in the way of any of them.
+    bool restoreUnwritten(const SavedWork &work);
+    /// The user has chosen the stored side of a conflict; see WorkConflicts. undoDiscard() brings back the
+    /// replaced edit.
+    void replaceWithStored(const Draft &stored);
+    void replaceWithStored(const NewKeyDraft &stored);
+    void replaceWithStored(const StagedChanges &stored);
+    /// For WorkKeeper; see DraftStore::isKept().
+    void setKept(bool kept) { m_drafts.setKept(kept); }
+    /// For WorkKeeper, when the set of secrets that it stores has changed.
+    void emitKeptChanged() { emit m_drafts.keptChanged(); }
 
-    // What this program has written.
+    // StageCheck and StageApply record what the cluster has answered. See the methods of Stage.
+
+    void updateStaged(std::vector<Stage::Replacement> changes) { m_stage.update(std::move(changes)); }
+    void setBeingWritten(StagedChanges changes) { m_stage.setBeingWritten(std::move(changes)); }
+    void setEndedLeases(const QSet<qint64> &leases) { m_stage.setEndedLeases(leases); }
+
+    // This program has written a key.
+
     /// Lets the unsaved edit of the key go on from a value that was saved or applied, or ends it.
     void settleEdit(const Write &written, Position at);
     /// Leaves staged only what a save has not written. `included` is the change on which its edit was built;
@@ -98,8 +142,6 @@ signals:
     void renamed(const etcdscope::Stage::Renames &renames);
 
 private:
-    friend class KeySpace; // it gives the stage to those who check, apply and store it
-
     struct Merged
     {
         QByteArray value;

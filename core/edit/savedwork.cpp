@@ -396,23 +396,6 @@ bool SavedWork::withhold(const SecretFilter &filter)
     return hasWithheld;
 }
 
-bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
-                 TemplateStore &templates)
-{
-    bool isWhole = work.staged.isEmpty() || stage.restore(work.staged) == 0;
-    for (const Draft &draft : work.drafts)
-        isWhole = (drafts.restore(draft) || drafts.find(draft.key)->value == draft.value) && isWhole;
-    isWhole = drafts.restoreNewKey(work.newKey) && isWhole;
-    TemplateStore::Texts texts = work.templates;
-    texts.insert(templates.texts());
-    for (auto one = work.templates.begin(); one != work.templates.end(); ++one)
-        isWhole = isWhole && texts.value(one.key()) == one.value();
-    templates.setTexts(texts);
-    journal.restore(work.runs);
-    return isWhole && std::ranges::all_of(
-                          work.runs, [&journal](const JournalRun &run) { return journal.find(run.tag.id); });
-}
-
 bool hasDecryptedText(const Draft &draft)
 {
     const auto object = draft.unencodedText ? storedObject(draft.value) : std::nullopt;

@@ -94,10 +94,6 @@ struct SavedWork
 [[nodiscard]] SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
                                const TemplateStore &templates);
 
-/// Adds the work to the stores. What they have already stays. Returns whether all of the work was taken.
-bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
-                 TemplateStore &templates);
-
 /// What was missing in the file that `keeper` has restored. The user must be told when WorkKeeper::restored()
 /// is emitted, because the next save removes this record from the file.
 [[nodiscard]] WithheldWork lostWorkOf(const WorkKeeper &keeper);

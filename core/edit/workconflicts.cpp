@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/workconflicts.h"
 
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
-#include "core/edit/stage/stage.h"
 #include "core/edit/templatestore.h"
 
 #include <tuple>
@@ -26,9 +26,8 @@ void renameTakenTemplates(TemplateStore::Texts &stored, const TemplateStore::Tex
 
 } // namespace
 
-WorkConflicts::WorkConflicts(DraftStore &drafts, Stage &stage, const TemplateStore &templates)
-    : m_drafts(drafts)
-    , m_stage(stage)
+WorkConflicts::WorkConflicts(PendingChanges &pending, const TemplateStore &templates)
+    : m_pending(pending)
     , m_templates(templates)
 {
 }
@@ -39,23 +38,24 @@ bool WorkConflicts::collides(const StagedChange &stored) const
         return std::tuple(write.valueAfter(), write.partner, write.lease.kind, write.lease.id,
                           write.timeToLive.kind, write.timeToLive.seconds);
     };
-    const SharedChange present = m_stage.find(stored.write.key);
+    const SharedChange present = m_pending.stage().find(stored.write.key);
     return present && effect(present->write) != effect(stored.write);
 }
 
 void WorkConflicts::takeFrom(SavedWork &stored)
 {
+    const DraftStore &edits = m_pending.drafts();
     QList<Draft> drafts;
     for (const Draft &draft : std::as_const(stored.drafts)) {
-        m_drafts.collect(draft.key);
-        const Draft *const present = m_drafts.find(draft.key);
+        edits.collect(draft.key);
+        const Draft *const present = edits.find(draft.key);
         if (present && (present->value != draft.value || present->unencodedText != draft.unencodedText))
             m_conflicts += Conflict{.id = ++m_lastId, .key = draft.key, .stored = draft};
         else
             drafts += draft;
     }
     stored.drafts = drafts;
-    if (!stored.newKey.isEmpty() && !m_drafts.newKey().isEmpty() && stored.newKey != m_drafts.newKey()) {
+    if (!stored.newKey.isEmpty() && !edits.newKey().isEmpty() && stored.newKey != edits.newKey()) {
         const NewKeyDraft form = std::exchange(stored.newKey, {});
         m_conflicts += Conflict{.id = ++m_lastId, .key = form.name.toUtf8(), .stored = form};
     }
@@ -104,25 +104,17 @@ void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
             m_conflicts += conflict;
         } else if (kept == Side::New) {
             if (draft)
-                m_drafts.remember(*draft);
+                m_pending.rememberEdit(*draft);
         } else if (draft) {
-            m_drafts.collect(draft->key);
-            if (const Draft *const present = m_drafts.find(draft->key))
-                m_drafts.remember(*present);
-            m_drafts.replace(*draft);
+            m_pending.replaceWithStored(*draft);
         } else if (const auto *const form = std::get_if<NewKeyDraft>(&conflict.stored)) {
-            m_drafts.setNewKey({});
-            m_drafts.restoreNewKey(*form);
+            m_pending.replaceWithStored(*form);
         } else {
             staged += std::get<StagedChanges>(conflict.stored);
         }
     }
-    if (!staged.isEmpty()) {
-        staged = inOrder(staged);
-        m_stage.dropIf(
-            [&staged](const StagedChange &present) { return bool(changeOf(staged, present.write.key)); });
-        m_stage.add(staged);
-    }
+    if (!staged.isEmpty())
+        m_pending.replaceWithStored(inOrder(staged));
     emit resolved();
 }
 

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-class Stage;
+class PendingChanges;
 class TemplateStore;
 struct SavedWork;
 
@@ -35,16 +35,16 @@ public:
     };
     enum class Side { Stored, New };
 
-    /// All are borrowed and must outlive this object.
-    WorkConflicts(DraftStore &drafts, Stage &stage, const TemplateStore &templates);
+    /// Both are borrowed and must outlive this object.
+    WorkConflicts(PendingChanges &pending, const TemplateStore &templates);
 
     [[nodiscard]] const QList<Conflict> &all() const { return m_conflicts; }
-    /// Takes the conflicts out of `stored`, so that restoreWork() loses nothing of the rest. A stored
-    /// template whose name is in use gets another name. Emits nothing.
+    /// Takes the conflicts out of `stored`, so that PendingChanges::restore() loses nothing of the rest.
+    /// A stored template whose name is in use gets another name. Emits nothing.
     void takeFrom(SavedWork &stored);
     /// Replaces the new side of each conflict in `work` with the stored side.
     void putInto(SavedWork &work) const;
-    /// Keeps one side of these conflicts. DraftStore::undoDiscard() brings the other side of an edit back.
+    /// Keeps one side of these conflicts. Undo Discard brings the other side of an edit back.
     void resolve(const QSet<qsizetype> &ids, Side kept);
 
 signals:
@@ -53,8 +53,7 @@ signals:
 private:
     [[nodiscard]] bool collides(const StagedChange &stored) const;
 
-    DraftStore &m_drafts;
-    Stage &m_stage;
+    PendingChanges &m_pending;
     const TemplateStore &m_templates;
     QList<Conflict> m_conflicts;
     qsizetype m_lastId = 0;

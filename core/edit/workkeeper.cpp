@@ -9,6 +9,7 @@
 #include "core/base/onworker.h"
 #include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
 #include "core/edit/workkeysource.h"
@@ -137,18 +138,17 @@ struct WorkKeeper::Reading
     bool isInTheWay = false; ///< it can neither be read nor be renamed
 };
 
-WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, TemplateStore &templates,
+WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore &templates,
                        const QString &path, QObject *parent)
     : QObject(parent)
-    , m_drafts(drafts)
+    , m_pending(pending)
     , m_journal(journal)
-    , m_stage(stage)
     , m_templates(templates)
     , m_path(path)
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
     , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets))
-    , m_conflicts(std::make_unique<WorkConflicts>(drafts, stage, templates))
+    , m_conflicts(std::make_unique<WorkConflicts>(pending, templates))
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(usualPause);
@@ -165,10 +165,10 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
         emit waitingForKey();
     });
     connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
-    connect(&drafts, &DraftStore::changed, this, &WorkKeeper::changed);
-    connect(&drafts, &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
+    connect(&pending.drafts(), &DraftStore::changed, this, &WorkKeeper::changed);
+    connect(&pending.drafts(), &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
-    connect(&stage, &Stage::changed, this, &WorkKeeper::changed);
+    connect(&pending.stage(), &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
     connect(m_log.get(), &WriteAheadLog::ended, this, &WorkKeeper::changed);
     connect(m_log.get(), &WriteAheadLog::failed, this, &WorkKeeper::undoNotKept);
@@ -177,7 +177,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
 
 WorkKeeper::~WorkKeeper()
 {
-    m_drafts.setKept(false);
+    m_pending.setKept(false);
     m_journal.setLog(nullptr);
     m_isWaitingForKey = false;
     if (m_dirty && m_started)
@@ -204,7 +204,7 @@ void WorkKeeper::stop()
     suspendLog();
     for (const Promise<void> &save : std::exchange(m_deferredSaves, {}))
         save.finish(Error::local(QStringLiteral("work is not kept on disk")));
-    m_drafts.setKept(false);
+    m_pending.setKept(false);
     if (!std::exchange(m_started, false))
         return;
     m_file->stored.withdrawConsent();
@@ -414,7 +414,7 @@ void WorkKeeper::takeKey()
     m_secrets.key = m_keys->known().latest();
     m_dirty = m_dirty || hasWork();
     emit encrypted();
-    emit m_drafts.keptChanged();
+    m_pending.emitKeptChanged();
     endKeyWait();
 }
 
@@ -434,8 +434,10 @@ void WorkKeeper::endKeyWait()
 
 bool WorkKeeper::hasWork() const
 {
-    return m_drafts.size() > 0 || !m_drafts.newKey().isEmpty() || !m_journal.runs().empty() ||
-           m_stage.counts().changes > 0 || !m_templates.texts().isEmpty();
+    const DraftStore &drafts = m_pending.drafts();
+    const bool hasEdits = drafts.size() > 0 || !drafts.newKey().isEmpty();
+    return hasEdits || !m_journal.runs().empty() || m_pending.stage().counts().changes > 0 ||
+           !m_templates.texts().isEmpty();
 }
 
 void WorkKeeper::take(const Reading &reading)
@@ -448,17 +450,17 @@ void WorkKeeper::take(const Reading &reading)
     const bool needsMigration = m_secrets.key && !reading.work.key && !reading.work.isEmpty();
     if (!reading.work.isEmpty())
         requestKey();
-    m_drafts.setKept(reading.claim == FileClaim::Outcome::Ours && !reading.isInTheWay &&
-                     m_conflicts->all().isEmpty());
+    m_pending.setKept(reading.claim == FileClaim::Outcome::Ours && !reading.isInTheWay &&
+                      m_conflicts->all().isEmpty());
     if (!reading.complaint.isEmpty())
         emit failed(reading.complaint);
     QByteArrayList keys;
     for (const Draft &draft : reading.work.drafts) {
-        if (!m_drafts.contains(draft.key))
+        if (!m_pending.drafts().contains(draft.key))
             keys += draft.key;
     }
     addStoredSecrets(reading.work);
-    restoreWork(mergeable, m_drafts, m_journal, m_stage, m_templates);
+    m_pending.restore(mergeable, m_templates);
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
@@ -517,7 +519,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         m_secrets.rules = rules;
         return;
     }
-    SavedWork onDisk = workOf(m_drafts, m_journal, m_stage, m_templates);
+    SavedWork onDisk = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
     m_conflicts->putInto(onDisk);
     m_changingRules = onWorker(
         this,
@@ -530,7 +532,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         [this, rules](const SavedWork &stored) {
             m_secrets.rules = rules;
             addStoredSecrets(stored);
-            emit m_drafts.keptChanged();
+            m_pending.emitKeptChanged();
             changed();
         });
 }
@@ -539,7 +541,7 @@ void WorkKeeper::removeStoredSecrets()
 {
     m_secrets.stored.clear();
     m_hasStoredKubernetesSecrets = false;
-    emit m_drafts.keptChanged();
+    m_pending.emitKeptChanged();
     (void)save();
 }
 
@@ -583,13 +585,13 @@ Call<void> WorkKeeper::save()
     m_dirty = m_isWaitingForKey;
     if (m_isWaitingForKey)
         return m_deferredSaves.emplace_back().call();
-    SavedWork work = workOf(m_drafts, m_journal, m_stage, m_templates);
+    SavedWork work = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
     m_conflicts->putInto(work);
     work.origin = m_origin;
     work.lastIntent = m_log->lastNumber();
     work.openIntents = m_log->openNumbers();
     const bool isWhole = work.draftsLeftOut == 0 && m_conflicts->all().isEmpty();
-    m_drafts.setKept(isWhole);
+    m_pending.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
     auto writing = onWorker<Saving>(
@@ -598,11 +600,11 @@ Call<void> WorkKeeper::save()
     const Promise<void> promise;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
         if (!saving->complaint.isEmpty()) {
-            m_drafts.setKept(false);
+            m_pending.setKept(false);
             emit failed(saving->complaint);
         }
         if (const Withheld former = std::exchange(m_withheld, saving->withheld); former != m_withheld) {
-            emit m_drafts.keptChanged();
+            m_pending.emitKeptChanged();
             if (former == Withheld())
                 emit secretsWithheld();
         }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/edit/draft.h"
 #include "core/edit/secretfilter.h"
 #include "core/edit/workorigin.h"
 
@@ -19,7 +18,7 @@
 namespace etcdscope {
 
 class Journal;
-class Stage;
+class PendingChanges;
 class TemplateStore;
 class WorkConflicts;
 class WorkKeySource;
@@ -50,10 +49,10 @@ class WorkKeeper final : public QObject
     Q_DISABLE_COPY_MOVE(WorkKeeper)
 
 public:
-    /// All are borrowed and must outlive this object. Missing folders of `path` are
-    /// created (0700).
-    WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, TemplateStore &templates,
-               const QString &path, QObject *parent = nullptr);
+    /// All are borrowed and must outlive this object. `journal` is the one that `pending` was given. Missing
+    /// folders of `path` are created (0700).
+    WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore &templates, const QString &path,
+               QObject *parent = nullptr);
     ~WorkKeeper() override;
 
     /// Restores the contents of the file. Call it once.
@@ -169,9 +168,8 @@ private:
     void take(const Reading &reading);
     void changed();
 
-    DraftStore &m_drafts;
+    PendingChanges &m_pending;
     Journal &m_journal;
-    Stage &m_stage;
     TemplateStore &m_templates;
     const QString m_path;
     QTimer m_pause;

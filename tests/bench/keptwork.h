@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workkeeper.h"
+#include "core/preferences/preferences.h"
 #include "tests/support/memoryworkkeys.h"
 
 #include <QCoreApplication>
@@ -38,12 +40,12 @@ struct KeptWork
 
     QTemporaryDir folder{QCoreApplication::applicationDirPath() + QStringLiteral("/work-XXXXXX")};
     MemoryWorkKeys keys;
-    DraftStore drafts;
     Journal journal;
-    Stage stage;
+    Preferences preferences;
+    PendingChanges pending{journal, preferences};
     TemplateStore templates;
     std::unique_ptr<WorkKeeper> keeper = std::make_unique<WorkKeeper>(
-        drafts, journal, stage, templates, folder.filePath(QStringLiteral("bench.work")));
+        pending, journal, templates, folder.filePath(QStringLiteral("bench.work")));
 };
 
 } // namespace etcdscope

@@ -306,7 +306,7 @@ private:
             waitFor([&] { return preview->state() == BulkPreview::State::Ready && keys.drafts().isKept(); }));
         const auto plan = preview->plan();
         if (act == u"save") {
-            keys.drafts().put({.key = plan->entry(0).key, .base = plan->entry(0), .value = "new"});
+            keys.pending().updateEdit({.key = plan->entry(0).key, .base = plan->entry(0), .value = "new"});
             QVERIFY(awaited(keeper.save()));
             QVERIFY(
                 awaited(keys.writer().outcomeOf(keys.writer().start(Write::save(plan->entry(0), "new")))));

@@ -250,10 +250,10 @@ void StagePanel::settle(const SharedChange &change, const QByteArray &value)
 /// The change is resolved as an edit with the same base. Staging or saving the result settles the conflict.
 void StagePanel::resolve(const Write &write)
 {
-    m_keys.drafts().restore({.key = write.key,
-                             .base = write.expected.value_or(Entry{.key = write.key}),
-                             .isNew = !write.expected,
-                             .value = write.value});
+    m_keys.pending().beginEdit({.key = write.key,
+                                .base = write.expected.value_or(Entry{.key = write.key}),
+                                .isNew = !write.expected,
+                                .value = write.value});
     Workspace::lead(this, ToKey{write.key, m_keys.store().api(), ToKey::Show::Conflicts});
 }
 
@@ -264,7 +264,7 @@ void StagePanel::acceptTheirs(const QByteArray &key)
     m_list->setFocus(Qt::OtherFocusReason);
     m_keys.pending().unstage([&key](const StagedChange &one) { return one.write.key == key; });
     if (!hasNewerEdit)
-        m_keys.drafts().discard(key);
+        m_keys.pending().discardEdit(key);
 }
 
 void StagePanel::askForTimeToLive()

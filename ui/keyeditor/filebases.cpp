@@ -46,7 +46,7 @@ void FileBases::rebaseDraft(const QString &path)
     if (!draft.isNew && file.base.modRevision < draft.base.modRevision) {
         draft.base = file.base;
         draft.isNew = file.base.modRevision == 0;
-        m_key.keys().drafts().replace(draft);
+        m_key.keys().pending().replaceEdit(draft);
     }
 }
 

@@ -36,13 +36,13 @@ void KeyPage::connectEditor()
         m_key.startEdit();
         updateFooter(); // it can be saved at once
     });
-    connect(m_editor, &ValueEditor::undoingAll, this, [this] { m_key.keys().drafts().discard(m_key.key()); });
+    connect(m_editor, &ValueEditor::undoingAll, this,
+            [this] { m_key.keys().pending().discardEdit(m_key.key()); });
     // The editor's steps are only values. With today's base, an older one would hide its conflict.
     connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
-        DraftStore &drafts = m_key.keys().drafts();
-        const Draft *const former = drafts.findDiscarded(m_key.key(), value);
+        const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), value);
         if (former && former->base.value != m_key.base().value)
-            drafts.put(*former);
+            m_key.keys().pending().updateEdit(*former);
     });
     connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     connect(m_editor, &ValueEditor::viewerChosen, this,

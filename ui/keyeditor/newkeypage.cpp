@@ -213,13 +213,13 @@ void NewKeyPage::storeDraft()
 {
     // The word for "no TTL" depends on the language.
     const bool hasTime = m_timeToLive->seconds() || !m_timeToLive->problem().isEmpty();
-    m_drafts.setNewKey(isEmpty()
-                           ? NewKeyDraft()
-                           : NewKeyDraft{.name = m_key->text(),
-                                         .value = m_value->value(),
-                                         .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
-                                         .lease = m_lease->text(),
-                                         .kind = qint32(make())});
+    m_pending.updateNewKey(isEmpty()
+                               ? NewKeyDraft()
+                               : NewKeyDraft{.name = m_key->text(),
+                                             .value = m_value->value(),
+                                             .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
+                                             .lease = m_lease->text(),
+                                             .kind = qint32(make())});
 }
 
 /// A whole path that is typed or pasted behind the suggested folder replaces that folder.
@@ -596,7 +596,7 @@ void NewKeyPage::offerDiscarded()
             &QPushButton::clicked, this, [this] {
                 m_message->dismiss();
                 flush();
-                m_drafts.setNewKey(std::exchange(m_discarded, m_drafts.newKey()));
+                m_pending.updateNewKey(std::exchange(m_discarded, m_drafts.newKey()));
                 showDraft();
                 resume();
             });

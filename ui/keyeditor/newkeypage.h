@@ -96,7 +96,7 @@ private:
     Preferences &m_preferences;
     KeyWriter &m_writer;
     PendingChanges &m_pending;
-    DraftStore &m_drafts;
+    const DraftStore &m_drafts;
     WriteTarget &m_target;
     const StoreFeatures m_features;
     Call<WriteOutcome> m_creating;

@@ -570,10 +570,10 @@ void KeyHistoryPage::restore(bool stages)
         (void)pending.put({write}); // nothing is in its way
         return Workspace::lead(this, ToStage{.api = m_key.keys().store().api()});
     }
-    pending.drafts().restore({.key = m_key.key(),
-                              .base = m_key.current().value_or(Entry{.key = m_key.key()}),
-                              .isNew = !m_key.current(),
-                              .value = *chosen()->value});
+    pending.beginEdit({.key = m_key.key(),
+                       .base = m_key.current().value_or(Entry{.key = m_key.key()}),
+                       .isNew = !m_key.current(),
+                       .value = *chosen()->value});
     emit restoreRequested(stages);
 }
 

@@ -520,7 +520,7 @@ void DifferencesPage::editInTarget(const ComparedKey &key)
         Draft draft{name, key.target ? *key.target : Entry{.key = name}, !key.target, *key.promoted.value};
         if (draft.isNew && key.pair->seconds > 0)
             draft.timeToLive = TimeToLive::of(key.pair->seconds);
-        place.keys->drafts().replace(draft);
+        place.keys->pending().replaceEdit(draft);
         if (key.promoted.beforeGap)
             placeCursorInNextEditor(*key.promoted.beforeGap, this);
     }

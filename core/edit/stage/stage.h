@@ -16,8 +16,8 @@
 namespace etcdscope {
 
 /// The staged changes of a key space. The stage sends nothing: StageCheck finds its conflicts, and StageApply
-/// writes it. A change leaves when it is written, or when the person takes it out. Features change the stage
-/// of a key space through its PendingChanges.
+/// writes it. A change leaves when it is written, or when the person takes it out. PendingChanges owns the
+/// stage of a key space, and only that class changes it.
 class Stage final : public QObject
 {
     Q_OBJECT

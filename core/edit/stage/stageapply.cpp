@@ -121,11 +121,11 @@ StoreFeatures limitsOn(const LinkSpeed &link, const StagedChanges &changes, cons
 
 } // namespace
 
-StageApply::StageApply(KeySpace &keys, Stage &stage)
+StageApply::StageApply(KeySpace &keys)
     : Job(Type::Apply, State::Ready)
     , m_keys(keys)
-    , m_stage(stage)
-    , m_check(keys, stage)
+    , m_stage(keys.stage())
+    , m_check(keys)
 {
     connect(&m_check, &StageCheck::finished, this, &StageApply::checked);
     connect(&m_check, &StageCheck::provedWritten, this, [this](qint64 changes) {
@@ -257,7 +257,7 @@ void StageApply::write(WriteReview review)
         m_keys.store().features().explicitDirectories &&
         std::ranges::any_of(changes, [](const SharedChange &change) { return change->write.isDirectory(); });
     m_run = std::make_unique<PartRun>(std::move(review), m_keys.journal(), WriteRun::Persistence::Once);
-    m_stage.setBeingWritten(changes);
+    m_keys.pending().setBeingWritten(changes);
     m_run->keepGroupsApart();
     if (hasDirectories || m_stage.counts().deletions > 0)
         m_run->keepOrder();
@@ -293,8 +293,8 @@ void StageApply::updateStage()
     }
     for (const auto &[run, entries] : takenBack)
         m_keys.journal().noteTakenBack(run, entries, m_run->position());
-    m_stage.setBeingWritten({});
-    m_stage.update(std::move(replacements));
+    m_keys.pending().setBeingWritten({});
+    m_keys.pending().updateStaged(std::move(replacements));
 }
 
 void StageApply::written()

@@ -50,8 +50,8 @@ public:
         qint64 alreadyDeleted = 0; ///< deletions whose keys were gone; they are not in `total`
     };
 
-    /// `keys` owns this object, so closing a panel cancels nothing. `stage` is that of `keys`.
-    StageApply(KeySpace &keys, Stage &stage);
+    /// `keys` owns this object, so closing a panel cancels nothing.
+    explicit StageApply(KeySpace &keys);
     ~StageApply() override;
 
     /// How many transactions the stage needs. Takes about 5 ms for 100,000 changes.
@@ -80,7 +80,7 @@ private:
     void end(Report::Kind kind);
 
     KeySpace &m_keys;
-    Stage &m_stage;
+    const Stage &m_stage;
     StageCheck m_check;
     Consent m_consent;
     Manner m_manner = Manner::AtOnce;

@@ -52,12 +52,12 @@ qint64 knownRevision(const StagedChange &change)
 
 /// Tables and searches read v2 keys without their TTLs. A change must know that its key expires, or
 /// recreating the key would make it permanent.
-void noteTimesToLive(Stage &stage, const KeyIndex &index)
+void noteTimesToLive(PendingChanges &pending, const KeyIndex &index)
 {
     if (!index.nextExpiry())
         return;
     std::vector<Stage::Replacement> replacements;
-    for (const SharedChange &change : stage.changes()) {
+    for (const SharedChange &change : pending.stage().changes()) {
         const Write &write = change->write;
         const bool mayLackIt =
             write.wanted == Write::Wanted::Value && write.expected && !write.expected->timeToLive;
@@ -70,18 +70,18 @@ void noteTimesToLive(Stage &stage, const KeyIndex &index)
             std::max<qint64>((index.row(*row).expires - steadyNow()) / 1'000, 1);
         replacements.emplace_back(change, sharedChange(std::move(known)));
     }
-    stage.update(std::move(replacements));
+    pending.updateStaged(std::move(replacements));
 }
 
 } // namespace
 
-StageCheck::StageCheck(KeySpace &keys, Stage &stage)
+StageCheck::StageCheck(KeySpace &keys)
     : m_keys(keys)
-    , m_stage(stage)
+    , m_stage(keys.stage())
     , m_limits(keys.store().features())
 {
     connect(
-        &stage, &Stage::edited, this, [this] { noteTimesToLive(m_stage, m_keys.index()); },
+        &m_stage, &Stage::edited, this, [this] { noteTimesToLive(m_keys.pending(), m_keys.index()); },
         Qt::QueuedConnection);
     m_pause.setSingleShot(true);
     m_pause.setInterval(checkPause);
@@ -254,9 +254,9 @@ void StageCheck::end(const Result<void> &result)
             m_keys.journal().noteTakenBack(before->undoes, 1, {});
     }
     m_doubted.clear();
-    m_stage.update(std::exchange(m_found, {}));
+    m_keys.pending().updateStaged(std::exchange(m_found, {}));
     if (result && m_depth != Depth::Changed)
-        m_stage.setEndedLeases(m_leases);
+        m_keys.pending().setEndedLeases(m_leases);
     if (written > 0)
         emit provedWritten(written);
     if (deleted > 0)

@@ -33,8 +33,8 @@ public:
         All,
     };
 
-    /// `keys` owns this object. `stage` is that of `keys`.
-    StageCheck(KeySpace &keys, Stage &stage);
+    /// `keys` owns this object.
+    explicit StageCheck(KeySpace &keys);
 
     /// Checks now, in place of a check that is under way. finished() follows.
     void start(Depth depth);
@@ -66,7 +66,7 @@ private:
     void end(const Result<void> &result);
 
     KeySpace &m_keys;
-    Stage &m_stage;
+    const Stage &m_stage;
     StoreFeatures m_limits;
     QTimer m_pause;
     Slicer m_slicer;

@@ -231,7 +231,7 @@ private slots:
         save("late");
         m_ui->action("keys.revert")->trigger();
         QCOMPARE(draft(), "none");
-        m_ui->keys->drafts().undoDiscard("/a");
+        m_ui->keys->pending().undoDiscard("/a");
         QCOMPARE(draft(), "late");
     }
 

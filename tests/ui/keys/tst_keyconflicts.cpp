@@ -229,7 +229,7 @@ void TestKeyConflicts::typingOnOverwritesNothing()
 void TestKeyConflicts::undoAndRedoKeepTheConflict()
 {
     // As after a restart, the editor does not know the steps of this edit.
-    f->keys->drafts().put({.key = "/k", .base = *f->store->entry("/k"), .value = "mine"});
+    f->keys->pending().updateEdit({.key = "/k", .base = *f->store->entry("/k"), .value = "mine"});
     f->store->put("/k", "theirs");
     f->select("/k");
     const OpenKey &key = f->workspace->current();

@@ -123,7 +123,7 @@ private slots:
         const auto *const status = m_f->find<QLabel>("keyTextStatus");
         if (getsDraft) {
             draft.key = "/db.json";
-            QVERIFY(m_f->keys->drafts().restore(draft));
+            QVERIFY(m_f->keys->pending().beginEdit(draft));
         } else {
             m_f->action("keys.closeTab")->trigger();
             m_f->action("keys.reopenTab")->trigger();

@@ -159,7 +159,7 @@ private slots:
         putOnStage(keys(),
                    {Write::save(entry("/staged"), "x+mine"), Write::remove(entry("/gone")),
                     Write::create("/new", "x"), Write::setLease(entry("/ttl"), LeaseChoice::of(lease))});
-        keys().drafts().put({.key = "/draft", .base = entry("/draft"), .value = "typed"});
+        keys().pending().updateEdit({.key = "/draft", .base = entry("/draft"), .value = "typed"});
         QVERIFY(shows("replaceSummary", "3 match") && w->click("replaceShowSkipped"));
         QVERIFY(w->select("replaceSkipped", "/draft, has an unsaved") &&
                 w->select("replaceSkipped", "/gone, staged for"));

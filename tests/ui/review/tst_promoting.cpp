@@ -157,7 +157,7 @@ private slots:
         putAll(*server, {{"/db", R"({"password":"hunter2"})"}});
         openTransfer();
         openOther();
-        keys().drafts().put({.key = "/db", .base = {.key = "/db"}, .isNew = true, .value = "typed"});
+        keys().pending().updateEdit({.key = "/db", .base = {.key = "/db"}, .isNew = true, .value = "typed"});
         QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
                 w->select("differencesRows", "Needs a value") && w->click("differencesEditForTarget"));
         ETCDSCOPE_SOON(textOf("valueText") == "typed");

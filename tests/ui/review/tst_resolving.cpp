@@ -35,7 +35,7 @@ class TestResolving : public QObject, ChangesFixture
         ctl("put /other 1");
         open();
         QVERIFY(goTo("/k"));
-        keys().drafts().replace({.key = "/k", .base = entry("/k"), .value = mine});
+        keys().pending().replaceEdit({.key = "/k", .base = entry("/k"), .value = mine});
         put(theirs);
         QVERIFY(w->click("resolveButton"));
         ETCDSCOPE_SOON(w->says("resolveStatus", "unresolved"));
@@ -192,7 +192,7 @@ private slots:
         put("theirs");
         QVERIFY(w->click("reviewAcceptTheirs"));
         QVERIFY(!keys().stage().find("/k") && !keys().drafts().contains("/k"));
-        keys().drafts().undoDiscard("/k");
+        keys().pending().undoDiscard("/k");
         QCOMPARE(draft().value, "mine");
     }
 
@@ -200,7 +200,7 @@ private slots:
     {
         resolve("a\n-\nb", "a1\n-\nb1", "a2\n-\nb2");
         typeText(u"x"_s);
-        keys().drafts().put({.key = "/other", .base = entry("/other"), .value = "2"});
+        keys().pending().updateEdit({.key = "/other", .base = entry("/other"), .value = "2"});
         QVERIFY(w->trigger("session.stageAll"));
         ETCDSCOPE_SOON(keys().stage().find("/other") != nullptr);
         QVERIFY(!keys().stage().find("/k"));

@@ -63,7 +63,7 @@ bool workWithPasswords(KeySpace &keys)
         write("/yaml", "db:\n  password: " + word) &&
         write("/pem", "-----BEGIN PRIVATE KEY-----\n" + word + "\n-----END PRIVATE KEY-----\n") &&
         write("/plain", "1");
-    keys.drafts().put({.key = "/env", .base = {}, .isNew = true, .value = "DB_PASSWORD=" + word});
+    keys.pending().updateEdit({.key = "/env", .base = {}, .isNew = true, .value = "DB_PASSWORD=" + word});
     putOnStage(keys, {Write::create("/url", "postgres://app:" + word + "@db/shop")});
     keys.templates().setTexts({{u"rotate"_s, QString::fromUtf8("\nput /db/password " + word + '\n')}});
     return isWritten && endsWell(keys.workKeeper()->save()) && write("/db/password", word);
@@ -79,7 +79,7 @@ bool editProduction(SessionView &view, KeySpace &keys, const QByteArray &key)
 {
     view.session().setReadOnly(false);
     keys.preferences().noteRecent(key);
-    keys.drafts().put({.key = key + "/draft", .base = {}, .isNew = true, .value = key});
+    keys.pending().updateEdit({.key = key + "/draft", .base = {}, .isNew = true, .value = key});
     const Entry before = awaited(keys.store().get(key))->entry.value_or(Entry());
     return endsWell(keys.writer().outcomeOf(
         keys.writer().start(Write::save(before, key + " changed"), {.isConfirmed = true})));
@@ -282,7 +282,7 @@ private slots:
         begin();
         fill(2);
         const auto edit = [this](const QByteArray &key, const QByteArray &text) {
-            keys().drafts().put({.key = key, .base = entry(key), .value = text});
+            keys().pending().updateEdit({.key = key, .base = entry(key), .value = text});
         };
         MemoryWorkKeys first;
         first.state = MemoryWorkKeys::State::Locked;

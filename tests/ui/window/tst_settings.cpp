@@ -145,7 +145,8 @@ private slots:
         };
         const auto edit = [](SessionView &view) {
             KeySpace &keys = view.session().firstLink()->keys();
-            return keys.drafts().restore({.key = "app:new", .base = {}, .isNew = true, .value = "unsaved"});
+            return keys.pending().beginEdit(
+                {.key = "app:new", .base = {}, .isNew = true, .value = "unsaved"});
         };
         {
             const ProgramRun run(folder);

@@ -162,12 +162,12 @@ void TestSeveralTabs::twoTabsOfOneConnectionLoseNothing()
     TabsRun run(folder);
     SessionView *view = run.show(settings);
     QVERIFY(becomesLive(view));
-    DraftStore &drafts = view->session().firstLink()->keys().drafts();
+    const DraftStore &drafts = view->session().firstLink()->keys().drafts();
     QTRY_VERIFY(drafts.contains("/a") && drafts.contains("/b"));
     QCOMPARE(drafts.find("/a")->value, QByteArray("edited in the first"));
     QCOMPARE(drafts.find("/b")->value, QByteArray("edited in the second"));
     QVERIFY(saidIn(view).contains(u"from last time"));
-    drafts.remove("/b");
+    view->session().firstLink()->keys().pending().endEdit("/b");
     QCOMPARE(saidIn(view), QString());
 }
 
@@ -198,7 +198,7 @@ void TestSeveralTabs::theStatusLineSaysWhichEditsAreKept()
     QVERIFY(edit(production, "/a", "edited"));
     QTRY_COMPARE(unsaved(production), QStringLiteral("1 unsaved edit(s), only in this window"));
     for (const SessionView *view : {kept, production})
-        const_cast<SessionView *>(view)->session().firstLink()->keys().drafts().remove("/a");
+        const_cast<SessionView *>(view)->session().firstLink()->keys().pending().endEdit("/a");
 }
 
 void TestSeveralTabs::editsThatAreNotToBeKeptAreAskedAbout_data()
@@ -244,12 +244,12 @@ void TestSeveralTabs::editsThatAreNotToBeKeptAreAskedAbout()
     if (!answer.isEmpty())
         second->findChild<QPushButton *>(answer)->click();
     QCOMPARE(kept().size(), files);
-    DraftStore &drafts = second->session().firstLink()->keys().drafts();
+    const DraftStore &drafts = second->session().firstLink()->keys().drafts();
     QCOMPARE(drafts.contains("/a"), areBack);
     if (areBack)
         QCOMPARE(drafts.find("/a")->value, QByteArray("edited"));
     QCOMPARE(second->unsavedCount(), areBack ? 1 : 0);
-    drafts.remove("/a");
+    second->session().firstLink()->keys().pending().endEdit("/a");
 }
 
 void TestSeveralTabs::anotherProgramLeavesTheTabsAlone()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/savedwork.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
@@ -49,11 +50,12 @@ private slots:
         }
 
         // A stage that is restored from disk arrives while the page is open.
-        const StagedChanges staged = keys().stage().changes();
+        SavedWork stored;
+        stored.staged = keys().stage().changes();
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.discard"));
         ETCDSCOPE_SOON(!w->part("stageList"));
         QVERIFY(w->select("journalList", "Saved") && w->part("changes.undoButton"));
-        keys().pending().restoreStaged(staged);
+        keys().pending().restoreUnwritten(stored);
         ETCDSCOPE_SOON(w->part("changes.applyButton") && !w->part("changes.undoButton"));
     }
 

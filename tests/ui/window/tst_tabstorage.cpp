@@ -148,7 +148,7 @@ private slots:
         m_run.emplace(m_folder.emplace(), line);
         ETCDSCOPE_SOON(isLive() && keys().drafts().isKept());
         const Entry base = *awaited(keys().store().get("/private", {}))->entry;
-        keys().drafts().put({.key = base.key, .base = base, .value = "edited"});
+        keys().pending().updateEdit({.key = base.key, .base = base, .value = "edited"});
         selectKey(view(), base.key);
         putOnStage(keys(), {Write::create("/staged", "1")});
         keys().preferences().setFavourite("/favourite", true);
@@ -179,7 +179,7 @@ private slots:
     {
         saveConnection();
         ETCDSCOPE_SOON(keys().drafts().isKept());
-        keys().drafts().put({.key = "/db/password", .base = {}, .isNew = true, .value = "hunter2"});
+        keys().pending().updateEdit({.key = "/db/password", .base = {}, .isNew = true, .value = "hunter2"});
         putOnStage(keys(), {Write::create("/mail/password", "hunter2")});
         openSaved(false);
         ETCDSCOPE_SOON(hasTheWork() && m_run->said().contains(u"are lost: /db/password, /mail/password."));

@@ -160,15 +160,15 @@ void TestTwoApis::draftsLieApart()
     Draft draft;
     draft.key = "/app/key";
     draft.value = "edited";
-    spaces[0]->drafts().put(draft);
+    spaces[0]->pending().updateEdit(draft);
     QTRY_COMPARE_WITH_TIMEOUT(QDir(shelf.path()).entryList({QStringLiteral("*.work")}, QDir::Files).size(), 1,
                               30'000);
     QVERIFY(!spaces[1]->drafts().contains("/app/key"));
-    spaces[1]->drafts().put(draft);
+    spaces[1]->pending().updateEdit(draft);
     QTRY_COMPARE_WITH_TIMEOUT(QDir(shelf.path()).entryList({QStringLiteral("*-v2.work")}, QDir::Files).size(),
                               1, 30'000);
     for (KeySpace *space : spaces)
-        space->drafts().remove("/app/key");
+        space->pending().endEdit("/app/key");
 }
 
 bool TestTwoApis::opensOnFooOfV2()

@@ -37,7 +37,7 @@ private slots:
         QCOMPARE(keys().writer().writesUnderWay(), 0);
         QVERIFY(w->trigger("changes.undoWrite"));
         ETCDSCOPE_SOON(w->says("changesMessage", "an unsaved edit"));
-        keys().drafts().discard("/a");
+        keys().pending().discardEdit("/a");
         for (const QByteArray expected : {"/a 2", "/a of /a"}) {
             const QByteArray before = all();
             QVERIFY(w->trigger("view.keys"));

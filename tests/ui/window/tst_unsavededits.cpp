@@ -95,10 +95,10 @@ private slots:
         work.withhold({});
         QVERIFY(!work.toBytes().contains("hunter2"));
         restart();
-        keys().drafts().put({.key = "/e",
-                             .base = {},
-                             .value = "k8s:enc:aescbc:v1:k:0123456789abcdef",
-                             .unencodedText = "hunter2"});
+        keys().pending().updateEdit({.key = "/e",
+                                     .base = {},
+                                     .value = "k8s:enc:aescbc:v1:k:0123456789abcdef",
+                                     .unencodedText = "hunter2"});
         QVERIFY(!workOf(keys().drafts(), keys().journal(), keys().stage(), keys().templates())
                      .toBytes()
                      .contains("hunter2"));

@@ -31,9 +31,9 @@ private slots:
     {
         m_pending.emplace(m_journal, m_preferences);
         const Draft draft{.key = m_stored.key, .base = m_stored, .value = m_typed};
-        m_pending->drafts().put(draft);
+        m_pending->updateEdit(draft);
         QVERIFY(m_pending->stageEdits({draft.key}).isEmpty());
-        m_pending->drafts().put(draft); // as after typing a character and deleting it
+        m_pending->updateEdit(draft); // as after typing a character and deleting it
     }
 
     void theEditGetsALaterChangeOfTheStagedValue()
@@ -58,12 +58,12 @@ private slots:
         Write rollback = Write::save(stored("/rollback"), "1");
         rollback.isVerbatim = true;
         QVERIFY(m_pending->put({rollback, Write::save(stored("/import"), "1")}).blockedKey.isEmpty());
-        m_pending->drafts().put({.key = "/version", .base = stored("/version"), .value = "1"});
+        m_pending->updateEdit({.key = "/version", .base = stored("/version"), .value = "1"});
         QVERIFY(m_pending->stageEdits({"/version"}, true).isEmpty());
         SavedWork work;
         work.staged = m_pending->stage().changes();
         m_pending.emplace(m_journal, m_preferences);
-        m_pending->restoreStaged(SavedWork::fromBytes(work.toBytes())->staged);
+        m_pending->restoreUnwritten(*SavedWork::fromBytes(work.toBytes()));
         QCOMPARE(m_pending->unstage([](const StagedChange &) { return true; }).changes, 4);
         QCOMPARE(m_pending->drafts().keys(), QByteArrayList{m_stored.key});
     }
@@ -83,7 +83,7 @@ private slots:
 
     void typedTextSurvivesACellEditAndARename()
     {
-        m_pending->drafts().remove(m_stored.key);
+        m_pending->endEdit(m_stored.key);
         QVERIFY(m_pending->put({Write::save(m_stored, m_both)}, m_pending->stage().changes())
                     .blockedKey.isEmpty());
         Write from = Write::remove(m_stored);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/owneronly.h"
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
 #include "core/edit/workkeeper.h"
+#include "core/preferences/preferences.h"
 #include "core/values/secretrules.h"
 #include "tests/support/memoryworkkeys.h"
 #include "tests/support/shareddata.h"
@@ -30,7 +32,7 @@ class TestWorkEncryption : public QObject
     struct Run
     {
         Run(const QString &path, const WorkKey &key, State state)
-            : keeper(drafts, journal, stage, templates, path)
+            : keeper(pending, journal, templates, path)
         {
             keys.key = key;
             keys.state = state;
@@ -41,9 +43,11 @@ class TestWorkEncryption : public QObject
         }
 
         MemoryWorkKeys keys;
-        DraftStore drafts;
         Journal journal;
-        Stage stage;
+        Preferences preferences;
+        PendingChanges pending{journal, preferences};
+        const DraftStore &drafts = pending.drafts();
+        const Stage &stage = pending.stage();
         TemplateStore templates;
         WorkKeeper keeper;
         QSignalSpy missing{&keeper, &WorkKeeper::keyMissing};
@@ -66,7 +70,7 @@ private slots:
         QVERIFY(open() && beginDelete("/db/password", "hunter2"));
         QVERIFY(QFile::exists(path() + u".wal"_s) && !isOnDisk("hunter2") && !isOnDisk("/db/password"));
         edit("/db/password", "hunter3");
-        m_run->stage.put({Write::create("/staged", "ordinary")});
+        (void)m_run->pending.put({Write::create("/staged", "ordinary")});
         QVERIFY(succeeds(m_run->keeper.save()) && !isOnDisk("hunter3") && !isOnDisk("ordinary"));
         QVERIFY(isOwnerOnly(path()) && !m_run->keeper.withholdsSecrets());
         const auto summary = WorkSummary::ofFile(bytesOf(path()));
@@ -207,13 +211,13 @@ private slots:
         QVERIFY(open());
         edit("/a", "stored");
         edit("/old", "1");
-        m_run->drafts.setNewKey({.name = u"/n"_s, .value = "stored"});
-        m_run->stage.put({Write::create("/s", "stored"), Write::create("/kept", "1")});
+        m_run->pending.updateNewKey({.name = u"/n"_s, .value = "stored"});
+        (void)m_run->pending.put({Write::create("/s", "stored"), Write::create("/kept", "1")});
         Write from = Write::remove({.key = "/r", .value = "x", .modRevision = 4});
         Write to = Write::create("/t", "x");
         from.partner = to.key;
         to.partner = from.key;
-        m_run->stage.add({sharedChange({from}), sharedChange({to})});
+        (void)m_run->pending.add({sharedChange({from}), sharedChange({to})});
         m_run->templates.setTexts({{u"one"_s, u"stored"_s}});
         QVERIFY(succeeds(m_run->keeper.save()));
 
@@ -225,8 +229,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!m_run->journal.log(), 30'000); // writes do not wait for the user
         edit("/a", "typed");
         edit("/mine", "1");
-        m_run->drafts.setNewKey({.name = u"/n"_s, .value = "typed"});
-        m_run->stage.put({Write::create("/s", "typed"), Write::create("/t", "typed")});
+        m_run->pending.updateNewKey({.name = u"/n"_s, .value = "typed"});
+        (void)m_run->pending.put({Write::create("/s", "typed"), Write::create("/t", "typed")});
         m_run->templates.setTexts({{u"one"_s, u"typed"_s}});
         m_run->keys.open();
         QTRY_COMPARE_WITH_TIMEOUT(restored.size(), 1, 30'000);
@@ -266,7 +270,8 @@ private slots:
         QVERIFY(open(State::Locked) && beginDelete("/db/password", "hunter2"));
         edit("/app", "{\"password\": \"hunter2");
         edit("/plain", "ordinary");
-        m_run->stage.put({Write::create("/url", "postgres://app:hunter2@db/a"), Write::create("/b", "1")});
+        (void)m_run->pending.put(
+            {Write::create("/url", "postgres://app:hunter2@db/a"), Write::create("/b", "1")});
         m_run->templates.setTexts({{u"key"_s, u"\nput \"/db/password\" \"hunter2\"\n"_s},
                                    {u"field"_s, u"\nput /a \"{\\\"password\\\":\\\"hunter2\\\"}\"\n"_s},
                                    {u"compared"_s, u"value(\"/db/password\") = \"hunter2\"\n"_s},
@@ -362,7 +367,7 @@ private:
     }
     void edit(const QByteArray &key, const QByteArray &value)
     {
-        m_run->drafts.put({.key = key, .base = {}, .isNew = true, .value = value});
+        m_run->pending.updateEdit({.key = key, .base = {}, .isNew = true, .value = value});
     }
     /// The write never ends, so it stays in the log.
     [[nodiscard]] bool beginDelete(const QByteArray &key, const QByteArray &value)

@@ -2,9 +2,11 @@
 #include "core/base/owneronly.h"
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
 #include "core/edit/workkeeper.h"
+#include "core/preferences/preferences.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
@@ -56,7 +58,7 @@ void addEntry(Journal &journal, const QByteArray &key)
 struct Work
 {
     explicit Work(const QString &path)
-        : keeper(std::make_unique<WorkKeeper>(drafts, journal, stage, templates, path))
+        : keeper(std::make_unique<WorkKeeper>(pending, journal, templates, path))
         , waiting(keeper.get(), &WorkKeeper::waiting)
         , restored(keeper.get(), &WorkKeeper::restored)
         , failed(keeper.get(), &WorkKeeper::failed)
@@ -69,9 +71,10 @@ struct Work
         return QTest::qWaitFor([this] { return restored.size() == 1; }, 30'000);
     }
 
-    DraftStore drafts;
     Journal journal;
-    Stage stage;
+    Preferences preferences;
+    PendingChanges pending{journal, preferences};
+    const DraftStore &drafts = pending.drafts();
     TemplateStore templates;
     std::unique_ptr<WorkKeeper> keeper;
     QSignalSpy waiting;
@@ -129,7 +132,7 @@ void TestWorkKeeper::bytesComeBackExactly()
     {
         Work work(m_path);
         QVERIFY(work.start());
-        work.drafts.put(draft);
+        work.pending.updateEdit(draft);
         addEntry(work.journal, "/a");
     }
     QVERIFY(waitForFile());
@@ -155,7 +158,7 @@ void TestWorkKeeper::fileIsTheOwnersAlone()
     {
         Work work(m_path);
         QVERIFY(work.start());
-        work.drafts.put(draftOf("/a", 1));
+        work.pending.updateEdit(draftOf("/a", 1));
     }
     QVERIFY(waitForFile());
     QVERIFY(isOwnerOnly(m_path));
@@ -167,15 +170,15 @@ void TestWorkKeeper::whatIsTypedMeanwhileWins()
     {
         Work work(m_path);
         QVERIFY(work.start());
-        work.drafts.put(draftOf("/a", 1));
-        work.drafts.put(draftOf("/b", 1));
+        work.pending.updateEdit(draftOf("/a", 1));
+        work.pending.updateEdit(draftOf("/b", 1));
     }
     QVERIFY(waitForFile());
     Work again(m_path);
     QSignalSpy restored(&again.drafts, &DraftStore::restored);
     Draft typed = draftOf("/a", 5);
     typed.value = "typed";
-    again.drafts.put(typed);
+    again.pending.updateEdit(typed);
     QVERIFY(again.start());
     QCOMPARE(again.drafts.find("/a")->value, QByteArray("typed"));
     QCOMPARE(again.drafts.find("/b")->value, allBytes());
@@ -186,9 +189,9 @@ void TestWorkKeeper::withoutWorkThereIsNoFile()
 {
     Work work(m_path);
     QVERIFY(work.start());
-    work.drafts.put(draftOf("/a", 1));
+    work.pending.updateEdit(draftOf("/a", 1));
     QVERIFY(waitForFile());
-    work.drafts.remove("/a");
+    work.pending.endEdit("/a");
     QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(m_path), 30'000);
     QCOMPARE(work.failed.size(), 0);
 }
@@ -222,7 +225,7 @@ void TestWorkKeeper::damagedFilesAreSetAside()
     QFile aside(m_path + QStringLiteral(".unreadable"));
     QVERIFY(aside.open(QIODevice::ReadOnly));
     QCOMPARE(aside.readAll(), bytes);
-    work.drafts.put(draftOf("/a", 1));
+    work.pending.updateEdit(draftOf("/a", 1));
     QVERIFY(waitForFile());
 }
 
@@ -262,7 +265,7 @@ void TestWorkKeeper::whatCannotBeSetAsideIsNotWrittenOver()
         Work work(m_path);
         QVERIFY(work.start());
         QCOMPARE(work.failed.size(), 1);
-        work.drafts.put(draftOf("/a", 1));
+        work.pending.updateEdit(draftOf("/a", 1));
         QVERIFY(!work.drafts.isKept()); // who closes the window is asked
     }
     QVERIFY(QThreadPool::globalInstance()->waitForDone(30'000));
@@ -277,7 +280,7 @@ void TestWorkKeeper::theJournalAloneIsRemoved()
         QVERIFY(work.start());
         addEntry(work.journal, "/a");
         if (withDraft)
-            work.drafts.put(draftOf("/a", 1));
+            work.pending.updateEdit(draftOf("/a", 1));
         QVERIFY(waitForFile());
         QVERIFY(!WorkKeeper::removeJournal(m_path)); // it has a keeper
     };
@@ -297,8 +300,8 @@ void TestWorkKeeper::lastChangeIsOnDiskAfterTheEnd()
         Work work(m_path);
         work.keeper->setPause(1'000'000);
         QVERIFY(work.start());
-        work.drafts.put(draftOf("/a", 1));
-        work.drafts.put(draftOf("/b", 1));
+        work.pending.updateEdit(draftOf("/a", 1));
+        work.pending.updateEdit(draftOf("/b", 1));
     }
     QVERIFY(waitForFile());
     Work again(m_path);
@@ -313,7 +316,7 @@ void TestWorkKeeper::whatCannotBeWrittenIsSaid()
     QVERIFY(inTheWay.open(QIODevice::WriteOnly));
     Work work(m_path);
     QVERIFY(work.start());
-    work.drafts.put(draftOf("/a", 1));
+    work.pending.updateEdit(draftOf("/a", 1));
     QTRY_COMPARE(work.failed.size(), 1);
     QVERIFY(!work.drafts.isKept()); // who closes the window is asked
 }
@@ -324,12 +327,12 @@ void TestWorkKeeper::fullDiskLosesNoDraft()
     {
         Work work(m_path);
         QVERIFY(work.start());
-        work.drafts.put(before);
+        work.pending.updateEdit(before);
         QVERIFY(waitForFile());
         const FullDisk disk;
         if (!disk.isFull())
             QSKIP("there is no limit on the size of files here");
-        work.drafts.put(draftOf("/b", 2));
+        work.pending.updateEdit(draftOf("/b", 2));
         QTRY_COMPARE_WITH_TIMEOUT(work.failed.size(), 1, 30'000);
         QVERIFY(!work.drafts.isKept()); // who closes the window is asked
     }
@@ -342,7 +345,7 @@ void TestWorkKeeper::fullDiskLosesNoDraft()
 void TestWorkKeeper::whatIsTypedBeforeItIsReadIsWritten()
 {
     Work work(m_path);
-    work.drafts.put(draftOf("/a", 1));
+    work.pending.updateEdit(draftOf("/a", 1));
     QVERIFY(work.start());
     QVERIFY(waitForFile());
 }
@@ -355,13 +358,13 @@ void TestWorkKeeper::oneFileHasOneKeeper()
         Work second(m_path);
         second.keeper->setWait(5);
         second.keeper->start();
-        second.drafts.put(draftOf("/b", 1));
+        second.pending.updateEdit(draftOf("/b", 1));
         addEntry(second.journal, "/b");
         QTRY_COMPARE(second.waiting.size(), 1);
         QVERIFY(first.drafts.isKept());
         QVERIFY(!second.drafts.isKept()); // who closes it is asked
         QCOMPARE(second.restored.size() + second.failed.size(), 0);
-        first.drafts.put(draftOf("/a", 1));
+        first.pending.updateEdit(draftOf("/a", 1));
         addEntry(first.journal, "/a");
     } // the second goes first
     QVERIFY(waitForFile());
@@ -379,9 +382,9 @@ void TestWorkKeeper::theNextKeeperGoesOnWithTheWork()
         Work second(m_path);
         second.keeper->setWait(5);
         second.keeper->start();
-        second.drafts.put(draftOf("/b", 1));
+        second.pending.updateEdit(draftOf("/b", 1));
         QTRY_COMPARE(second.waiting.size(), 1);
-        first->drafts.put(draftOf("/a", 1));
+        first->pending.updateEdit(draftOf("/a", 1));
         first.reset();
         QTRY_COMPARE_WITH_TIMEOUT(second.restored.size(), 1, 30'000);
         QCOMPARE(second.restored.first().first().value<QByteArrayList>(), QByteArrayList{"/a"});
@@ -398,14 +401,14 @@ void TestWorkKeeper::twoEditsOfOneKeyAreAConflict()
 {
     auto first = std::make_unique<Work>(m_path);
     QVERIFY(first->start());
-    first->drafts.put(draftOf("/a", 1));
+    first->pending.updateEdit(draftOf("/a", 1));
     Work second(m_path);
     second.keeper->setWait(5);
     second.keeper->start();
     Draft other = draftOf("/a", 1);
     other.value = "another value";
-    second.drafts.put(other);
-    second.drafts.put(draftOf("/b", 1));
+    second.pending.updateEdit(other);
+    second.pending.updateEdit(draftOf("/b", 1));
     QTRY_COMPARE(second.waiting.size(), 1);
     first.reset();
     QTRY_COMPARE_WITH_TIMEOUT(second.restored.size(), 1, 30'000);
@@ -429,7 +432,7 @@ void TestWorkKeeper::whoComesBackAtOnceFindsTheLastChange()
         // A short wait is not reported. On a busy disk, the previous keeper's write can take longer.
         QVERIFY(work.waiting.isEmpty() || clock.elapsed() >= 600);
         work.keeper->setPause(1'000'000);
-        work.drafts.put(draftOf(QByteArray::number(round), 1));
+        work.pending.updateEdit(draftOf(QByteArray::number(round), 1));
     }
 }
 
@@ -438,7 +441,7 @@ void TestWorkKeeper::workIsRemovedUnlessItHasAKeeper()
     {
         Work work(m_path);
         QVERIFY(work.start());
-        work.drafts.put(draftOf("/a", 1));
+        work.pending.updateEdit(draftOf("/a", 1));
         QVERIFY(waitForFile());
         QVERIFY(!WorkKeeper::remove(m_path));
         QVERIFY(QFile::exists(m_path));

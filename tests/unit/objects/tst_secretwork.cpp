@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workkeeper.h"
 #include "core/kubernetes/secretmarks.h"
+#include "core/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
@@ -32,9 +34,11 @@ class TestSecretWork : public QObject
 
     struct Work
     {
-        DraftStore drafts;
         Journal journal;
-        Stage stage;
+        Preferences preferences;
+        PendingChanges pending{journal, preferences};
+        const DraftStore &drafts = pending.drafts();
+        const Stage &stage = pending.stage();
         TemplateStore templates;
         std::optional<WorkKeeper> keeper;
     };
@@ -87,9 +91,10 @@ private slots:
     void aFileWithNoOtherWorkNamesTheLostEditsOnce()
     {
         openWork();
-        m_work->drafts.put({.key = "/db/password\xff", .base = {}, .isNew = true, .value = "hunter2"});
-        m_work->drafts.setNewKey({.name = u"/form"_s, .value = yamlSecret("hunter2")});
-        m_work->stage.put({Write::create("/copy", jsonSecret("hunter2"))});
+        m_work->pending.updateEdit(
+            {.key = "/db/password\xff", .base = {}, .isNew = true, .value = "hunter2"});
+        m_work->pending.updateNewKey({.name = u"/form"_s, .value = yamlSecret("hunter2")});
+        (void)m_work->pending.put({Write::create("/copy", jsonSecret("hunter2"))});
         QVERIFY(save() && !isOnDisk());
         const QString path = m_work->keeper->path();
 
@@ -114,7 +119,8 @@ private slots:
             QVERIFY(m_work->drafts.size() == 2 && m_work->stage.changes().size() == 2 &&
                     m_work->templates.texts().size() == 2);
             QCOMPARE(m_work->journal.runs().begin()->second.size(), 4);
-            m_work->drafts.put({.key = "/later", .base = {}, .isNew = true, .value = yamlSecret("another")});
+            m_work->pending.updateEdit(
+                {.key = "/later", .base = {}, .isNew = true, .value = yamlSecret("another")});
             QVERIFY(save() && isOnDisk() && !isOnDisk("another"));
         }
         m_work->keeper->removeStoredSecrets();
@@ -157,8 +163,8 @@ private:
     {
         closeWork();
         m_work = std::make_unique<Work>();
-        WorkKeeper &keeper = m_work->keeper.emplace(m_work->drafts, m_work->journal, m_work->stage,
-                                                    m_work->templates, m_folder->filePath(u"a.work"_s));
+        WorkKeeper &keeper = m_work->keeper.emplace(m_work->pending, m_work->journal, m_work->templates,
+                                                    m_folder->filePath(u"a.work"_s));
         const QSignalSpy found(&keeper, &WorkKeeper::storedSecretsFound);
         if (keepsSecrets)
             keeper.keepSecrets();
@@ -180,9 +186,10 @@ private:
             return Entry{.key = name, .value = value, .modRevision = 4};
         };
         const Entry secret = stored(key, protobufSecret("hunter2"));
-        m_work->drafts.put({.key = key, .base = secret, .isNew = false, .value = "half typed"});
-        m_work->drafts.put({.key = "/plain", .base = {}, .isNew = true, .value = "1"});
-        m_work->stage.put({Write::create("/copy", jsonSecret("hunter2")), Write::create("/staged", "1")});
+        m_work->pending.updateEdit({.key = key, .base = secret, .isNew = false, .value = "half typed"});
+        m_work->pending.updateEdit({.key = "/plain", .base = {}, .isNew = true, .value = "1"});
+        (void)m_work->pending.put(
+            {Write::create("/copy", jsonSecret("hunter2")), Write::create("/staged", "1")});
         m_work->templates.setTexts(
             {{u"secret"_s, u"\nput /a \"kind: Secret\\ndata: hunter2\""_s}, {u"plain"_s, u"\nput /a 1"_s}});
         std::vector<Write> writes{Write::remove(secret), Write::remove(stored("/old", yamlSecret("hunter2"))),

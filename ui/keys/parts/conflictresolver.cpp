@@ -65,19 +65,19 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
     auto *const page = new ResolvePage(m_key.features(), &m_panel);
     page->hide();
     m_pages.insert(key, page);
-    DraftStore &drafts = m_key.keys().drafts();
-    connect(&drafts, &DraftStore::collecting, page, &ResolvePage::flush);
-    connect(page, &ResolvePage::draftChanged, this, [this, page, &drafts] {
-        if (const Draft *const before = drafts.find(page->draft().key); before && m_edited != page)
-            drafts.remember(*before);
-        drafts.put(page->draft());
+    PendingChanges &pending = m_key.keys().pending();
+    connect(&pending.drafts(), &DraftStore::collecting, page, &ResolvePage::flush);
+    connect(page, &ResolvePage::draftChanged, this, [this, page, &pending] {
+        if (const Draft *const before = pending.drafts().find(page->draft().key); before && m_edited != page)
+            pending.rememberEdit(*before);
+        pending.updateEdit(page->draft());
         m_edited = page;
     });
     // The key's editor gets all that was typed as one undo step.
-    connect(page, &ResolvePage::replaced, this, [this, page, key, &drafts] {
+    connect(page, &ResolvePage::replaced, this, [this, page, key, &pending] {
         m_panel.page().setResolving(false);
-        if (std::exchange(m_edited, nullptr) == page && drafts.contains(key))
-            drafts.replace(Draft(*drafts.find(key)));
+        if (std::exchange(m_edited, nullptr) == page && pending.drafts().contains(key))
+            pending.replaceEdit(Draft(*pending.drafts().find(key)));
     });
     connect(page, &ResolvePage::left, this, [this, page] { goBack(*page); });
     connect(new TypingGuard(*page), &TypingGuard::typed, this, [this, page](const QString &text) {
@@ -131,7 +131,7 @@ void ConflictResolver::finish(const Draft &result, bool stages)
 {
     m_edited = nullptr;
     leave();
-    m_key.keys().drafts().replace(result);
+    m_key.keys().pending().replaceEdit(result);
     if (hasConflict()) // they have written again meanwhile
         return open(result.key);
     KeyPage &page = m_panel.page();
@@ -146,7 +146,7 @@ void ConflictResolver::goBack(ResolvePage &page)
         m_edited = nullptr;
     leave();
     if (result)
-        m_key.keys().drafts().replace(*result);
+        m_key.keys().pending().replaceEdit(*result);
 }
 
 void ConflictResolver::leave()

@@ -194,7 +194,7 @@ void ExternalEditor::launch(const Prepared &prepared)
     if (former)
         end(former);
     // The draft ties the edit to this revision, and makes Save and Discard available at once.
-    m_key.keys().drafts().restore(record.draft);
+    m_key.keys().pending().beginEdit(record.draft);
     follow(prepared.file, record);
 }
 
@@ -287,7 +287,6 @@ int ExternalEditor::collect()
 
 void ExternalEditor::close()
 {
-    DraftStore &drafts = m_key.keys().drafts();
     for (ExternalEdit *edit : std::exchange(m_edits, {})) {
         edit->disconnect(this);
         edit->readNow();
@@ -295,7 +294,7 @@ void ExternalEditor::close()
         const Draft draft = edit->record().draft;
         delete edit;
         if (!draft.isNew && draft.value == draft.base.value && !m_key.keys().stage().find(draft.key))
-            drafts.remove(draft.key); // the value was only looked at
+            m_key.keys().pending().endEdit(draft.key); // the value was only looked at
     }
 }
 

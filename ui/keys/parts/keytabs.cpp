@@ -148,7 +148,7 @@ void KeyTabs::followRenames(const Stage::Renames &renames)
 void KeyTabs::undoDiscard()
 {
     const QByteArray key = m_key.canBringBack() && !m_key.draft() ? m_key.key() : m_discarded.last();
-    m_key.keys().drafts().undoDiscard(key);
+    m_key.keys().pending().undoDiscard(key);
     emit showRequested(key, true);
 }
 
