@@ -17,7 +17,7 @@ namespace etcdscope::querysyntax {
 
 namespace {
 
-/// A letter is needed, so that `->` and `(?=` are text.
+/// Whether all of `word` is a field path. It must contain a letter, so `->` and `(?=` are not conditions.
 bool isWholePath(QStringView word)
 {
     while (word.startsWith(u'('))
@@ -27,7 +27,8 @@ bool isWholePath(QStringView word)
            std::ranges::any_of(word, [](QChar c) { return c.isLetter(); });
 }
 
-/// `text` ends with the literal. Its first word may have any signs, as in `url = /a?b=c`.
+/// Finds a path and operator inside the literal, which runs from `begin` to the end of `text`. The literal's
+/// first word is not checked, so `url = /a?b=c` is valid.
 std::optional<QuerySpan> conditionInside(QStringView text, qsizetype begin)
 {
     qsizetype word = begin;
@@ -69,7 +70,7 @@ BareLiteral BareLiteral::at(QStringView text, qsizetype begin, Ends ends)
     for (qsizetype i = begin; i < text.size(); ++i) {
         const ScannedKeyword word = i == begin || text[i - 1].isSpace() ? joinAt(text, i) : ScannedKeyword();
         if (word.isJoin()) {
-            // The first word is a value unless a condition follows: `state = OR`.
+            // A leading `and` or `or` is the value itself (`state = OR`), unless a condition follows it.
             if (beginsPart(text, word.end) ||
                 (i > begin && (ends.atAnyJoin || isUnfinishedPart(text, word.end))))
                 break;
@@ -79,7 +80,7 @@ BareLiteral BareLiteral::at(QStringView text, qsizetype begin, Ends ends)
         if (brackets == 0 && ((text[i] == u')' && ends.atBracket) || (text[i] == u',' && ends.atComma)))
             break;
         if (text[i] == u'\\' && i + 1 < text.size() && !text[i + 1].isSpace())
-            ++i; // an escaped bracket of an expression
+            ++i; // skips an escaped character, such as \( in a regex
         else if (text[i] == u'(')
             ++brackets;
         else if (text[i] == u')' && brackets > 0)
@@ -105,7 +106,7 @@ QString BareLiteral::splitAtJoins(QStringView text, const QueryNode &comparison)
             continue;
         const bool isOtherValue =
             joinAt(text, joins[i].begin).keyword == Keyword::Or && !comparison.isOrder();
-        // `a != x or y` means neither of them.
+        // `a != x or y` means "neither x nor y", so `or` becomes `and`.
         const QStringView join =
             isOtherValue && isNegative ? QStringView(u"and") : part(joins[i].begin, joins[i].end);
         split += u' ' + join.toString() + u' ';

@@ -16,19 +16,19 @@ struct BareLiteral
 {
     struct Ends
     {
-        bool atAnyJoin = false; ///< else only at an `and` or `or` before another part of the query
+        bool atAnyJoin = false; ///< ends at every `and`/`or`; false = only if a condition follows
         bool atComma = false;
-        bool atBracket = true; ///< a `)` that the literal has not opened
+        bool atBracket = true; ///< ends at a `)` that has no `(` in the literal
     };
 
     QuerySpan span = {};
     std::vector<QuerySpan> joins = {};       ///< each `and` and `or` between its words
-    std::optional<QuerySpan> condition = {}; ///< the first thing in it that looks like a path and an operator
+    std::optional<QuerySpan> condition = {}; ///< the first part that looks like a path and an operator
 
     [[nodiscard]] static BareLiteral at(QStringView text, qsizetype begin, Ends ends);
 
-    /// The comparison as it would be written if the joins were meant: `status = up or status = down` for
-    /// `status = up or down`, and `kind = Pod and "nginx"` for `kind = Pod and nginx`. Needs a join.
+    /// Rewrites the comparison as if the `and` and `or` in its literal were keywords: `status = up or down`
+    /// becomes `status = up or status = down`. `joins` must not be empty.
     [[nodiscard]] QString splitAtJoins(QStringView text, const QueryNode &comparison) const;
 };
 

@@ -21,8 +21,8 @@ struct MatchedBatch
     QueryTally tally = {};
 };
 
-/// Judges keys with their values on a worker. If the query has @ttl, it first asks for the time of their
-/// leases. Several calls may be under way. Destroying the object ends their work within a moment.
+/// Matches keys and their values against a query on a worker. For @ttl, it first requests the TTLs of their
+/// leases. Calls may overlap. Destroying the object cancels them.
 class BatchMatcher final : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
     BatchMatcher(const Query &query, FormatRules rules, Leases *leases);
     ~BatchMatcher() override;
 
-    /// Fails if the time of a lease cannot be had.
+    /// Fails if the TTL of a lease cannot be read.
     [[nodiscard]] Call<MatchedBatch> match(std::shared_ptr<const EntryBatch> batch);
 
 private:

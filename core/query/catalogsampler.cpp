@@ -20,7 +20,7 @@ bool CatalogSampler::chooses(QueriedValue &value)
     return isNewShape(value) || hasNewFolder || isDue;
 }
 
-/// The folder has up to two levels, such as /registry/pods/.
+/// Whether the key's first two folders, such as /registry/pods/, differ from those of the previous key.
 bool CatalogSampler::isNewFolder(QueriedValue &value)
 {
     if (m_folders >= allowance())
@@ -36,7 +36,7 @@ bool CatalogSampler::isNewFolder(QueriedValue &value)
     return true;
 }
 
-/// The shape is a rough hash of the first names.
+/// A value's shape is a rough hash of its first top-level field names and of its `kind`.
 bool CatalogSampler::isNewShape(QueriedValue &value)
 {
     constexpr int maxNames = 16;
@@ -57,7 +57,7 @@ bool CatalogSampler::isNewShape(QueriedValue &value)
         if (tree[at].text == "kind")
             hash = mixed(hash, tree[tree[at].next].text);
     }
-    const size_t bit = hash % (m_seenShapes.size() - 3); // a prime
+    const size_t bit = hash % (m_seenShapes.size() - 3); // 4,093 is a prime, which spreads the hashes
     if (m_seenShapes[bit])
         return false;
     m_seenShapes[bit] = true;

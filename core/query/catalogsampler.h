@@ -10,8 +10,8 @@ namespace etcdscope {
 
 class QueriedValue;
 
-/// Chooses the values for a FieldCatalog: the first ones, then ever fewer, and the first of each folder and
-/// of each shape. So rare kinds are seen, and a million values cost some hundred samples.
+/// Chooses which values go into a FieldCatalog: all at first, then fewer and fewer, plus the first of each
+/// folder and of each set of field names. A million values yield a few hundred samples, with the rare kinds.
 class CatalogSampler final
 {
 public:
@@ -21,11 +21,11 @@ public:
     {
     }
 
-    /// Call it once for each value that is known. It reads none that is not read yet.
+    /// Call it once for each key that has a value. It never decodes a value itself.
     [[nodiscard]] bool chooses(QueriedValue &value);
 
 private:
-    /// For new folders, and again for new shapes. In some stores each key has its own.
+    /// Limits the samples for new folders, and those for new shapes. In some stores, every key has a new one.
     [[nodiscard]] qint64 allowance() const { return 96 + m_count / 4'096; }
     [[nodiscard]] bool isNewFolder(QueriedValue &value);
     [[nodiscard]] bool isNewShape(QueriedValue &value);

@@ -50,7 +50,7 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
             field.values += QString::fromLatin1(wrapper.id);
         field.values += QStringLiteral("encrypted");
     } else if (comparison.subject.kind == QuerySubject::Kind::Problem) {
-        // The other checks need a previous value or siblings.
+        // The validator's other checks need a previous value or sibling keys, so @problem never reports them.
         using enum Problem::Kind;
         for (const Problem::Kind check :
              {Syntax, DuplicateKey, Whitespace, InvisibleCharacter, SmartQuotes, AppRule, AppReference})
@@ -66,7 +66,7 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
     return beginning.isEmpty() ? containing : beginning;
 }
 
-/// `typed` ends at the cursor, and the subject begins at `begin`.
+/// `typed` is the part of `text` before the cursor. The field path or fact to complete starts at `begin`.
 Completions subjectCompletions(QStringView text, QStringView typed, qsizetype begin, bool wantsMaps,
                                const FieldCatalog &catalog)
 {
@@ -86,7 +86,7 @@ Completions subjectCompletions(QStringView text, QStringView typed, qsizetype be
     enum Rank { Leaf, Map, Deeper, Fact };
     std::array<Completions, 4> ranks;
     if (!parent.isEmpty()) {
-        // The catalog knows `Containers[0]` as `containers`.
+        // Use the catalog's spelling of the path, such as `containers` for `Containers[0]`.
         parent = catalog.find(parent).path;
         if (parent.isEmpty())
             return {};
@@ -130,11 +130,11 @@ QList<QueryCompletion> completionsAt(const QueryText &text, qsizetype cursor, co
         return keywordAt(typed, token.span.begin).keyword == Keyword::Has &&
                skipBlanks(typed, token.span.end) == parsed.lastSubject;
     });
-    // Both can apply: `kind = Pod and sta` is one literal so far.
+    // Both subjects and values can apply: in `kind = Pod and sta`, "sta" may be a field or part of the value.
     QList<QueryCompletion> found = subjectCompletions(whole, typed, parsed.lastSubject, isAfterHas, catalog);
     if (parsed.openLiteral) {
         const qsizetype begin = parsed.openLiteral->span.begin;
-        // A blank after a value is the way to `and`, so it has to fit too.
+        // Keep trailing spaces in the literal, so that no value is offered while the user goes on to `and`.
         QueryNode comparison = *parsed.openLiteral;
         if (!isQuoteAt(typed, begin))
             comparison.literal = typed.sliced(begin);

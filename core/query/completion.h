@@ -15,12 +15,12 @@ struct QueryCompletion
     enum class Kind { Field, Fact, Value };
 
     Kind kind = Kind::Field;
-    QString text = {};       ///< with the quotes that it needs
-    QuerySpan replaces = {}; ///< in the typed text
+    QString text = {};       ///< in quotes, if the query syntax needs them
+    QuerySpan replaces = {}; ///< the part of the query that `text` replaces
     FieldCatalog::Field field = {};
 };
 
-/// Returns up to 50 ways to go on at `cursor`, the most likely first. None for what is surely plain text.
+/// Returns up to 50 completions at `cursor`, the most likely first. Empty if the text cannot be a condition.
 [[nodiscard]] QList<QueryCompletion> completionsAt(const QueryText &text, qsizetype cursor,
                                                    const FieldCatalog &catalog);
 

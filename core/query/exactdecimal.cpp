@@ -29,7 +29,7 @@ std::string_view dropDigits(std::string_view &text)
     return digits;
 }
 
-/// A number goes on with zeros after its last digit.
+/// Removes and returns the next digit, skipping a decimal point. Returns '0' when no digit is left.
 char dropSignificantDigit(std::string_view &digits)
 {
     dropPrefix(digits, '.');

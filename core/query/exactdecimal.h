@@ -19,7 +19,7 @@ public:
     [[nodiscard]] std::strong_ordering compare(const ExactDecimal &other) const;
 
 private:
-    std::string_view m_digits; // from the first that is not 0; the point may be among them
+    std::string_view m_digits; // starts at the first non-zero digit; may contain the decimal point
     qint64 m_exponent = 0;     // the number is 0.DIGITS times ten to this power
     int m_sign = 0;
 };

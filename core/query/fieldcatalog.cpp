@@ -29,7 +29,7 @@ QByteArray foldedPathOf(const FieldPath &path)
         .toByteArray();
 }
 
-/// The catalog looks through lists, so it has no names for their elements.
+/// Removes list indexes such as "0". The catalog stores `a[0].b` under the path `a.b`.
 FieldPath withoutListIndexes(FieldPath path)
 {
     path.removeIf([](const QByteArray &name) {
@@ -38,7 +38,7 @@ FieldPath withoutListIndexes(FieldPath path)
     return path;
 }
 
-/// The typing errors between two texts; two swapped letters are one. More than `limit` is not told apart.
+/// The edit distance, in which swapping two adjacent letters counts as one. It gives up above `limit`.
 qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype limit)
 {
     if (std::abs(one.size() - other.size()) > limit)
@@ -64,7 +64,8 @@ qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype
 
 } // namespace
 
-/// Adds one value. Its limits leave room for the other fields of a value that has a huge one.
+/// Adds the fields of one value to the catalog. Each field gets only a share of the limited number of visits,
+/// so one huge field cannot crowd out the others.
 class FieldCatalog::Walk
 {
 public:
@@ -83,7 +84,7 @@ public:
             countContent(*field, m_tree[node].text);
         if (kind == FieldTree::Node::Kind::Map && field != nullptr && m_tree[node].next > node + 1)
             field->field.hasFields = true;
-        // Kubernetes repeats all names of an object in fieldsV1.
+        // Skip the content of fieldsV1, in which Kubernetes repeats all field names of the object.
         if (!m_tree[node].hasItems() || m_path.size() >= maxDepth ||
             (!m_path.isEmpty() && m_path.constLast() == "fieldsV1"))
             return;
@@ -101,7 +102,7 @@ public:
     }
 
 private:
-    /// As in secretPathOf(), the value of `{name: PASSWORD, value: x}` is judged by that name.
+    /// Returns the map's member `name`. In `{name: PASSWORD, value: x}`, it shows that `value` is a secret.
     [[nodiscard]] std::string_view labelOf(quint32 map) const
     {
         for (quint32 at = map + 1; at < m_tree[map].next; at = m_tree[m_tree[at].next].next) {
@@ -149,7 +150,7 @@ private:
     const FieldTree &m_tree;
     const Encoding &m_encoding;
     FieldPath m_path;
-    std::string_view m_label; // of the member that is being visited
+    std::string_view m_label; // labelOf() the parent map while its member `value` is visited; else empty
     QByteArray m_id;
     int m_visits = 0;
 };
@@ -260,7 +261,7 @@ QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
         if (const qsizetype typos = typosBetween(wanted, one.folded, limit);
             typos <= limit && !areOpposites(wanted, one.folded))
             ranked.emplace_back(2 * typos, &one);
-        else if (one.folded.endsWith(ending)) // the first names were left out
+        else if (one.folded.endsWith(ending)) // the user has left out the start of the path
             ranked.emplace_back(3, &one);
         else if (QByteArray('\0' + one.folded).endsWith(lastName))
             ranked.emplace_back(2 * maxTypos + 1, &one);
@@ -279,7 +280,7 @@ QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
 
 FieldCatalog::Counted *FieldCatalog::place(const QByteArray &id, const FieldPath &path)
 {
-    // Deep fields leave room for the shallow ones of later kinds.
+    // Deep paths have a lower limit, so that shallow fields of values that come later still fit.
     const qsizetype maxFields = path.size() <= 3 ? 3'000 : 2'000;
     if (const auto known = m_fields.find(id); known != m_fields.end())
         return &*known;

@@ -25,7 +25,8 @@ FieldComparison::FieldComparison(const QueryNode &node, bool matchCase, MatchBud
         m_pattern = TextPattern::expression(node.literal, matchCase, budget);
     else if (m_kind == QueryNode::Kind::Contains || m_kind == QueryNode::Kind::Lacks)
         m_pattern = TextPattern::substring(literal, matchCase, budget);
-    // Beside a time, "5m" is no five thousandths. Beside a word, "3M" is a word too.
+    // A field such as "5m" or "3M" is read as a Kubernetes quantity, unless the literal is a duration (where
+    // "5m" would be minutes) or a word that does not start with a digit.
     if (node.subject.kind == QuerySubject::Kind::Field || node.subject.kind == QuerySubject::Kind::Value)
         m_readsQuantities =
             m_number ? !node.isTime : !literal.isEmpty() && literal[0] >= '0' && literal[0] <= '9';
@@ -45,7 +46,7 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
     if (tree[at].kind == FieldTree::Node::Kind::Scalar) {
         QueryVerdict verdict = ofText(tree[at].text, tree[at].isString);
         if (tree[at].isString && tree[at].datum != nullptr && !m_node->isOrder()) {
-            for (const Datum &name : tree[at].datum->items) // the further names of an enum value
+            for (const Datum &name : tree[at].datum->items) // the aliases of a protobuf enum value
                 verdict = (isNegative() ? bothVerdicts : eitherVerdict)(verdict, ofText(name.text, true));
         }
         return verdict;
@@ -53,7 +54,7 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
     if (!m_pattern) {
         if (tree[at].kind == FieldTree::Node::Kind::Alias)
             return QueryVerdict::Undecodable;
-        // What lies beyond the length of the literal decides nothing. Folding can shorten a text to a third.
+        // Text beyond the literal's length cannot change the result. Times 3, as case folding can shrink it.
         return ofText(asStdView(tree.notation(at, 3 * qsizetype(m_literal.size()) + 16)));
     }
     QueryVerdict found = QueryVerdict::No;
@@ -82,7 +83,7 @@ void FieldComparison::moveRemarksTo(QueryTally &tally)
     using enum QueryRemark::Kind;
     if (std::exchange(m_metOtherType, false))
         tally.note({m_number ? TextsNotCompared : NumbersNotCompared, m_node->subject, m_node->literal});
-    // The unit says nothing if both sides have it, and a processor is never measured in minutes.
+    // Warn that a field's "m" was read as 1/1000, unless the literal has "m" too or the field is about CPU.
     if (std::exchange(m_metThousandths, false) && !m_node->literal.endsWith(u'm') &&
         !m_node->subject.text().contains(u"cpu", Qt::CaseInsensitive))
         tally.note({Thousandths, m_node->subject});
@@ -103,7 +104,7 @@ bool FieldComparison::holdsFor(std::string_view text, bool isString)
 
 bool FieldComparison::equals(std::string_view text, bool isString)
 {
-    // In German, the text 9.000 equals the literal 9.000, although they are different numbers.
+    // Compare as text first: in German, the literal 9.000 means 9000, but must still find the text "9.000".
     if (std::is_eq(textOrderOf(text)))
         return true;
     if (isString && !m_node->digits.empty())
@@ -128,7 +129,7 @@ std::optional<std::strong_ordering> FieldComparison::orderOf(std::string_view te
     const std::strong_ordering order = textOrderOf(text);
     if ((!number && !m_number) || std::is_eq(order))
         return order;
-    // Nobody expects null or an empty text to be above a number.
+    // Report the type mismatch, except for null or "", which nobody expects to compare with a number.
     m_metOtherType = m_metOtherType || number || (isString && !text.empty());
     return std::nullopt;
 }

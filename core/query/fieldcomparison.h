@@ -17,7 +17,7 @@
 
 namespace etcdscope {
 
-/// The operator and the literal of one condition, by the rules under "Comparing" in docs/design/query.md.
+/// Compares a field with the literal of one condition. See "Comparing" in docs/design/query.md.
 class FieldComparison final
 {
 public:
@@ -27,13 +27,13 @@ public:
     [[nodiscard]] QueryVerdict ofText(std::string_view text, bool isString = false);
     [[nodiscard]] QueryVerdict ofField(const FieldTree &tree, quint32 at);
 
-    /// Whether a list stands for its elements.
+    /// Whether the elements of a list are compared one by one, instead of the list as a whole.
     [[nodiscard]] bool opensLists() const;
-    /// `!=` and `!~`.
+    /// Whether the operator is `!=` or `!~`.
     [[nodiscard]] bool isNegative() const;
-    /// That of `~`, `!~` and `matches`; else null.
+    /// The pattern that `~`, `!~` and `matches` search for. Null for the other operators.
     [[nodiscard]] TextPattern *pattern() { return m_pattern ? &*m_pattern : nullptr; }
-    /// Gives `tally` what the comparisons since the last call have to remark.
+    /// Adds the warnings that the comparisons since the last call have produced to `tally`.
     void moveRemarksTo(QueryTally &tally);
 
 private:
@@ -46,7 +46,7 @@ private:
     const QueryNode *m_node;
     QueryNode::Kind m_kind;
     bool m_matchCase;
-    std::string m_literal; // folded unless case matters
+    std::string m_literal; // case-folded unless m_matchCase
     std::optional<ExactDecimal> m_number;
     std::optional<TextPattern> m_pattern;
     std::string m_buffer;

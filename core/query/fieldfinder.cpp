@@ -59,7 +59,7 @@ void FieldFinder::follow(const FieldTree &tree, quint32 at, size_t step)
         followMap(tree, at, step);
     else if (kind == Alias)
         m_metAlias = true;
-    else if (const quint32 nested = at == 0 ? 0 : tree.nestedJson(at)) // plain text has no fields
+    else if (const quint32 nested = at == 0 ? 0 : tree.nestedJson(at)) // a root string has no fields
         follow(tree, nested, step);
 }
 
@@ -87,7 +87,7 @@ void FieldFinder::followMap(const FieldTree &tree, quint32 map, size_t step)
     const size_t endsBefore = m_pathEnds;
     if (found != 0)
         follow(tree, found, step + 1);
-    // `a.b` may be a name of its own beside `a`, as is usual in properties.
+    // If the path led nowhere, try other cases and dotted names: a map may have both `a` and `a.b`.
     for (size_t next = found != 0 ? step + 1 : step; next < m_names.size() && m_pathEnds == endsBefore;)
         next = followOtherSpellings(tree, map, step, next) + 1;
 }

@@ -10,7 +10,7 @@
 
 namespace etcdscope {
 
-/// Follows one path in values, by the rules under "Fields" in docs/design/query.md.
+/// Looks up one field path in values. See "Fields" in docs/design/query.md.
 class FieldFinder final
 {
 public:
@@ -19,7 +19,7 @@ public:
     /// Returns the nodes at which the path ends. With `opensLists`, a list gives its elements instead. The
     /// result is valid until the next call.
     [[nodiscard]] const std::vector<quint32> &find(const FieldTree &tree, bool opensLists);
-    /// Whether the last find() may have missed something behind an alias.
+    /// Whether the last find() met an unresolved YAML alias, which may hide the field.
     [[nodiscard]] bool metAlias() const { return m_metAlias; }
 
 private:
@@ -29,24 +29,25 @@ private:
         size_t end = 0;
         size_t foldedBegin = 0; ///< in m_foldedJoined
         size_t foldedEnd = 0;
-        qint64 index = -1; ///< if it has only digits
+        qint64 index = -1; ///< the name as a list index; -1 unless it has only digits
     };
 
     void follow(const FieldTree &tree, quint32 at, size_t step);
     void followList(const FieldTree &tree, quint32 list, size_t step);
     void followMap(const FieldTree &tree, quint32 map, size_t step);
-    /// Enters the members that spell the fewest names from `step` up to at least `minLast`. Returns the last
-    /// of those names, or the size of the path if there is no such member.
+    /// Continues in the members of `map` named like the path's names from `step` on, joined by dots, in any
+    /// case. It uses the shortest run of names that reaches index `minLast`. Returns the index of the run's
+    /// last name, or the path's size if no member fits.
     size_t followOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
-    /// The last name of those from `step` on that together spell `member`; the size of the path if none do.
+    /// Returns `i` if the names `step` to `i`, joined by dots, spell `member`. Otherwise the path's size.
     [[nodiscard]] size_t lastNameOf(std::string_view member, size_t step);
 
     std::vector<Name> m_names;
-    std::string m_joined; // by dots
+    std::string m_joined; // the names of the path, joined by dots
     std::string m_foldedJoined;
     std::string m_buffer;
     std::vector<quint32> m_found;
-    size_t m_pathEnds = 0; // rises whenever the path reaches its end or an alias, also at an empty list
+    size_t m_pathEnds = 0; // counts how often the lookup has reached the end of the path or an alias
     bool m_opensLists = false;
     bool m_metAlias = false;
 };

@@ -42,7 +42,7 @@ void FieldTree::read(const Datum &value, bool isXml)
     clear();
     append(value);
     if (isXml && size() > 2)
-        m_rootElement = 2; // after the map and its only name
+        m_rootElement = 2; // node 0 is the document's map, and node 1 the root element's name
 }
 
 void FieldTree::readText(QByteArrayView text)

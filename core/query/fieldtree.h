@@ -19,10 +19,10 @@ namespace etcdscope {
     return {bytes.data(), size_t(bytes.size())};
 }
 
-/// A value as a query sees it, in one array: each node is followed by its items. The items of a map are a
+/// A decoded value as a flat array for queries: each node is followed by its items. The items of a map are a
 /// name, its value, the next name, and so on. Tags are resolved. The root is node 0.
 ///
-/// It borrows what it was read from. Reading again reuses its memory.
+/// The tree borrows the data that it was read from. Reading again reuses its memory.
 class FieldTree final
 {
 public:
@@ -30,13 +30,13 @@ public:
     {
         enum class Kind : quint8 { Scalar, List, Map, Alias };
 
-        /// Of a Scalar or an Alias, as it is compared. A List or a Map has its JSON after readJson(), and
-        /// else what its tags hold besides, such as the class of a pickled object.
+        /// For a Scalar or an Alias, the text that a query compares. For a List or a Map, its JSON source
+        /// after readJson(), and otherwise the extra data of its tags, such as a pickled object's class.
         std::string_view text = {};
         const Datum *datum = nullptr; ///< null after readJson()
-        quint32 next = 0;             ///< the node after this one and its items
+        quint32 next = 0;             ///< the index of the first node after this node and all its items
         Kind kind = Kind::Scalar;
-        bool isString = false; ///< a text or bytes, even if it has only digits
+        bool isString = false; ///< the value is a string or bytes, even if it looks like a number
 
         [[nodiscard]] bool hasItems() const { return kind == Kind::List || kind == Kind::Map; }
     };
@@ -44,16 +44,16 @@ public:
     /// With `isXml`, a path may leave out the name of the root element.
     void read(const Datum &value, bool isXml = false);
     void readText(QByteArrayView text);
-    /// Gives the same nodes as decoding and read(), many times faster. Returns false, and leaves the tree
-    /// useless, unless the bytes are certainly an object or an array that decodeValue() takes for JSON.
+    /// A fast path that builds the same nodes as decodeValue() and read(). Returns false, and leaves the tree
+    /// invalid, unless decodeValue() would certainly detect a JSON object or array.
     [[nodiscard]] bool readJson(QByteArrayView bytes);
 
     [[nodiscard]] const Node &operator[](quint32 at) const { return m_nodes[at]; }
     [[nodiscard]] quint32 size() const { return m_nodes.empty() ? 0 : m_nodes[0].next; }
-    /// If the string at `at` holds an object or an array of JSON, reads that and returns its node, and
-    /// otherwise 0. Such nodes lie beyond size(). References to nodes become invalid.
+    /// Parses the string at `at` as a JSON object or array, and returns the new root node, or 0 if it is not
+    /// one. The new nodes have indexes from size() on. References to nodes become invalid.
     [[nodiscard]] quint32 nestedJson(quint32 at) const;
-    /// For a node beyond size(), the outermost string that holds it; otherwise `at`.
+    /// For a node from nestedJson(), returns the string in the main tree that contains it. Otherwise `at`.
     [[nodiscard]] quint32 outermost(quint32 at) const;
     /// The content of an XML document's root element; 0 in other formats.
     [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
@@ -68,11 +68,11 @@ private:
     [[nodiscard]] std::string_view keep(std::string text) const;
     [[nodiscard]] bool appendJson(std::string_view json) const;
 
-    // Nested JSON is read only when a path leads into it.
+    // These are mutable because nestedJson() adds nodes only when a path leads into a string.
     mutable std::vector<Node> m_nodes;
-    mutable std::map<quint32, quint32> m_strings; // by the first node of the JSON that each holds
+    mutable std::map<quint32, quint32> m_strings; // root node of nested JSON -> its outermost string
     quint32 m_rootElement = 0;
-    mutable std::deque<std::string> m_texts; // those that the source does not have in one piece
+    mutable std::deque<std::string> m_texts; // node texts that are not in the source, e.g. unescaped ones
 };
 
 } // namespace etcdscope

@@ -14,9 +14,9 @@
 
 namespace etcdscope {
 
-/// JsonScanner can stop anywhere and name each error, which makes it too slow for a million values. This
-/// reader only has to be right when it accepts. Each function returns the place after what it has read, or
-/// null.
+/// A fast JSON parser. JsonScanner can pause anywhere and explains errors, so it is too slow for a million
+/// values. This one may reject valid JSON, which then goes to the normal decoder. Each function returns the
+/// position after the text that it has read, or null on failure.
 class FieldTree::JsonReader
 {
 public:
@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    /// DEL is left to the decoder, for which many of them make a value binary.
+    /// The ASCII bytes that need no escape. DEL is excluded, because many DELs make decodeValue() see binary.
     static constexpr std::array<bool, 256> isPlain = [] {
         std::array<bool, 256> table = {};
         for (size_t c = ' '; c < 0x7f; ++c)
@@ -135,7 +135,7 @@ private:
         return at;
     }
 
-    /// Passes over the characters that stand for themselves.
+    /// Skips unescaped characters, up to a quote, a backslash, a control byte or invalid UTF-8.
     [[nodiscard]] const char *afterCharacters(const char *at) const
     {
         for (;;) {
@@ -174,7 +174,7 @@ private:
         return at + 1;
     }
 
-    /// Reads one simple escape, or a run of `\u`, because two of those can be one character.
+    /// Reads one escape such as `\t`, or all consecutive `\u` escapes, which may form surrogate pairs.
     const char *escapes(const char *at, std::string &text) const
     {
         if (const size_t simple = std::string_view("\"\\/bfnrt").find(byteAt(at + 1));
@@ -205,7 +205,7 @@ bool FieldTree::readJson(QByteArrayView bytes)
 
 bool FieldTree::appendJson(std::string_view json) const
 {
-    // An item takes two bytes or more, so a shorter text stays within DecodingLimits::items.
+    // Each JSON item takes at least two bytes, so a text up to this size cannot exceed DecodingLimits::items.
     constexpr size_t maxBytes = 4'000'000;
     if (json.empty() || (json[0] != '{' && json[0] != '[') || json.size() > maxBytes)
         return false;

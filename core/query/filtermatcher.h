@@ -16,49 +16,48 @@ namespace etcdscope {
 
 struct DecodedValue;
 
-/// One row of a list, judged by both readings of its filter.
+/// Whether one row matches a filter, both with the filter read as a query and as plain text.
 struct FilterVerdict
 {
     QueryVerdict byQuery = QueryVerdict::No;
     QueryVerdict byText = QueryVerdict::No; ///< No unless Query::couldBeText()
 };
 
-/// What the filter of a table or of a list of events has found. It decides which reading is shown.
+/// The counts of a table's or event list's filter. They decide if it is shown as a query or as plain text.
 struct FilterOutcome
 {
     Query query = {};
     QueryTally byQuery = {};
-    QueryTally byText = {}; ///< only its counts
+    QueryTally byText = {}; ///< the filter as plain text; only the counts are filled in
 
     void count(FilterVerdict verdict);
-    /// Takes the fields, remarks and samples of FilterMatcher::takeTally(), but not its counts: a row can be
-    /// judged several times.
+    /// Merges the fields, remarks and samples of `tally`. Its counts are ignored, because the matcher may
+    /// have seen a row several times.
     void noteFields(const QueryTally &tally);
-    /// The same outcome with its fields, for counting anew.
+    /// A copy with the counts reset to zero. It keeps the fields, remarks and samples.
     [[nodiscard]] FilterOutcome withoutCounts() const;
 
     /// Whether the query could be text, and cannot work as a condition: it has a mistake, or no value has
     /// any of its fields.
     [[nodiscard]] bool triesText() const;
-    /// Whether the matches of the text are shown. Without any, the condition's missing field says more.
+    /// Whether the plain-text matches are shown. If there are none, reporting the missing field helps more.
     [[nodiscard]] bool showsText() const { return byText.matches > 0 && triesText(); }
-    /// The query that finds what is shown.
+    /// The query whose matches are shown: `query`, or its plain-text form if showsText().
     [[nodiscard]] Query shownQuery() const;
 };
 
-/// Judges rows by a query, and also by its plain text if it could be one. Use it on one worker at a time.
+/// Matches rows against a query, and also as plain text if Query::couldBeText(). Use one thread at a time.
 class FilterMatcher final
 {
     Q_DISABLE_COPY_MOVE(FilterMatcher)
 
 public:
-    /// See QueryMatcher.
     FilterMatcher(const Query &query, const FormatRules &rules,
                   const std::shared_ptr<std::atomic<bool>> &isCancelled);
     ~FilterMatcher();
 
     [[nodiscard]] FilterVerdict match(const QueriedKey &key);
-    /// For a folder. It matches only if its name decides that, and is never left open.
+    /// A folder has no value, so it matches only if its name is enough. The verdicts are always Yes or No.
     [[nodiscard]] FilterVerdict matchFolder(const QueriedKey &folder);
     [[nodiscard]] QueryTally takeTally() { return m_query.takeTally(); }
 
@@ -67,9 +66,9 @@ private:
     std::optional<QueryMatcher> m_text;
 };
 
-/// Returns `text` so that it is searched as plain text.
+/// Returns `text` with QueryText::isLiteral set, so that it is not parsed as a condition.
 [[nodiscard]] QueryText asPlainText(QueryText text);
-/// Adds a value with masks for the data of a Secret, whatever format it was read in. Call it on a worker.
+/// Adds `value` to `catalog`. A Kubernetes Secret is masked first, in any format. Call it on a worker.
 void addCoveredValue(FieldCatalog &catalog, const DecodedValue &value);
 
 } // namespace etcdscope

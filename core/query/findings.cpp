@@ -13,16 +13,16 @@ namespace etcdscope {
 namespace {
 
 constexpr int judgingTurn = 30;          // milliseconds
-constexpr qsizetype maxBridgedKeys = 64; // another request costs more than reading so many keys
+constexpr qsizetype maxBridgedKeys = 64; // reading across such a gap is cheaper than another request
 
 QByteArray numberSortKey(const QByteArray &text)
 {
-    const double number = text.toDouble() + 0.0; // which turns -0 into 0
+    const double number = text.toDouble() + 0.0; // adding 0.0 turns -0 into 0
     quint64 bits = 0;
     std::memcpy(&bits, &number, sizeof bits);
     QByteArray key(1 + sizeof bits, '\1');
     qToBigEndian(number < 0 ? ~bits : bits | quint64(1) << 63U, key.data() + 1);
-    if (text.size() > 15) { // a double cannot tell such ids apart
+    if (text.size() > 15) { // a double has only 15 exact digits, so append the digits as a tie-breaker
         QByteArray digits = char(std::min<qsizetype>(text.size(), 127)) + text;
         if (number < 0)
             std::ranges::transform(digits, digits.begin(), [](char digit) { return char(~digit); });
@@ -63,7 +63,7 @@ private:
                (i == m_how.first || i % 4 != 0 || (!m_turn.isCancelled && !m_end.hasExpired()));
     }
 
-    /// std::nullopt = the name does not decide, so the query has to.
+    /// Matches the key against QueryPlan::names. std::nullopt = the name does not decide, so run the query.
     [[nodiscard]] std::optional<QueryVerdict> verdictOfName(qsizetype i) const
     {
         const KeyMatcher::Answer answer = m_names.match(m_entries.key(i));
@@ -97,7 +97,8 @@ private:
         return i;
     }
 
-    /// The keys between two that have to be read are read too, and so are not judged here.
+    /// Matches keys by their metadata, and puts the undecided ones into Judged::toRead. Nearby undecided keys
+    /// share one range. The keys between them will be read too, so they are not counted here.
     qsizetype matchFacts()
     {
         std::vector<QueryVerdict> verdicts;
@@ -165,7 +166,8 @@ private:
             return m_findings.append(item, m_entries.key(i));
         const std::vector<QueryCell> cells = m_turn.matcher.cells(m_turn.batch.at(i), m_columns);
         QueryCell group = m_plan.groupedBy ? cells.front() : QueryCell();
-        // The string "30" and the number 30 have a group each. The empty string has a title of its own.
+        // Group by the displayed text, so that the string "30" and the number 30 are different groups. The
+        // empty string stays as it is, because its group has a special title.
         if (group.text && !group.text->isEmpty() && !group.shown.isEmpty())
             group.text = group.shown;
         item.hasGroup = group.text.has_value();

@@ -18,7 +18,7 @@ namespace etcdscope {
 /// Empty if the cell has no text.
 [[nodiscard]] QByteArray sortKeyOf(const QueryCell &cell);
 
-/// Keys that match, or no longer do, in two blocks of memory.
+/// A compact list of keys that match, or that no longer match. All keys share one byte buffer.
 class Findings final
 {
 public:
@@ -60,22 +60,22 @@ private:
 
 struct Judging
 {
-    qsizetype first = 0;      ///< of the batch
-    bool mayReadMore = false; ///< the batch is from the index, and the store can tell the rest
-    bool isByName = false;    ///< the keys are no neighbours, and may have matched before
+    qsizetype first = 0;      ///< the index in the batch at which to start
+    bool mayReadMore = false; ///< the batch comes from the index, so missing data can be read from the store
+    bool isByName = false;    ///< the keys were picked by name, not by range; non-matches are reported too
 };
 
-/// What a worker has made of a part of a batch.
+/// The result of matching a part of a batch on a worker.
 struct Judged
 {
     std::shared_ptr<const Findings> findings = {};
     QueryTally tally = {};
-    std::vector<KeyRange> toRead = {};  ///< not judged; single keys if Judging::isByName
+    std::vector<KeyRange> toRead = {};  ///< undecided keys; one range per key if Judging::isByName
     std::vector<QByteArray> timed = {}; ///< keys that expire, if the plan has @ttl
-    qsizetype next = 0;                 ///< where the worker has stopped
+    qsizetype next = 0;                 ///< the index of the first key that was not processed
 };
 
-/// Judges keys for some milliseconds, so that a slow expression leaves the workers to others in between.
+/// Matches keys for about 30 ms and then returns, so that a slow regex does not block a worker for long.
 [[nodiscard]] Judged judgeSome(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how);
 
 } // namespace etcdscope

@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// Collects findings, and has a worker make tables of them. A table costs time for each of its rows, so the
-/// next one waits for longer where there are many. This thread neither sorts nor frees any hits.
+/// Collects the findings of a search, and has a worker merge them into a new sorted HitTable. The longer a
+/// merge takes, the longer the pause before the next. The GUI thread neither sorts nor frees hits.
 class HitList final : public QObject
 {
     Q_OBJECT
@@ -23,22 +23,21 @@ public:
     ~HitList() override;
 
     void clear(const QueryLayout &layout);
-    /// `layout` has the same groups, see QueryPlan::serves().
+    /// Sorts the existing hits again. `layout` must not change the grouping, see QueryPlan::supportsLayout().
     void sort(const QueryLayout &layout);
     void add(std::shared_ptr<const Findings> findings);
-    /// The hits that are not added again between these two calls leave.
+    /// endPass() removes every hit that was not added again since beginPass().
     void beginPass() { ++m_pass; }
     void endPass();
-    /// Makes the next table without a pause.
     void hurry();
 
     [[nodiscard]] const std::shared_ptr<const HitTable> &table() const { return m_table; }
-    /// Something is not in table() yet.
+    /// Whether some findings or a new sort order have not reached table() yet.
     [[nodiscard]] bool isBusy() const { return m_hasChanges || m_sorting.isActive(); }
-    /// So much waits that nothing should be added before sorted().
+    /// Whether so many findings are waiting that the caller should pause until sorted().
     [[nodiscard]] bool isFull() const;
 
-    /// Lets go of `owned` on a worker.
+    /// Drops the reference on a worker, because freeing a large table would stall the GUI thread.
     static void dispose(std::shared_ptr<const void> owned);
 
 signals:
@@ -50,7 +49,7 @@ private:
     std::shared_ptr<HitSorter> m_sorter;
     std::shared_ptr<const HitTable> m_table;
     HitSorter::Changes m_changes;
-    size_t m_waiting = 0; // findings in m_changes
+    size_t m_waiting = 0; // the number of findings in m_changes
     quint32 m_pass = 1;
     bool m_hasChanges = false;
     bool m_isUrgent = false;

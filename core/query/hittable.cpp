@@ -22,9 +22,9 @@ namespace {
 
 using Hits = std::vector<const Hit *>;
 
-constexpr size_t firstHitBlock = 512; // words
+constexpr size_t firstHitBlock = 512; // in words of 8 bytes
 constexpr size_t largestHitBlock = 128 * 1024;
-// Once the sort keys have so many bytes beyond their short size, further ones are cut to that size.
+// Once the long sort keys take this much extra memory, further sort keys are cut to shortOrderSize bytes.
 constexpr qint64 maxLongOrderBytes = 16 * 1024 * 1024;
 constexpr qsizetype shortOrderSize = 32;
 
@@ -49,7 +49,7 @@ Hits::const_iterator nearPartitionPoint(Hits::const_iterator first, Hits::const_
     return std::partition_point(first, first + std::min<qsizetype>(step - 1, last - first), isBefore);
 }
 
-/// Compares only around the added hits, because each look at an old one misses the processor's cache.
+/// Merges two sorted lists. It compares as few old hits as possible, because each access is a cache miss.
 template<class Less> Hits mergedHits(const Hits &old, bool hasRemoved, const Hits &added, const Less &less)
 {
     Hits all;
@@ -93,7 +93,7 @@ bool HitOrder::operator()(const Hit *left, const Hit *right) const
 
 HitTable::~HitTable()
 {
-#ifdef __GLIBC__ // it keeps freed memory for the thread that took it, and the next table may be another's
+#ifdef __GLIBC__ // glibc keeps freed memory per thread, and another thread may build the next table
     if (!isLarge())
         return;
     blocks.clear();
@@ -156,7 +156,7 @@ std::shared_ptr<const HitTable> HitSorter::apply(const Changes &changes)
     return table;
 }
 
-/// Marks the hits that have changed or left, and stores the new ones.
+/// Stores the new and changed hits in m_added, and marks their old versions and non-matches as removed.
 void HitSorter::file(const Changes &changes)
 {
     struct Finding
@@ -225,7 +225,7 @@ quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
     const auto known = m_groupNumbers.constFind(QByteArray::fromRawData(name.data(), name.size()));
     if (known != m_groupNumbers.constEnd())
         return *known;
-    // While the rest has keys, a new name may be among them already.
+    // While the overflow group has keys, some of them may have this name, so the name gets no new group.
     if (m_groupNumbers.size() >= QuerySearch::maxGroups || m_groups[restGroup].count > 0)
         return restGroup;
     if (m_freeGroups.empty()) {
@@ -235,7 +235,7 @@ quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
     const quint16 number = m_freeGroups.back();
     m_freeGroups.pop_back();
     const QueryCell cell{.text = name.toByteArray(), .isNumber = isNumber};
-    // A string of digits is in quotes, and comes right after the same number.
+    // The group of the string "30" is named with quotes, and sorts right after that of the number 30.
     const bool isQuoted = isNumber && name.size() > 2 && name.startsWith('"');
     const QueryCell digits{.text = name.toByteArray().replace('"', ""), .isNumber = true};
     m_groups[number] = {.name = cell,
@@ -278,7 +278,7 @@ void HitSorter::remove(const Hit &hit)
     m_hasRemoved = true;
 }
 
-/// Moves the hits to new blocks. The old blocks end with the last table that has them.
+/// Copies the live hits to new blocks. The old blocks are freed with the last table that uses them.
 void HitSorter::compact(std::vector<const Hit *> &hits)
 {
     const auto oldBlocks = std::exchange(m_blocks, {});
@@ -287,12 +287,12 @@ void HitSorter::compact(std::vector<const Hit *> &hits)
     m_deadBytes = 0;
 }
 
-/// A group that has just lost its last key still gets a rank, because the old rows are compared by it.
+/// Sorts the groups. A group that has just become empty is ranked too, because merging compares old hits.
 void HitSorter::rankGroups(HitTable &table, const QueryLayout &layout)
 {
     const bool isReversed = layout.isDescending && layout.sortedBy == layout.groupedBy;
     std::vector<quint16> numbers(m_groups.size());
-    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // ends with the groups without a name
+    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // puts the unnamed groups at the end
     std::sort(numbers.begin(), numbers.end() - unnamedGroups, [&](quint16 left, quint16 right) {
         const Group &one = m_groups[isReversed ? right : left];
         const Group &other = m_groups[isReversed ? left : right];

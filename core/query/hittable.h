@@ -19,9 +19,9 @@ class Findings;
 struct Hit
 {
     qint64 modRevision = 0;
-    qint32 valueSize = 0; ///< -1 = not read
+    qint32 valueSize = 0; ///< -1 = the value was not read
     quint32 keySize = 0;
-    /// The last pass that has found it; 0 = it has left. Only the HitSorter may look at it.
+    /// The last pass that found this key; 0 = the hit was removed. Only HitSorter may access it.
     mutable quint32 pass = 0;
     quint16 group = 0;
     quint16 orderSize = 0;
@@ -39,7 +39,7 @@ struct HitOrder
     QuerySubject::Kind sortedBy = QuerySubject::Kind::Key;
     bool isDescending = false;
     bool isNatural = false;
-    std::vector<quint16> ranks = {}; ///< by Hit::group; empty without groups
+    std::vector<quint16> ranks = {}; ///< the sort position of each Hit::group; empty without grouping
 
     [[nodiscard]] bool isByName() const
     {
@@ -55,19 +55,19 @@ struct HitTable
     ~HitTable();
     Q_DISABLE_COPY_MOVE(HitTable)
 
-    std::vector<std::shared_ptr<std::vector<qint64>>> blocks = {}; ///< hold the hits
+    std::vector<std::shared_ptr<std::vector<qint64>>> blocks = {}; ///< the memory that the hits live in
     std::vector<const Hit *> byName = {};
     std::vector<const Hit *> sorted = {}; ///< empty if order.isByName()
     std::vector<QueryGroup> groups = {};
     HitOrder order = {};
 
     [[nodiscard]] const std::vector<const Hit *> &rows() const { return order.isByName() ? byName : sorted; }
-    /// It holds so much memory that it should not outlive the next table for long.
+    /// A large table takes so much memory that it should be released soon after the next table exists.
     [[nodiscard]] bool isLarge() const { return byName.size() > 500'000; }
-    [[nodiscard]] qint64 rowOf(QByteArrayView key) const; ///< -1 = it has none
+    [[nodiscard]] qint64 rowOf(QByteArrayView key) const; ///< -1 = the key is not in the table
 };
 
-/// Makes each table from the one before and what was found since. For one worker at a time.
+/// Builds each HitTable from the previous table and the new findings. Use it on one thread at a time.
 class HitSorter final
 {
 public:
@@ -76,12 +76,12 @@ public:
         struct Part
         {
             std::shared_ptr<const Findings> findings;
-            quint32 pass = 0; ///< from 1
+            quint32 pass = 0; ///< the pass that made the findings, counted from 1
         };
 
-        std::vector<Part> parts = {}; ///< the last word on a key counts
-        quint32 oldestPass = 0;       ///< hits that no pass from this one on has found leave
-        QueryLayout layout = {};      ///< the groups stay the same for all changes
+        std::vector<Part> parts = {}; ///< if a key appears twice, the later finding wins
+        quint32 oldestPass = 0;       ///< removes the hits that were last found before this pass
+        QueryLayout layout = {};      ///< its grouping must be the same in every apply()
     };
 
     /// Returns the same table if nothing has changed.
@@ -95,7 +95,7 @@ private:
         qint64 count = 0;
         qint64 bytes = 0;
     };
-    // The groups without a name, from the last row upwards.
+    // The numbers of the special groups. They sort after all named groups, and group 0 is the very last.
     static constexpr quint16 unknownGroup = 0;
     static constexpr quint16 undecodableGroup = 1;
     static constexpr quint16 encryptedGroup = 2;
@@ -114,14 +114,14 @@ private:
 
     std::shared_ptr<const HitTable> m_table = std::make_shared<HitTable>();
     std::vector<std::shared_ptr<std::vector<qint64>>> m_blocks;
-    size_t m_used = 0; // words of the last block
+    size_t m_used = 0; // how many words of the last block are used
     qint64 m_liveBytes = 0;
     qint64 m_deadBytes = 0;
     qint64 m_longOrderBytes = 0;
     std::vector<Group> m_groups = std::vector<Group>(unnamedGroups);
     QHash<QByteArray, quint16> m_groupNumbers;
     std::vector<quint16> m_freeGroups;
-    std::vector<const Hit *> m_added; // by these changes, in the order of their names
+    std::vector<const Hit *> m_added; // the hits that the running apply() has added, sorted by name
     bool m_hasRemoved = false;
 };
 

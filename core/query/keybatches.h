@@ -15,7 +15,7 @@ namespace etcdscope {
 
 class KeyStore;
 
-/// What the index knows of a key.
+/// Returns the metadata that the index has for a key.
 [[nodiscard]] inline EntryBatch::Item indexedItem(const KeyIndex::Row &row)
 {
     return {
@@ -37,13 +37,13 @@ public:
     /// `store` is borrowed.
     explicit NamedKeyReader(KeyStore &store);
 
-    /// Reads the first of `keys`, at least one. The batch has an item for each of those, in their order: a
-    /// deletion if there is no such key.
+    /// Reads one or more keys from the start of `keys`. The batch has one item for each key that was read, in
+    /// the same order. A key that does not exist becomes a deletion item.
     [[nodiscard]] Call<Batch> readSome(std::span<const QByteArray> keys);
 
 private:
     KeyStore &m_store;
-    size_t m_count = 32; // of the next reading
+    size_t m_count = 32; // how many keys the next readSome() requests
 };
 
 } // namespace etcdscope

@@ -17,7 +17,7 @@ namespace {
 
 using Parts = std::vector<const Datum *>;
 
-/// The name of an annotation has dots itself, so the rest of the path is tried first.
+/// Collects the values at a dotted path. Annotation names contain dots, so the whole path is tried first.
 void collect(const Datum &part, std::string_view path, Parts &found)
 {
     if (part.kind == Datum::Kind::List) {
@@ -61,7 +61,7 @@ bool isDeleted(const Datum &object)
     return has(object, "metadata.deletionTimestamp");
 }
 
-/// Seconds since 1970; 0 = none.
+/// Returns the timestamp at `paths` in seconds since 1970, or 0 if there is none.
 qint64 timeAt(const Datum &object, const char *paths)
 {
     const QDateTime time = QDateTime::fromString(QString::fromLatin1(textAt(object, paths)), Qt::ISODate);
@@ -117,7 +117,7 @@ bool hasFailed(const Datum &container)
     return textAt(container, "state.terminated.exitCode").toInt() != 0;
 }
 
-/// What the containers of a Pod add up to. A sidecar is an init container that keeps running.
+/// The STATUS and READY of a Pod, derived from its containers. A sidecar is a long-running init container.
 struct PodState
 {
     QByteArray status;
@@ -142,7 +142,7 @@ struct PodState
             status = "Terminating";
     }
 
-    /// Returns whether the Pod is past them.
+    /// Returns whether every init container has succeeded or is a started sidecar.
     bool readInitContainers(const Datum &pod, Parts &sidecars)
     {
         const Parts wanted = partsAt(pod, "spec.initContainers");
@@ -173,7 +173,7 @@ struct PodState
         return true;
     }
 
-    /// The first container that does not run names the status.
+    /// The Pod's status is the reason of its first waiting or terminated container.
     void readContainers(const Datum &pod)
     {
         QByteArray first;
@@ -201,7 +201,7 @@ struct PodState
     }
 };
 
-/// `isWhole` becomes false if a field is not set.
+/// Replaces each {path} in the column's argument by that field. Clears `isWhole` if a field is not set.
 QByteArray filledIn(const Datum &object, const KubectlColumn &column, bool &isWhole)
 {
     const QByteArrayList pieces = QByteArray(column.argument).split('{');

@@ -16,33 +16,33 @@ struct KubectlColumn
     const char *heading = "";
     Cell *cell = nullptr;
     const char *argument = "";
-    const char *unset = ""; ///< stands for an empty cell
+    const char *unset = ""; ///< shown instead of an empty cell, such as "<none>"
 };
 
-/// The functions that make cells. A path has dots between its names, and goes through lists. They take any
-/// datum: a field of another type counts as not set.
+/// The functions that compute cells. A path is dotted, and visits every element of a list. The object need
+/// not be valid: a field of an unexpected type counts as not set.
 namespace kubectlcells {
 
-/// The first of the fields "a.b|c" that is set.
+/// `paths` has alternatives, such as "a.b|c". Returns the text of the first field that is set.
 [[nodiscard]] QByteArray textAt(const Datum &object, const QByteArray &paths);
 
-// These use the argument.
-KubectlColumn::Cell text;       ///< fills in the braces, each with `unset` if need be
-KubectlColumn::Cell reference;  ///< the same, but empty unless all are set
-KubectlColumn::Cell count;      ///< of the elements or members of all paths
+// The cells in this group read their paths from KubectlColumn::argument.
+KubectlColumn::Cell text;       ///< replaces each {path} by its field, or by `unset` if that is missing
+KubectlColumn::Cell reference;  ///< like `text`, but empty if any field is missing
+KubectlColumn::Cell count;      ///< the total number of elements or members at the paths
 KubectlColumn::Cell truth;      ///< "True" or "False"
 KubectlColumn::Cell labels;     ///< "a=1,b=2"
 KubectlColumn::Cell firstThree; ///< "a,b,c + 2 more..."
 KubectlColumn::Cell accessModes;
-KubectlColumn::Cell age; ///< the seconds since 1970 with a minus, so that the youngest sorts first
+KubectlColumn::Cell age; ///< the negated Unix time, so that the youngest object sorts first
 
 KubectlColumn::Cell owner;
 KubectlColumn::Cell podReady;
 KubectlColumn::Cell podStatus;
-KubectlColumn::Cell podRestarts; ///< their number, and after a dot the time of the last one
+KubectlColumn::Cell podRestarts; ///< "COUNT.TIME", where TIME is the Unix time of the last restart
 KubectlColumn::Cell jobStatus;
 KubectlColumn::Cell jobCompletions;
-KubectlColumn::Cell jobDuration; ///< seconds; as age() while the Job runs
+KubectlColumn::Cell jobDuration; ///< in seconds; a negated start time while the Job is running
 KubectlColumn::Cell balancerAddresses;
 KubectlColumn::Cell externalAddresses;
 KubectlColumn::Cell servicePorts;

@@ -26,12 +26,12 @@ std::span<const KubectlColumn> allKubectlColumns()
         "{metadata.annotations.volume.beta.kubernetes.io/storage-class|spec.storageClassName}";
     static const std::vector<KubectlColumn> columns{
 #include "core/query/kubectlcolumns.inc"
-        {"", "Age", age, created}, // of every other kind
+        {"", "Age", age, created}, // the fallback for all other kinds
     };
     return columns;
 }
 
-/// A custom resource may have the kind of a built-in one, as Knative's Service does.
+/// Returns `kind`, or nothing for a custom resource, which may reuse a built-in name (Knative's Service).
 QByteArray builtInKind(const QByteArray &apiVersion, const QByteArray &kind)
 {
     return !apiVersion.contains('.') || apiVersion.contains(".k8s.io/") ? kind : QByteArray();
@@ -52,12 +52,12 @@ QList<FieldPath> columnsOfKind(const QByteArray &kind)
     return paths;
 }
 
-/// Such as "90s", "3m20s", "5h" or "2y30d": the older, the coarser.
+/// Formats an age like kubectl: "90s", "3m20s", "5h" or "2y30d". Longer ages have coarser units.
 QByteArray kubectlDuration(qint64 seconds)
 {
     struct Step
     {
-        qint64 below, unit, rest; // `rest` is the second unit; 0 = none
+        qint64 below, unit, rest; // applies under `below` seconds; `rest` is a second unit, or 0
         const char *names;
     };
     constexpr qint64 minute = 60, hour = 60 * minute, day = 24 * hour, year = 365 * day;
@@ -70,7 +70,7 @@ QByteArray kubectlDuration(qint64 seconds)
                                                 {2 * year, day, 0, "d"},
                                                 {8 * year, year, day, "yd"},
                                                 {0, year, 0, "y"}}};
-    if (seconds < 0) // the clocks differ
+    if (seconds < 0) // a time in the future, caused by clock skew
         return seconds < -1 ? "<invalid>" : "0s";
     const Step &step = *std::find_if(steps.begin(), steps.end() - 1,
                                      [seconds](const Step &one) { return seconds < one.below; });

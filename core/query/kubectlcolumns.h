@@ -17,18 +17,18 @@ class FieldCatalog;
 // "@kubectl" and its heading, so it is chosen, stored, sorted and grouped like a field. All of this runs on
 // any thread.
 
-/// Those of a kind that Kubernetes has stored, in kubectl's order. Empty for any other value, also a
-/// manifest.
+/// Returns kubectl's columns for the object's kind, in kubectl's order. Empty unless an API server has stored
+/// the object, so also for a manifest.
 [[nodiscard]] QList<FieldPath> kubectlColumns(const Datum &object);
-/// The same for a sample of values. Objects of several kinds, or of another kind, have only "Age".
+/// The columns for a sample of objects. Mixed kinds, or a kind without known columns, get only "Age".
 [[nodiscard]] QList<FieldPath> kubectlColumns(const FieldCatalog &sample);
-/// Empty unless the path is such a column.
+/// Returns the heading of a kubectl column. Empty for an ordinary field path.
 [[nodiscard]] QByteArray kubectlHeading(const FieldPath &column);
-/// That heading, or else the names of the path with dots between them.
+/// Returns the heading of a kubectl column, or the dotted path of an ordinary field.
 [[nodiscard]] QByteArray columnName(const FieldPath &column);
 
-/// std::nullopt if the object has no such column. A cell with a time is a number that sorts like its text,
-/// and does not get old. Show it through kubectlText().
+/// std::nullopt if the object has no such column. An age is stored as a sortable timestamp, which stays valid
+/// as time passes. Use kubectlText() to display a cell.
 [[nodiscard]] std::optional<QByteArray> kubectlCell(const Datum &object, const FieldPath &column);
 /// The cell as kubectl prints it at `now`, in seconds since 1970. The cell of any other column stays as it
 /// is.

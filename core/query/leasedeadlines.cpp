@@ -66,7 +66,7 @@ void LeaseDeadlines::askNext()
     std::erase_if(due, [this, now = steadyNow()](qint64 id) { return m_deadlines.value(id).due > now; });
     const auto askOne = [this, due](size_t i) {
         if (m_questions.front().promise.ended())
-            return answered<void>(leasesGone()); // nobody hears it
+            return answered<void>(leasesGone()); // the caller has cancelled, so nobody sees this error
         return withoutValue(m_leases->state(due[i], false),
                             [this, id = due[i]](const LeaseState &state) { note(id, state); });
     };

@@ -18,8 +18,8 @@ class EntryBatch;
 /// The seconds that are left, by the id of the lease.
 using LeaseSeconds = QHash<qint64, qint64>;
 
-/// Tells the time that is left for the leases of many keys, with one question for each lease. A client can
-/// renew a lease silently, so an answer serves for a quarter of the lease's time, between 2 s and a minute.
+/// Provides the remaining TTLs for many keys, with one request per lease. Another client can renew a lease
+/// silently, so a result is cached only for a quarter of the TTL, between 2 s and a minute.
 class LeaseDeadlines final : public QObject
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ public:
     /// `leases` may be destroyed at any time; null = the store has none, and no time is known.
     explicit LeaseDeadlines(Leases *leases);
 
-    /// Several calls may be under way. They take turns.
+    /// Returns the remaining TTLs of the leases in `batch`. Overlapping calls are served one after another.
     [[nodiscard]] Call<LeaseSeconds> ask(const EntryBatch &batch);
     /// False for a snapshot, see Leases::countsDown().
     [[nodiscard]] bool countsDown() const { return m_countsDown; }
@@ -49,7 +49,7 @@ private:
     const bool m_hadLeases;
     const bool m_countsDown;
     QHash<qint64, LeaseCountdown> m_deadlines;
-    std::deque<Question> m_questions; // the first is under way
+    std::deque<Question> m_questions; // the first is being served, and the others wait
     Call<void> m_asking;
 };
 

@@ -34,7 +34,7 @@ bool beginsLine(const QByteArray &text, qsizetype at)
     return at == 0 || text[at - 1] == '\n';
 }
 
-/// Puts the placeholders of `text` back into the strings in which filler has replaced them.
+/// Replaces the filler characters in the parsed strings by the original placeholders from `text`.
 void restorePlaceholders(Datum &datum, const QByteArray &text, const std::vector<Placeholder> &placeholders)
 {
     for (Datum &item : datum.items)
@@ -51,7 +51,7 @@ void restorePlaceholders(Datum &datum, const QByteArray &text, const std::vector
     }
 }
 
-/// An alias has a place of its own, so its copy of a placeholder cannot be restored. It becomes unknown.
+/// A placeholder that a YAML alias has copied cannot be restored, so its string is marked as unreadable.
 void markLostPlaceholders(Datum &datum)
 {
     for (Datum &item : datum.items)

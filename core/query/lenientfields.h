@@ -7,8 +7,8 @@
 
 #include <optional>
 
-// Reads the fields of JSON and YAML that a strict parser refuses, but that applications accept. The places in
-// each tree are those in the given text. Such a tree must not be encoded.
+// Reads the fields of JSON and YAML that a strict parser refuses, but that applications accept. The offsets
+// in the resulting tree refer to the given text. Never encode such a tree back into a value.
 
 namespace etcdscope {
 

@@ -16,7 +16,7 @@
 
 namespace etcdscope {
 
-/// A batch with all else that is known of its keys.
+/// A batch of keys, with the remaining TTLs of their leases.
 struct QueriedBatch
 {
     std::shared_ptr<const EntryBatch> entries = {};
@@ -31,22 +31,22 @@ struct QueriedBatch
     [[nodiscard]] QueriedKey at(qsizetype i) const;
 };
 
-/// Lends the matchers of one query to work on other threads. Destroying the pool cancels the calls, and ends
-/// their work within a moment.
+/// Runs work on worker threads, and lends each job a QueryMatcher for the same query. Destroying the pool
+/// cancels all calls.
 class MatcherPool final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MatcherPool)
 
 public:
-    enum class PlainText { AsAsked, InValues }; ///< see QueryMatcher::ignoreNames()
+    enum class PlainText { AsAsked, InValues }; ///< InValues = never search in key names
 
-    /// `deadlines` is borrowed; null = the time of leases is not needed.
+    /// `deadlines` is borrowed; null = the query needs no lease TTLs.
     MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines,
                 PlainText plainText = PlainText::AsAsked);
     ~MatcherPool() override;
 
-    /// What a worker has while it works.
+    /// The argument of a `work` function. It is valid only during that call.
     struct Turn
     {
         QueryMatcher &matcher;
@@ -54,7 +54,7 @@ public:
         const std::atomic<bool> &isCancelled;
     };
 
-    /// Asks for the time of the leases, and then calls `work(Turn)` on a worker.
+    /// Requests the TTLs of the batch's leases if needed, and then calls `work(Turn)` on a worker.
     template<class T, class Work> [[nodiscard]] Call<T> run(QueriedBatch batch, Work work)
     {
         const auto begin = [this, work](QueriedBatch known) {

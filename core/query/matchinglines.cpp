@@ -32,7 +32,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Cuts a line to `after` bytes from its first mark on, and `before` bytes in front of that.
+/// Shortens a line to `before` bytes before its first highlight and `after` bytes from that highlight on.
 MatchingLine cutAroundMark(qsizetype number, QByteArrayView line, std::vector<ByteRange> marks,
                            qsizetype before, qsizetype after)
 {
@@ -77,7 +77,7 @@ public:
     /// The text as it is shown: JSON has characters in place of its optional escapes.
     [[nodiscard]] const QByteArray &text() const { return m_text; }
 
-    /// Returns `line`, which is a part of text(), with masks. A mark inside a secret covers its whole mask.
+    /// Masks the secrets in `line`, a part of text(). A highlight inside a secret grows to the whole mask.
     [[nodiscard]] QByteArray applyTo(QByteArrayView line, std::vector<ByteRange> &marks) const
     {
         const qsizetype start = line.data() - m_text.data();
@@ -106,7 +106,7 @@ private:
     std::vector<SecretSpan> m_spans;
 };
 
-/// Picks lines of a shown text. The text is read again, which tells where each field stands in it.
+/// Picks the lines of a displayed value that explain a match. It parses that text to locate each field.
 class LinePicker
 {
     Q_DISABLE_COPY_MOVE(LinePicker)
@@ -156,7 +156,7 @@ public:
             addEscapedText(search);
     }
 
-    /// If the comparison holds for no field, because of `not` or a mask, all its fields are shown.
+    /// Adds the fields that match. If none does, because of `not` or a mask, adds all fields at the path.
     void addFields(FieldFinder &finder, FieldComparison &comparison)
     {
         const std::vector<quint32> &found = finder.find(m_tree, comparison.opensLists());
@@ -228,7 +228,7 @@ private:
         return text;
     }
 
-    /// Marks the whole lines in which the text is written with escapes. A backslash continues a line.
+    /// Highlights the lines that match only after escapes are resolved. A final backslash continues a line.
     void addEscapedText(PlainTextSearch &search)
     {
         for (size_t line = 0; line < m_starts.size() && !isFull(); ++line) {
@@ -253,7 +253,7 @@ private:
         }
     }
 
-    /// Without marks, as when the match is written with an escape, all of the scalar is marked.
+    /// Highlights `marks` in a scalar. Without any, as for an escaped match, highlights the whole scalar.
     void addScalar(quint32 at, const std::vector<ByteRange> &marks)
     {
         const ByteRange range = rangeOf(at);
@@ -275,7 +275,7 @@ private:
         }
     }
 
-    /// Adds the line of `offset`, and those of the names that lead to it.
+    /// Adds the line that contains `offset`, and the lines with the names of all enclosing fields.
     void addPlace(qsizetype offset)
     {
         ++m_places;
@@ -300,7 +300,7 @@ private:
     Datum m_datum;
     FieldTree m_tree;
     std::vector<qsizetype> m_starts;
-    std::map<size_t, std::vector<ByteRange>> m_marks; // of each picked line, from its start
+    std::map<size_t, std::vector<ByteRange>> m_marks; // picked line -> highlights, relative to that line
     size_t m_places = 0;
 };
 
@@ -349,7 +349,7 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
     const ValueDecoder &decoder = decoderOf(readsFields ? value.fieldFormat() : shown.value.encoding.format);
     LinePicker picker(value, shown.text, readsFields && decoder.isText ? decoder.syntax : shown.syntax,
                       maxLines, readsFields && value.fields()[0].hasItems());
-    // The text may be laid out anew, so the places of the problems are looked up in it.
+    // If the displayed text was reformatted, validate it again to get the problems' positions in it.
     if (decoder.isText &&
         std::ranges::count(reasons, QuerySubject::Kind::Problem, &QueryCondition::subjectKind) > 0) {
         const QByteArray bytes = value.bytes().toByteArray();
@@ -376,7 +376,7 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
     const QByteArray content = value.form() != QueriedValue::Form::Decoded || value.decoded().layers.isEmpty()
                                    ? value.bytes().toByteArray()
                                    : value.decoded().layers.last();
-    // Minified JSON shows more around the match than its layout does.
+    // Try the stored text first: minified JSON has more context on the matching line than indented JSON.
     if (std::optional<MatchingLine> line = isText ? excerptOfText(value, content, search) : std::nullopt)
         return *line;
     const ValueText shown = textWithMasks(value);
@@ -396,7 +396,7 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
     const QByteArray notation = value.obstacle() ? content : notationLine(value.datum(), longestText);
     if (std::optional<MatchingLine> line = excerptOfText(value, notation, search))
         return *line;
-    // The stored bytes of a binary format have no syntax by which a secret could be told.
+    // Secrets cannot be recognised in raw binary data, so it is shown only if the decoded form has none.
     std::vector<ByteRange> noMarks;
     const LineMasks masks(value, notation);
     const QByteArray masked = masks.applyTo(masks.text(), noMarks);

@@ -43,7 +43,7 @@ QueryCell newestManagerCell(QueriedValue &stored)
             else if (tree[name].text == "time" && tree[tree[name].next].text != "null")
                 time = tree[tree[name].next].text;
         }
-        // The times are in UTC and in whole seconds, so their texts have their order.
+        // The times are in UTC and in whole seconds, so comparing them as text is chronological.
         if (!manager.empty() && time >= newestTime) {
             newest.text = QByteArrayView(manager).toByteArray();
             newestTime = time;
@@ -52,8 +52,8 @@ QueryCell newestManagerCell(QueriedValue &stored)
     return newest;
 }
 
-/// storedObject() knows JSON and CBOR only exactly as an API server writes them. Under the key of an object
-/// they may also have been edited by hand, or be damaged.
+/// Identifies a JSON or CBOR object that was edited by hand or is damaged, if its key is that of an object.
+/// storedObject() recognises only the exact form that an API server writes.
 std::optional<StoredObject> alteredObject(QByteArrayView key, const QByteArray &value)
 {
     if (!value.startsWith('{') && !value.startsWith(kubernetesCborMagic))
@@ -99,7 +99,7 @@ QueryCell objectFact(QueriedValue &value, QuerySubject::Kind fact)
                                                  : object->isDamaged
                                                      ? std::optional(QueryVerdict::Undecodable)
                                                      : std::nullopt;
-    if (object->name.isEmpty()) { // an API server's own records have no name, and are no objects
+    if (object->name.isEmpty()) { // an API server's internal records, such as masterleases, have no name
         const std::optional<ResourcePath> path = ResourcePath::guessed(key);
         return {.obstacle = path && path->isRecord() ? std::nullopt : obstacle};
     }

@@ -13,10 +13,10 @@ namespace etcdscope {
 class FieldCatalog;
 class QueriedValue;
 
-/// @kind, @namespace, @name or @manager of a key, see QuerySubject::isOfObject(). The text is not cut.
+/// Returns @kind, @namespace, @name or @manager of a Kubernetes object. The text is not shortened.
 [[nodiscard]] QueryCell objectFact(QueriedValue &value, QuerySubject::Kind fact);
 
-/// Where an object has that fact: `metadata.name` for @name. Empty for any other subject.
+/// The field that holds a Kubernetes fact, such as `metadata.name` for @name. Empty for other subjects.
 [[nodiscard]] FieldPath fieldOfObjectFact(QuerySubject::Kind fact);
 
 /// The kinds of the objects in `catalog`, and then all built-in ones.

@@ -45,7 +45,8 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pa
     m_maySpanTokens = typed.contains('"') || m_hasBackslash;
     if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
         m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
-    if (typed.contains('\\') || typed.contains('|')) // a layout makes up words after these, such as |2
+    // Collect no words for mayBeInLayoutOf(): formatting can add new words after `\` and `|` (YAML's `|2`).
+    if (typed.contains('\\') || typed.contains('|'))
         return;
     const auto isInWord = [](uchar c) { return c >= 0x80 || QChar::isLetterOrNumber(c); };
     m_isOneWord = std::ranges::all_of(typed, isInWord);
@@ -81,12 +82,14 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
     const QueryVerdict stored = inText(bytes);
     if (stored == QueryVerdict::Yes)
         return stored;
-    // No wrapper begins like this, and without escapes, every form of the value has the words of its bytes.
+    // A shortcut for a JSON object without escapes: it is not compressed or encoded, so decoding adds no
+    // words. If the stored bytes lack a searched word, every other form of the value lacks it too.
     if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
         value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes) &&
         (!m_dependsOnCharset || value.bytes().isValidUtf8()))
         return stored;
-    if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes) // a single string counts as text
+    // A value that is one JSON string is detected as text, so its escapes are resolved here.
+    if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes)
         return QueryVerdict::Yes;
     if (value.form() == QueriedValue::Form::Line)
         return eitherVerdict(stored, inResolvedEscapes(bytes));
@@ -173,7 +176,7 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
         return found;
     if (QueriedValue &text = *m_budget->exempt([&value] { return &value.inUtf8(); }); &text != &value) {
-        // Finding the text confirms a guessed character set, but not finding it proves nothing.
+        // With a guessed character set, a match is trusted, but the lack of a match is an unknown result.
         if (!has(inValue(text)) && text.isCharsetGuessed() && m_dependsOnCharset)
             found = eitherVerdict(found, QueryVerdict::Undecodable);
         if (found != QueryVerdict::No)
@@ -187,7 +190,8 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
             obstacle == QueryVerdict::Undecodable && decoder.isText && decoded.isUnwrapped();
         return isAllText ? found : eitherVerdict(found, *obstacle);
     }
-    // Most bytes have any two hexadecimal digits somewhere. Only a table, which decodes, shows them in rows.
+    // Short hex strings match most binary values by chance. So hex is searched only for a caller that passes
+    // the decoded value, such as a table, which shows hex in its rows.
     if (decoded.encoding.format == "binary")
         return value.key().decoded != nullptr ? eitherVerdict(found, inScalars(value)) : found;
     if (decoder.syntax == TextSyntax::Plain || has(inScalars(value)))

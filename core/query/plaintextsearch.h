@@ -14,9 +14,9 @@ namespace etcdscope {
 
 class QueriedValue;
 
-/// Plain text, a fuzzy pattern or a regular expression, looked for in names and in all forms of a value. In
-/// values, a fuzzy pattern is a substring, and a pattern with wildcards may match any part of a line. Words
-/// have to be all in the name or all in the value.
+/// Searches key names and all forms of a value (stored, decoded, formatted) for a text or pattern. In values,
+/// a fuzzy pattern is a plain substring, and a wildcard pattern may match any part of a line. Separate words
+/// must be all in the name or all in the value.
 class PlainTextSearch final
 {
 public:
@@ -26,7 +26,7 @@ public:
     [[nodiscard]] QueryVerdict inName(const QueriedKey &key);
     [[nodiscard]] QueryVerdict inValue(QueriedValue &value);
     [[nodiscard]] QueryVerdict inText(std::string_view text);
-    /// No unless the text has escapes; see resolveEscapes().
+    /// Searches `text` after resolveEscapes(). Returns No if it has no escapes.
     [[nodiscard]] QueryVerdict inResolvedEscapes(std::string_view text);
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
@@ -40,19 +40,19 @@ private:
     [[nodiscard]] QueryVerdict inFormattedJson(QByteArrayView json);
     [[nodiscard]] QueryVerdict inLayoutOf(QByteArrayView json);
     [[nodiscard]] QueryVerdict inDecoded(QueriedValue &value);
-    /// False if no layout of the same tokens can have the pattern. `text` itself does not have it.
+    /// For a `text` without a match: whether a reformatted copy of it could have one. A cheap pre-check.
     [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
 
     MatchBudget *m_budget;
     KeyMatcher m_names;
     TextPattern m_typed;
-    std::optional<TextPattern> m_unescaped; // if the text has escapes such as \x00
+    std::optional<TextPattern> m_unescaped; // the search text with its escapes, such as \x00, resolved
     std::vector<TextPattern> m_words;
     std::vector<PlainTextSearch> m_parts; // one for each word of KeyPattern::Kind::Words
-    bool m_hasBackslash;                  // so it may spell out an escape
-    bool m_dependsOnCharset;              // it may match characters beyond ASCII
+    bool m_hasBackslash;                  // so the search text may be meant to match an escape as stored
+    bool m_dependsOnCharset;              // the pattern may match non-ASCII characters
     bool m_isOneWord = false;
-    bool m_maySpanTokens = true; // otherwise a match in JSON lies in one scalar, which has no escapes
+    bool m_maySpanTokens = true; // a match in JSON may include a string's quote or an escape
 };
 
 } // namespace etcdscope

@@ -22,7 +22,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Rules out what decodeValue() could detect in printable ASCII: JSON, Base64, zlib and encrypted values.
+/// Whether the bytes are printable ASCII that decodeValue() cannot take for JSON, Base64, zlib or ciphertext.
 bool isPlainLine(std::string_view bytes)
 {
     if (bytes.empty())
@@ -90,7 +90,8 @@ QueriedValue &QueriedValue::inUtf8()
     if (!std::exchange(m_hasTriedRecoding, true)) {
         const DecodedValue &stored = decoded();
         const bool isDetected = chosenFormat().format.isEmpty();
-        // Detected text is UTF-8. A table may have chosen the format, and then reports an error.
+        // Another character set is possible if the value was detected as binary, or if its text format was
+        // chosen by a rule or a table. A detected text format is always UTF-8.
         const bool mayBeOtherText =
             stored.encoding.format == "binary"
                 ? isDetected
@@ -108,7 +109,7 @@ std::optional<QueryVerdict> QueriedValue::obstacle()
     if (form() != Form::Decoded)
         return std::nullopt;
     const std::optional<DecodingError> &error = decoded().error;
-    // A rule with another format does not make an encrypted value readable.
+    // A value that cannot be decrypted counts as encrypted, even if a format rule decodes it without error.
     if ((error && error->problem == DecodingProblem::Encrypted) || decoded().decryptionProblem)
         return QueryVerdict::Encrypted;
     return error ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
@@ -120,7 +121,7 @@ std::optional<QueryVerdict> QueriedValue::obstacleToFields()
     if (found || form() == Form::Json)
         return found;
     bool isBroken = fields()[0].kind == FieldTree::Node::Kind::Alias;
-    // A configuration file with a damaged part is detected as bytes.
+    // A configuration file with damaged bytes is detected as binary. Recognise it by its key or its start.
     if (form() == Form::Decoded && decoded().encoding.format == "binary" && chosenFormat().format.isEmpty())
         isBroken = syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain ||
                    beginsLikeJson(decoded().layers.last());
@@ -167,7 +168,7 @@ const FieldTree &QueriedValue::tree()
     return m_tree;
 }
 
-/// Most lines are ruled out without being decoded.
+/// A cheap check whether a one-line value may be XML, commented JSON or a configuration file.
 bool QueriedValue::mayBeConfigLine() const
 {
     const std::string_view line = asStdView(bytes());
@@ -284,7 +285,7 @@ ValueText QueriedValue::shown()
 {
     ValueText whole = textOfValue(bytes().toByteArray(), encoding(), m_limits);
     if (whole.value.error && whole.value.encoding.format == "kubernetes")
-        whole.text.clear(); // a part of the object would pass for all of it
+        whole.text.clear(); // a partly decoded object would look complete
     return whole;
 }
 

@@ -17,13 +17,13 @@
 
 namespace etcdscope {
 
-/// The value of the key that is being judged. It is decoded only as far as somebody asks, and only once.
+/// The value of the key that is being matched. It is decoded lazily, and each form of it is cached.
 class QueriedValue final
 {
     Q_DISABLE_COPY_MOVE(QueriedValue)
 
 public:
-    /// The quickest way that reads the value.
+    /// How the value is parsed. Json and Line are fast paths that avoid decodeValue().
     enum class Form {
         Json,    ///< an object or an array with nothing around it
         Line,    ///< a line of ASCII that can be in no other format
@@ -38,20 +38,20 @@ public:
     [[nodiscard]] const QueriedKey &key() const { return *m_key; }
     [[nodiscard]] bool isKnown() const { return m_key->value || m_key->decoded != nullptr; }
     [[nodiscard]] bool isRead() const { return m_form.has_value(); }
-    /// Why tree() cannot be had: LacksFact, Encrypted or Undecodable.
+    /// Why tree() is unavailable: LacksFact (no value), Encrypted or Undecodable.
     [[nodiscard]] std::optional<QueryVerdict> obstacle();
-    /// The same for fields, which a text with a syntax error hides too.
+    /// Why fields() is unavailable: as obstacle(), and also Undecodable for text with a syntax error.
     [[nodiscard]] std::optional<QueryVerdict> obstacleToFields();
     /// For text in another character set, such as GBK, returns a copy in UTF-8, which lasts until reset().
     /// Returns this object for any other value.
     [[nodiscard]] QueriedValue &inUtf8();
-    /// True for such a copy if only its ASCII characters are certain.
+    /// True for a copy from inUtf8() whose character set was guessed. Only its ASCII characters are certain.
     [[nodiscard]] bool isCharsetGuessed() const { return m_isCharsetGuessed; }
 
-    // The rest needs isKnown().
+    // The methods below require isKnown().
     [[nodiscard]] QByteArrayView bytes() const;
     [[nodiscard]] const Encoding &chosenEncoding() const;
-    /// The same without the keys, for the many values that are never decoded.
+    /// Only the format and wrappers of chosenEncoding(). It is cheaper, because it copies nothing.
     [[nodiscard]] const Encoding &chosenFormat() const { return m_rules.formatOf(m_key->key); }
     [[nodiscard]] Form form();
     /// The value as a whole, as @value and plain text see it.
@@ -60,24 +60,23 @@ public:
     [[nodiscard]] const FieldTree &fields();
     /// The format that fields() are read in, such as "toml" for a value whose encoding() is "text".
     [[nodiscard]] const QByteArray &fieldFormat();
-    /// See storedProblems() and FormatRules::appProblems(). It has none if problemObstacle() has a value.
+    /// See storedProblems() and FormatRules::appProblems(). Empty if problemObstacle() has a value.
     [[nodiscard]] const Problems &problems();
     /// Why the value was not checked. It does not need isKnown().
     [[nodiscard]] std::optional<QueryVerdict> problemObstacle();
-    /// Whether an app may find more problems() once its other keys are read.
+    /// Whether the key belongs to an app whose keys were not all read, so problems() may be incomplete.
     [[nodiscard]] bool isAppUnread() const;
     [[nodiscard]] const DecodedValue &decoded();
-    /// The tree of decoded().
     [[nodiscard]] const Datum &datum();
     /// The format and the wrappers that the value turned out to have.
     [[nodiscard]] const Encoding &encoding();
-    /// The object with masks, if the value is a Secret.
+    /// If the value is a Kubernetes Secret, returns the object with its data masked.
     [[nodiscard]] std::optional<Datum> covered();
-    /// The same for the screen: std::nullopt while the user has turned masking off.
+    /// Like secretWithMasks(), but returns std::nullopt while the user has turned masking off.
     [[nodiscard]] std::optional<Datum> masked();
-    /// The rules for the secrets of other applications; null = nothing is masked.
+    /// The rules that find secrets outside Kubernetes Secrets. Null = nothing is masked.
     [[nodiscard]] const SecretRules *secrets() const;
-    /// As the editor shows it, without masks.
+    /// The value's text as the editor shows it, without masks.
     [[nodiscard]] ValueText shown();
 
 private:
@@ -94,7 +93,7 @@ private:
     FieldTree m_tree;
     bool m_hasTree = false;
     std::optional<DecodedValue> m_expanded;
-    FieldTree m_fields; // of m_expanded
+    FieldTree m_fields; // built from m_expanded
     bool m_hasFields = false;
     std::optional<Problems> m_problems;
     std::optional<QueryVerdict> m_problemObstacle;

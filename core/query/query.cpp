@@ -31,7 +31,7 @@ struct Query::Parsed
             condition = typed.toUtf8().size() > mostBytes ? tooLong() : querysyntax::parseCondition(text);
         if (condition.root) {
             kind = Kind::Condition;
-            condition.subjects.clear(); // those of an unfinished last part do not count
+            condition.subjects.clear(); // collected again, without those of an unfinished last part
             collect(*condition.root);
         } else if (condition.mistake) {
             kind = Kind::Mistaken;
@@ -114,7 +114,7 @@ bool Query::couldBeText() const
 {
     if (kind() == Kind::Empty || kind() == Kind::Plain || !m_parsed->mayBeCondition())
         return false;
-    // A fact by itself is a word like any other: logs in JSON have a member "@version".
+    // Brackets or a fact rule out plain text, except a known fact alone: JSON logs contain "@version".
     return std::ranges::none_of(tokens(), [this](const QueryToken &token) {
         return token.kind == QueryToken::Kind::Bracket ||
                (token.kind == QueryToken::Kind::Fact &&
@@ -183,7 +183,8 @@ QueryText Query::inLanguage(const QLocale &language) const
         if (!meant && read) {
             result.pattern.text.replace(span.begin, typed.size(), querysyntax::inQuotes(typed));
         } else if (meant && (!read || read->exact != meant->exact)) {
-            // In a list a comma would end the number. 1.1250 is a fraction in every language.
+            // A decimal comma would split an `in` list, so a listed number keeps its point. 1.125 then
+            // becomes 1.1250, which no language reads as a group of thousands.
             static const QRegularExpression likeGroup(QStringLiteral("\\.\\d{3}\\K(?!\\d)"));
             result.pattern.text.replace(span.begin, typed.size(),
                                         isListed ? meant->english.replace(likeGroup, QStringLiteral("0"))
@@ -203,7 +204,7 @@ QString queryLiteral(const QString &text)
                  !((at == 0 || text[at - 1].isSpace()) && joinAt(text, at).isJoin());
     }
     isBare = isBare && !BareLiteral::at(text, 0, {}).condition;
-    // "5 s" would also find 5, and "1.500" is another number in German.
+    // Quote ambiguous numbers: unquoted, "5 s" would also find 5, and "1.500" means 1500 in German.
     const auto english = readTypedNumber(text, QLocale::c());
     const auto german = readTypedNumber(text, QLocale(QLocale::German));
     if (german && (!english || english->exact != german->exact || english->english != text ||

@@ -29,19 +29,19 @@ struct QueryMistake
         TooDeep,
         ExpectedCondition,
         ExpectedOperator,
-        ExpectedValue,   ///< `detail` is the operator
-        ExpectedJoin,    ///< `and`, `or` or the end
-        ExpectedComma,   ///< or the bracket that ends the list of `in`
-        UnknownOperator, ///< `detail` is the one that exists
+        ExpectedValue,   ///< `detail` is the operator that lacks a value
+        ExpectedJoin,    ///< expected `and`, `or` or the end of the query
+        ExpectedComma,   ///< in the list of `in`, expected `,` or `)`
+        UnknownOperator, ///< `detail` is the right spelling, such as `>=` for `=>`
         ConditionInValue,
-        JoinInValue, ///< `detail` is JoinedValue::otherReading
+        JoinInValue, ///< an ambiguous `and` or `or`; `detail` is JoinedValue::otherReading
         UnclosedQuote,
         UnclosedBracket,
         StrayBracket,
-        UnknownFact, ///< `detail` is the nearest that exists, or empty
-        NotANumber,  ///< `detail` is the fact that needs one
+        UnknownFact, ///< `detail` is the most similar known fact, or empty
+        NotANumber,  ///< `detail` is the fact that needs a number, such as @size
         NotALease,
-        BadExpression, ///< `detail` has the words of the compiler
+        BadExpression, ///< `detail` is the error message of the regex compiler
     };
 
     Kind kind = Kind::ExpectedCondition;
@@ -53,15 +53,15 @@ struct QueryMistake
 struct JoinedValue
 {
     QString value = {};
-    QString otherReading = {}; ///< the whole query, with `status = up or status = down`
+    QString otherReading = {}; ///< the whole query, rewritten to `status = up or status = down`
 };
 
-/// A QueryText as it was understood. docs/design/query.md has the rules. It never changes, and copies share
-/// their data, so any thread can own one.
+/// A parsed QueryText. docs/design/query.md has the rules. A Query is immutable, and copies share their data,
+/// so any thread can own one.
 class Query final
 {
 public:
-    static constexpr qsizetype mostBytes = 4'096; ///< of UTF-8, unless it is plain text
+    static constexpr qsizetype mostBytes = 4'096; ///< limits a condition in UTF-8, but not plain text
     static constexpr int mostDepth = 64;
 
     enum class Kind {
@@ -76,19 +76,19 @@ public:
 
     [[nodiscard]] const QueryText &text() const;
     [[nodiscard]] Kind kind() const;
-    [[nodiscard]] const QueryNode &root() const; ///< of a Condition
-    /// Of a Mistaken query. Also of a Condition whose unfinished last part is ignored, such as "and status.":
-    /// a field goes on with the rest while the user types, but whatever acts on keys has to refuse it.
+    [[nodiscard]] const QueryNode &root() const; ///< valid only for Kind::Condition
+    /// The syntax error of a Mistaken query. A Condition has one too if its last part is unfinished, such as
+    /// "and status.". A search field ignores that part, but code that acts on keys must refuse the query.
     [[nodiscard]] const std::optional<QueryMistake> &mistake() const;
-    /// In their order, as far as they could be told apart. None in plain text.
+    /// The tokens in text order, as far as the parser got. Empty for plain text.
     [[nodiscard]] const std::vector<QueryToken> &tokens() const;
-    /// Each once, in their order.
+    /// The fields and facts that the query uses, in order of appearance and without duplicates.
     [[nodiscard]] const QList<QuerySubject> &subjects() const;
     [[nodiscard]] const std::vector<JoinedValue> &joinedValues() const;
 
     /// A Condition or a Mistaken query that may as well be meant as plain text, such as `env=prod`.
     [[nodiscard]] bool couldBeText() const;
-    /// Plain words with `and` or `or` between them: the query that finds each word by itself. Else empty.
+    /// For plain text such as `foo and bar`, returns the condition `"foo" and "bar"`. Otherwise empty.
     [[nodiscard]] QString wordByWord() const;
     /// Whether it can be necessary to read a value.
     [[nodiscard]] bool needsValues() const;
@@ -104,7 +104,7 @@ private:
     std::shared_ptr<const Parsed> m_parsed;
 };
 
-/// Returns `text` as the right side of a comparison: bare where that reads back as the same, else in quotes.
+/// Formats `text` as the literal of a comparison. It gets quotes only if it would be misread without them.
 [[nodiscard]] QString queryLiteral(const QString &text);
 
 } // namespace etcdscope

@@ -93,7 +93,7 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact, qsizetype max
     }
 }
 
-/// `field` is the path of `finder`. Without `hasTypes`, the value is plain text, and so is no string.
+/// `finder` looks up `field`. Without `hasTypes`, the value is plain text, and is shown without quotes.
 QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedValue &value,
                       const FieldPath &field, bool hasTypes, qsizetype maxBytes)
 {
@@ -103,7 +103,7 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
     if (found.empty())
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
     const SecretRules *const secrets = value.secrets();
-    // A secret is masked before the text is cut, because the end of a URL's password tells that it is one.
+    // Mask before cutting, and so read more: a password in a URL is recognised only by the `@` after it.
     const qsizetype readBytes = std::max<qsizetype>(secrets ? 8 * 1024 : 0, maxBytes + 4);
     QByteArray text("");
     QByteArray shown;
@@ -133,8 +133,8 @@ bool isInNestedJson(const FieldTree &tree, FieldFinder &finder)
     return std::ranges::any_of(finder.find(tree, false), [&tree](quint32 at) { return at >= tree.size(); });
 }
 
-/// In `{name: PASSWORD, value: x}`, only the member beside it tells that the value is a secret. For JSON
-/// inside a string, the name of that string may tell it.
+/// Masks the whole value before it looks up the field, for secrets that are recognised by their context: by
+/// the sibling in `{name: PASSWORD, value: x}`, or by the name of a string that contains JSON.
 QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetype maxBytes)
 {
     std::optional<DecodedValue> expanded =
@@ -148,7 +148,7 @@ QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetyp
     return cell.text || !isInNestedJson(value.fields(), finder) ? cell : QueryCell{QByteArray(secretMask)};
 }
 
-/// `text` is a copy from QueriedValue::inUtf8(). A cell never shows guessed characters.
+/// `text` comes from QueriedValue::inUtf8(). The cell is Undecodable if it would show guessed characters.
 QueryCell cellOfRecodedField(QueriedValue &text, const QuerySubject &column, qsizetype maxBytes)
 {
     const QueryCell cell = cellsOfKey(text, {column}, maxBytes).front();
@@ -195,7 +195,7 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
             cell = cellOfField(tree, finder, value, column.path, hasTypes, maxBytes);
             if (!masked && value.secrets() && isInNestedJson(tree, finder))
                 cell = cellOfNamedValue(value, column.path, maxBytes);
-            // A rule may read a Secret in another format, with other fields.
+            // A format rule may give a Secret fields that the masked object lacks. Mask those completely.
             if (masked && !cell.text && !finder.find(value.tree(), false).empty())
                 cell.text = QByteArray(secretMask);
         }

@@ -32,7 +32,7 @@ QueryVerdict judgeNumber(std::optional<qint64> number, FieldComparison &comparis
 QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison, bool namesConfigFormat)
 {
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
-    // Encryption is a wrapper around formats that are not known.
+    // An encrypted value has the format "encrypted". The formats inside it are unknown.
     if (const std::optional<QueryVerdict> obstacle = value.obstacle())
         return *obstacle == QueryVerdict::Encrypted ? join(comparison.ofText("encrypted"), *obstacle)
                                                     : *obstacle;
@@ -51,7 +51,7 @@ QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison, bool 
     return verdict;
 }
 
-/// A problem has two names: the id of its check, and its summary.
+/// Compares two texts of each problem: the ID of its check, such as "syntax", and its summary.
 QueryVerdict judgeProblems(QueriedValue &value, FieldComparison &comparison)
 {
     if (const std::optional<QueryVerdict> obstacle = value.problemObstacle())
@@ -126,11 +126,11 @@ QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &
     const bool isNegative = m_comparison->isNegative();
     QueryVerdict verdict = compareValue(text);
     if (text.isCharsetGuessed() && dependsOnCharset(*m_node) && (!isField || text.fields()[0].hasItems())) {
-        // Finding the literal confirms the guess. Any other result may come from a wrong one.
+        // Finding the literal confirms the guessed character set. Any other result may be wrong.
         const bool isFound = verdict == QueryVerdict::Yes && !isNegative && !m_node->isOrder();
         verdict = isFound ? verdict : QueryVerdict::Undecodable;
     }
-    // A binary ID may look like text by chance, and is still found by its hexadecimal form.
+    // A short binary ID may look like text by chance, so its hexadecimal form is compared too.
     if (!isField && !stored.obstacle() && stored.bytes().size() <= RecodedText::maxIdBytes)
         verdict = (isNegative ? bothVerdicts : eitherVerdict)(verdict, compareValue(stored));
     return verdict;
@@ -222,7 +222,7 @@ QueryVerdict QueryCondition::judgeLease(KeyLease lease, FieldComparison &compari
         return verdictIf(m_node->kind == QueryNode::Kind::Equal && m_node->number == "0");
     if (comparison.pattern() != nullptr)
         return comparison.ofText(asStdView(QByteArray::number(quint64(id), 16)));
-    // The literal 10 may be the id 16, so the text of the id must not be compared.
+    // Compare as numbers only: the literal 10 may mean the ID 0x10, and as text it would equal the ID 10.
     if (m_node->kind == QueryNode::Kind::Equal || m_node->kind == QueryNode::Kind::NotEqual) {
         const bool isEqual =
             m_node->number == std::to_string(id) || (id < 0 && m_node->number == std::to_string(quint64(id)));

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 class QueriedValue;
 
-/// A QueryNode that is prepared to judge keys.
+/// A QueryNode with its patterns and field lookups prepared, so that it can be evaluated for many keys.
 class QueryCondition final
 {
 public:
@@ -23,13 +23,12 @@ public:
     QueryCondition(const QueryNode &node, bool matchCase, MatchBudget &budget);
 
     [[nodiscard]] QueryVerdict judge(QueriedValue &value);
-    /// Appends the conditions without children that give this one its verdict, if that is `wanted`.
+    /// If this condition's verdict is `wanted`, appends the leaf conditions that cause that verdict.
     void collectReasons(QueriedValue &value, QueryVerdict wanted, std::vector<QueryCondition *> &reasons);
-    /// See FieldComparison::moveRemarksTo().
     void moveRemarksTo(QueryTally &tally);
 
     [[nodiscard]] QuerySubject::Kind subjectKind() const { return m_node->subject.kind; }
-    // Each is null in a condition that has none.
+    // Each of these returns null if this kind of condition does not use it.
     [[nodiscard]] PlainTextSearch *text() { return m_text ? &*m_text : nullptr; }
     [[nodiscard]] FieldFinder *finder() { return m_finder ? &*m_finder : nullptr; }
     [[nodiscard]] FieldComparison *comparison() { return m_comparison ? &*m_comparison : nullptr; }
@@ -44,12 +43,12 @@ private:
 
     const QueryNode *m_node;
     MatchBudget *m_budget;
-    std::vector<QueryCondition> m_children; // those that read no value first
+    std::vector<QueryCondition> m_children; // sorted so that conditions that need no value come first
     std::optional<PlainTextSearch> m_text;
     std::optional<FieldFinder> m_finder;
     std::optional<FieldComparison> m_comparison;
     bool m_readsValue = false;
-    bool m_namesConfigFormat = false; // as `@format = toml`
+    bool m_namesConfigFormat = false; // the literal names a configuration syntax, as in `@format = toml`
 };
 
 } // namespace etcdscope

@@ -30,7 +30,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
     sources.index.addListener(*this);
     connect(&sources.feed, &LiveFeed::stateChanged, this, &QueryFollower::feedChanged);
     connect(&sources.feed, &LiveFeed::historyReplaced, this, &QueryFollower::outdated);
-    connect(&sources.feed, &QObject::destroyed, this, [this] { // the index ends next
+    connect(&sources.feed, &QObject::destroyed, this, [this] { // the index is destroyed right after it
         reset();
         m_sources.index.removeListener(*this);
         m_hasIndex = false;
@@ -101,7 +101,7 @@ void QueryFollower::endRound()
 {
     const qint64 now = steadyNow();
     const qint64 took = now - std::exchange(m_roundBegan, std::nullopt).value_or(now);
-    // The time may be that of a stop or an outage, and not that of the work.
+    // The pause is capped, because `took` may include time in which the search was stopped or offline.
     const qint64 longPause = std::clamp<qint64>(4 * took, shortestLongPause, 60'000);
     m_nextRound = now + (m_isWhole ? 0 : std::clamp(took, shortestRoundPause, longestLiveRound));
     if (m_isWhole) {
@@ -165,7 +165,8 @@ void QueryFollower::keysForgotten()
     emit outdated();
 }
 
-/// A listing tells of a deletion only if the index had the key. The watch goes on after that listing.
+/// When the feed lists the keys again, it reports a deletion only if the index had that key, and the watch
+/// resumes after the listing. So deletions may be missed unless the index was complete throughout.
 void QueryFollower::feedChanged()
 {
     const LiveFeed &feed = m_sources.feed;

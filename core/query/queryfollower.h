@@ -14,10 +14,10 @@
 
 namespace etcdscope {
 
-/// Says which keys a search has to judge again, and when. It listens to the index, which hears of every
-/// change, also in folders that are not loaded. Each round is followed by a pause that grows with its time.
-/// If too many keys change, or changes were missed, all keys are judged again. If that took over ten seconds
-/// on a slow link, the search stays behind instead, until the keys are reloaded.
+/// Keeps a search up to date: it collects changed keys, and schedules *rounds* that match them again. It
+/// listens to the index, which receives every change, also in unloaded folders. A longer round is followed by
+/// a longer pause. If too many keys change, or changes were missed, a full round matches all keys. If the
+/// last full round took over ten seconds on a slow link, the search waits for a reload instead.
 class QueryFollower final : public QObject, private KeyListener
 {
     Q_OBJECT
@@ -27,31 +27,31 @@ public:
     explicit QueryFollower(const QuerySources &sources);
     ~QueryFollower() override;
 
-    /// Forgets everything, and hears nothing until follow().
+    /// Forgets all collected keys, and ignores changes until beginFullRound().
     void reset();
-    /// A round over all keys has begun, which sees all changes up to `since`.
+    /// Call it when a pass over all keys begins. That pass covers all changes up to `since`.
     void follow(Position since);
-    /// The time of these keys runs out, so they are judged again every second.
+    /// These keys have a TTL that counts down, so they are matched again about every second.
     void addTimed(const std::vector<QByteArray> &keys);
-    /// Begins the round that is due. std::nullopt = all keys.
+    /// Call it after due(). Returns the keys to match again; std::nullopt = all keys.
     [[nodiscard]] std::optional<std::vector<QByteArray>> takeRound();
-    /// Begins a round that is not about changes.
+    /// Begins a round without taking the changed keys, such as one that reads the matches for a new layout.
     void beginRound();
     void endRound();
-    /// The round under way is given up, and one over all keys will make up for it.
+    /// Ends the running round without a result, and schedules a full round instead.
     void abandonRound();
 
-    /// The most keys that are worth reading by name.
+    /// Above this number of keys, a pass over all keys is used instead of reading them by name.
     [[nodiscard]] qsizetype maxNames() const { return m_maxNames; }
     [[nodiscard]] bool hasChanges() const { return m_hasMissed || !m_changed.isEmpty(); }
     [[nodiscard]] bool isBehind() const { return m_isBehind; }
 
 signals:
-    /// Never during a round.
+    /// It is time for beginDueRound(). Never emitted during a round.
     void due();
     void fellBehind();
-    /// The history or the ranges are others now, or a search that stays behind is reloaded. The slot must
-    /// not use the index.
+    /// The search must restart: the store's history or the feed's ranges have changed, or the user has
+    /// reloaded a stalled search. The slot must not use the index.
     void outdated();
 
 private:
@@ -78,7 +78,7 @@ private:
     bool m_isWhole = false;     // the round
     bool m_isWholeSlow = false; // the last round over all keys
     bool m_isTick = false;
-    // All as steadyNow().
+    // These times are values of steadyNow().
     std::optional<qint64> m_roundBegan;
     qint64 m_nextRound = 0;
     qint64 m_nextWhole = 0;

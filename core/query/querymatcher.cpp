@@ -29,7 +29,7 @@ std::optional<qint64> neverWithout(KeyLease lease)
     return lease == 0 ? std::optional(QueriedKey::never) : std::nullopt;
 }
 
-/// For the facts that do not depend on the value.
+/// Whether the metadata `fact` of the key is unknown. Always false for facts that come from the value.
 bool lacksFact(const QueriedKey &key, QuerySubject::Kind fact)
 {
     using enum QuerySubject::Kind;
@@ -126,7 +126,8 @@ public:
             tally.note({QueryRemark::Kind::NotKnown, {QuerySubject::Kind::Value}});
     }
 
-    /// `and` and `or` do not ask for every field, so each is looked for here until some value has it.
+    /// Records which of the query's fields occur in any value. Matching skips fields, because `and` and `or`
+    /// short-circuit, so each field is looked up here until it is found once.
     void noteFields()
     {
         const QList<QuerySubject> &subjects = query.subjects();
@@ -178,7 +179,7 @@ public:
     const bool namesFields;
 
     QueryTally tally;
-    std::vector<std::pair<qsizetype, FieldFinder>> absent; // with their places in QueryTally::isPresent
+    std::vector<std::pair<qsizetype, FieldFinder>> absent; // fields not seen yet, by index in isPresent
     bool hasNewField = false;
     CatalogSampler seen{24};
     CatalogSampler found{48};
@@ -244,7 +245,7 @@ std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype m
     if (d->condition)
         d->condition->collectReasons(d->value, QueryVerdict::Yes, reasons);
     d->budget.restart();
-    // The place of a problem is in the stored bytes.
+    // The position of a problem refers to the stored bytes, so @problem does not use the UTF-8 copy.
     QueriedValue &shown = d->query.uses(QuerySubject::Kind::Problem) ? d->value : d->value.inUtf8();
     return matchingLines(shown, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons, most);
 }

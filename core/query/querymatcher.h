@@ -31,13 +31,13 @@ struct QueriedKey
     std::optional<qint64> created = {};
     std::optional<qint64> modified = {};
     KeyLease lease = KeyLease::unknown();
-    std::optional<qint64> secondsLeft = {}; ///< or `never`
-    const DecodedValue *decoded = nullptr;  ///< of `value`, if the caller has decoded it with its tree
-    QString shownName = {};   ///< plain text is searched in it instead of `key`, if it is not null
-    bool isValueLost = false; ///< `value` can no longer be read, so the name has to tell which object it was
+    std::optional<qint64> secondsLeft = {}; ///< `never` = the key does not expire
+    const DecodedValue *decoded = nullptr; ///< optional: `value`, already decoded by the caller with its tree
+    QString shownName = {};   ///< unless null, plain text is searched in this name instead of `key`
+    bool isValueLost = false; ///< the value is gone for good, so facts like @name come from the key
 
-    /// With its value, unless that is cut or deleted. `secondsLeft` is known unless the key has a lease. A
-    /// version or a revision of 0 is not known.
+    /// The value is unknown if it was truncated or deleted. `secondsLeft` is unknown for a key with a lease.
+    /// A version or revision of 0 becomes unknown.
     [[nodiscard]] static QueriedKey of(const EntryBatch &batch, qsizetype i);
     [[nodiscard]] static QueriedKey of(const Entry &entry);
 };
@@ -45,15 +45,15 @@ struct QueriedKey
 enum class QueryVerdict {
     No,
     Yes,
-    // It depends on something that cannot be had.
-    LacksFact, ///< what the QueriedKey leaves out
+    // All further verdicts mean "unknown", and give the reason.
+    LacksFact, ///< the query needs metadata or a value that the QueriedKey lacks
     Encrypted,
     Undecodable,
     TooCostly,
-    // Of @problem.
+    // These occur only for @problem.
     NotChecked, ///< the value is beyond a limit of the validator
-    Template,   ///< its syntax error may come from a placeholder
-    AppUnread,  ///< it depends on keys of an app that were not read
+    Template,   ///< the value is a template, so a syntax error may come from a placeholder
+    AppUnread,  ///< the result depends on keys of an app that were not read
 };
 
 /// A field or a fact of one key, for a column or a group.
@@ -61,25 +61,25 @@ struct QueryCell
 {
     static constexpr qsizetype mostBytes = 200;
 
-    /// UTF-8, with masks for secrets. Elements of a list are joined by ", ". Facts are bare
-    /// numbers, and a lease is hexadecimal. std::nullopt = the key lacks it, or it is not known.
+    /// UTF-8, with secrets masked. List elements are joined by ", ". Numeric facts have no unit, and a lease
+    /// is hexadecimal. std::nullopt = the key lacks the field, or `obstacle` is set.
     std::optional<QByteArray> text = {};
     bool isNumber = false;
-    /// Why `text` is not known: LacksFact, Encrypted or Undecodable. std::nullopt = it is known, or lacking.
+    /// Why `text` is unknown: LacksFact, Encrypted or Undecodable. Not set for a field that is just missing.
     std::optional<QueryVerdict> obstacle = {};
-    /// `text` with the quotes and marks of visibletext.h, for the screen. Empty = it needs none.
+    /// `text` for display, with quotes and marked whitespace (visibletext.h). Empty = the same as `text`.
     QByteArray shown = {};
 };
 
 /// A line of a value as it is shown, with masks for secrets.
 struct MatchingLine
 {
-    qsizetype number = 0; ///< from 1
-    QByteArray text = {}; ///< a long line is cut around its first mark
+    qsizetype number = 0; ///< the line number, from 1
+    QByteArray text = {}; ///< a long line is cut around its first highlight
     std::vector<ByteRange> marks = {};
 };
 
-/// Judges keys by a query. Use each object on one thread at a time. The time for a key is limited.
+/// Matches keys against a query. Use each object on one thread at a time. A regex has a time limit per key.
 class QueryMatcher final
 {
     Q_DISABLE_COPY_MOVE(QueryMatcher)
@@ -92,19 +92,19 @@ public:
     /// From now on, a Plain query is searched in values only, whatever QueryText::inValues says.
     void ignoreNames();
 
-    /// Counts the key in tally(). With a value, call it on a worker.
+    /// Also counts the key for takeTally(). If the key has a value, call it on a worker.
     [[nodiscard]] QueryVerdict match(const QueriedKey &key);
-    /// The same, but it counts nothing. For a first look without the value.
+    /// Like match(), but leaves the tally alone. Use it to check a key's metadata before reading its value.
     [[nodiscard]] QueryVerdict peek(const QueriedKey &key);
-    /// Remarks in the tally what the query asks and `key` leaves out. For a caller that counts a LacksFact of
-    /// peek() by itself.
+    /// Adds a remark to the tally for each fact that the query needs and `key` lacks. Call it if you count a
+    /// LacksFact from matchUncounted() yourself.
     void noteUnknown(const QueriedKey &key);
-    /// Returns what was counted since the last call. The samples get thinner over the life of the matcher.
+    /// Returns the tally since the last call, and resets it. Later tallies sample fewer values.
     [[nodiscard]] QueryTally takeTally();
 
     /// One for each of `columns`, which need not be in the query.
     [[nodiscard]] std::vector<QueryCell> cells(const QueriedKey &key, const QList<QuerySubject> &columns);
-    /// The lines that make the key match, and those that lead to them. The first lines if no line does.
+    /// The lines that make the key match, and those of their parent fields. If none do, the first lines.
     [[nodiscard]] std::vector<MatchingLine> lines(const QueriedKey &key, qsizetype most = 200);
     /// For plain text: one line of the value around its first match; empty if only the name matches.
     [[nodiscard]] MatchingLine excerpt(const QueriedKey &key);

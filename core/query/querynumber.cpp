@@ -13,7 +13,7 @@ namespace etcdscope::querysyntax {
 
 namespace {
 
-/// Beyond it a number keeps its exponent, so that "1e999999999" takes no memory.
+/// A number that needs more zeros is written with an exponent, so that "1e999999999" takes no memory.
 constexpr qint64 maxZeros = 40;
 
 /// digits * 10^exponent
@@ -76,7 +76,7 @@ struct Amount
 struct NamedUnit
 {
     QStringView name;
-    quint64 factor; ///< bytes
+    quint64 factor; ///< bytes per unit
 };
 
 const NamedUnit *unitNamed(QStringView name)
@@ -100,7 +100,7 @@ const NamedUnit *unitNamed(QStringView name)
     return nullptr;
 }
 
-/// ASCII for the digits of any script, for no-break spaces and for the forms of full width.
+/// Maps digits of any script, no-break spaces and full-width characters to their ASCII equivalents.
 QChar plainCharacter(QChar c)
 {
     if (c.isDigit())
@@ -124,7 +124,7 @@ public:
             m_text += plainCharacter(c);
     }
 
-    /// A plain number or a size.
+    /// Reads a plain number, or a size such as "1.5 MiB".
     std::optional<TypedNumber> read()
     {
         const bool isNegative = takeSign();
@@ -165,7 +165,7 @@ public:
     }
 
 private:
-    /// True for a minus.
+    /// Consumes an optional sign, and returns true if it is a minus.
     bool takeSign() { return !take(u'+') && take(u'-'); }
 
     bool take(char16_t c)
@@ -238,7 +238,7 @@ private:
 
     char16_t m_point;
     char16_t m_group;
-    bool m_hasPairs; // India writes 1,00,000
+    bool m_hasPairs; // the locale has groups of two digits, as in India: 1,00,000
     QString m_text;
     qsizetype m_at = 0;
     QString m_english;

@@ -17,13 +17,13 @@ struct TypedNumber
         None,
         Size,
         Time,
-        Quantity, ///< of Kubernetes, from `k` and `Ki` upwards
-        Fraction, ///< of Kubernetes: `m`, `u` or `n`
+        Quantity, ///< a Kubernetes quantity with a suffix from `k` or `Ki` upwards
+        Fraction, ///< a Kubernetes quantity with the suffix `m`, `u` or `n`
     };
 
-    std::string exact = {}; ///< in the form of JSON, in bytes or seconds; equal numbers have equal texts
+    std::string exact = {}; ///< a canonical JSON number; a size is in bytes, and a time in seconds
     Unit unit = Unit::None;
-    QString english = {}; ///< as it was typed, but with a decimal point and without groups
+    QString english = {}; ///< as typed, but with a decimal point and without thousands separators
 
     [[nodiscard]] bool isQuantity() const { return unit == Unit::Quantity || unit == Unit::Fraction; }
 };
@@ -36,8 +36,8 @@ struct TypedNumber
 [[nodiscard]] std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language,
                                                          bool expectsTime = false);
 
-/// The number that a quantity of Kubernetes stands for, in the form of JSON: "0.5" for "500m". std::nullopt
-/// unless `text` has the form `[+-]digits[.digits]suffix`.
+/// Converts a Kubernetes quantity to a JSON number, such as "500m" to "0.5". Returns std::nullopt unless
+/// `text` has the form `[+-]digits[.digits]suffix`.
 [[nodiscard]] std::optional<std::string> numberOfQuantity(std::string_view text);
 
 } // namespace etcdscope::querysyntax

@@ -19,13 +19,13 @@ namespace {
 
 QString factNear(const QString &typed)
 {
-    // "@name" begins like it, and kubectl shortens it.
+    // Suggest @namespace for kubectl's short form, and for "@names…", which would otherwise get @name.
     if (typed == u"@ns" || typed.startsWith(u"@names"))
         return QuerySubject{QuerySubject::Kind::Namespace}.text();
     QString nearest;
     qsizetype fewest = typed.size() > 4 ? 3 : 2;
     for (const QString &fact : factNames()) {
-        // etcdctl calls them mod_revision and create_revision.
+        // A common prefix counts as one edit, so that etcdctl's "@mod_revision" suggests @modified.
         const qsizetype edits = typed.size() > 2 && (fact.startsWith(typed) || typed.startsWith(fact.left(4)))
                                     ? 1
                                     : editsBetween(typed, fact);
@@ -37,7 +37,7 @@ QString factNear(const QString &typed)
     return nearest;
 }
 
-/// The operators of other languages, each with ours.
+/// Operators from other languages, each with the operator that we suggest instead.
 constexpr std::array<std::pair<QStringView, QStringView>, 5> foreignOperators{
     {{u"=>", u">="}, {u"=<", u"<="}, {u"=~", u"matches"}, {u"===", u"="}, {u"!==", u"!="}}};
 
@@ -163,7 +163,7 @@ private:
         return std::nullopt;
     }
 
-    /// `has` and a subject, a comparison, or a string.
+    /// Parses `has subject`, a comparison, or a quoted string that is searched as text.
     Node test()
     {
         QueryNode node{.span = {next(), next()}};
@@ -187,7 +187,7 @@ private:
         return node;
     }
 
-    /// A keyword at the very end may be the beginning of a name, such as `not` of `notes`.
+    /// Records where completion starts. It skips a keyword that ends the text: `not` may become `notes`.
     void noteSubject()
     {
         if (next() < m_text.size() || m_text.isEmpty() || m_text.back().isSpace() || m_text.back() == u'(')
@@ -234,8 +234,8 @@ private:
         return literal(node, symbol, false);
     }
 
-    /// `a in (x, y)` becomes `a = x or a = y`. Its brackets count as operators, because the text may be plain
-    /// after all: `logged in (admin)`.
+    /// Parses `a in (x, y)` as `a = x or a = y`. The brackets become Operator tokens, because a Bracket token
+    /// would rule out that the query is plain text, such as `logged in (admin)`.
     bool list(QueryNode &node, ScannedList opening)
     {
         using enum QueryNode::Kind;
@@ -258,7 +258,7 @@ private:
         const QueryNode isPresent{.kind = Has, .subject = node.subject, .span = span};
         node = values.size() == 1 ? values.front() : nodeAround(Or, values, span);
         node.span = span;
-        if (opening.isNegated) // false where the field is lacking, like `!=`
+        if (opening.isNegated) // like `!=`, `not in` is false if the field is missing
             node = nodeAround(And, {isPresent, nodeAround(Not, {node}, span)}, span);
         return true;
     }
@@ -300,7 +300,7 @@ private:
     {
         const Subject kind = node.subject.kind;
         const bool mayHaveJoins = kind == Subject::Field || kind == Subject::Key || kind == Subject::Value;
-        // An expression may have `[)]`, and its compiler finds a stray bracket.
+        // Outside of brackets, `)` does not end a regex, which may contain `[)]`. PCRE2 reports a stray one.
         BareLiteral bare =
             BareLiteral::at(m_text, next(),
                             {.atAnyJoin = isListed || !mayHaveJoins,
@@ -319,7 +319,8 @@ private:
         return string;
     }
 
-    /// A join that is misread as a word must never widen the results, because Delete may get them.
+    /// Accepts `and` or `or` inside an unquoted value only where a misreading finds too few keys. Elsewhere
+    /// it is an error, because the user might delete the extra matches.
     bool joinedValue(const QueryNode &node, const BareLiteral &bare)
     {
         using enum QueryNode::Kind;
@@ -353,7 +354,7 @@ private:
         if (isQuoted && !needsNumber)
             return true;
         QuerySpan span = isQuoted ? QuerySpan{whole.begin + 1, whole.end - 1} : whole;
-        // The window writes "r 57" for a revision, and "i 57" for an index of v2.
+        // The UI shows a revision as "r 57" and a v2 index as "i 57", so accept that prefix.
         if (isRevision && QStringView(u"rRiI").contains(m_text[span.begin]))
             span.begin = skipBlanks(m_text.first(span.end), span.begin + 1);
         const std::optional<TypedNumber> typed =
@@ -380,11 +381,11 @@ private:
 
     QStringView m_text;
     QLocale m_language;
-    qsizetype m_at = 0; // after the last token
+    qsizetype m_at = 0; // the position after the last token
     int m_depth = 0;
     int m_brackets = 0;
     bool m_isNegated = false;    // inside any `not`
-    bool m_isUnfinished = false; // more text at the end could mend the mistake
+    bool m_isUnfinished = false; // typing more at the end could fix the mistake
     ParsedCondition m_result;
 };
 

@@ -19,28 +19,28 @@ struct ParsedCondition
     struct Number
     {
         QuerySpan span = {};
-        bool isListed = false;    ///< after `in`
+        bool isListed = false;    ///< the number is in the list of an `in`
         bool expectsTime = false; ///< see readTypedNumber()
     };
 
-    std::optional<QueryNode> root = {}; ///< with a mistake too, if that is in an unfinished last part
+    std::optional<QueryNode> root = {}; ///< set despite a mistake, if that is in an unfinished last part
     std::optional<QueryMistake> mistake = {};
     std::vector<QueryToken> tokens = {};
-    QList<QuerySubject> subjects = {}; ///< also those of a part with a mistake
-    /// The literals that are numbers, or could be in another language; without quotes and the "r" of a
-    /// revision.
+    QList<QuerySubject> subjects = {}; ///< includes those of a part with a mistake
+    /// The literals that are numbers, or may be numbers in another locale. The spans exclude quotes and the
+    /// "r" of a revision.
     std::vector<Number> numbers = {};
     std::vector<JoinedValue> joinedValues = {};
 
     // For completion.
     qsizetype lastSubject = 0;                 ///< the last place where a subject begins or could begin
-    std::optional<QueryNode> openLiteral = {}; ///< a comparison whose literal, its span, runs to the end
+    std::optional<QueryNode> openLiteral = {}; ///< a comparison that is still being typed; span = its literal
 };
 
 /// Reads the text as a condition, even if it is plain text. The caller checks Query::mostBytes.
 [[nodiscard]] ParsedCondition parseCondition(const QueryText &text);
 
-/// Why the pattern, a regular expression, does not compile. The span is one character of it.
+/// Returns the compile error of a regex, if it has one. The span is the character at the error.
 [[nodiscard]] std::optional<QueryMistake> expressionMistake(const QString &pattern);
 
 /// The Levenshtein distance.

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-// One step through the index takes less than a millisecond.
+// These limits keep one step through the index under a millisecond.
 constexpr qsizetype walkedKeys = 4'000;
 constexpr qsizetype walkedNames = 500;
 constexpr qsizetype walkedBytes = 512 * 1024;
@@ -125,7 +125,7 @@ void QueryPass::step()
         m_step.start();
         break;
     case Stage::Store:
-        if (isJudged) // only then is it known what is left
+        if (isJudged) // the keys to read are known only when all queued batches are matched
             m_isByName ? readNames() : startScan();
         break;
     case Stage::Scanning:
@@ -138,8 +138,8 @@ void QueryPass::step()
     }
 }
 
-/// An index that is not live may rule out a key that matches by now. A store without pages sends a whole
-/// directory for each range.
+/// The index is used to narrow a read only while it is live, or it might rule out a key that matches by now.
+/// The store must also have pages, or it would send a whole directory for each small range.
 bool QueryPass::usesIndex() const
 {
     return m_sources.hasWholeIndex() &&
@@ -157,7 +157,7 @@ void QueryPass::findPosition()
     m_asking.then(this, [this](const Result<ReadResult> &result) {
         if (!result && result.error().mayPass())
             return fail(result.error());
-        // An index that has become whole meanwhile may be behind that answer.
+        // If the index has become complete meanwhile, the pass uses it, and it may be older than `result`.
         begin(result && !usesIndex() ? result->position : m_sources.feed.position());
     });
 }
@@ -171,7 +171,7 @@ void QueryPass::begin(Position position)
     emit began(position);
 }
 
-/// Returns whether more is to come.
+/// Queues the next batch of keys from the index. Returns false when all ranges are done.
 bool QueryPass::walkRanges()
 {
     if (m_walked == m_ranges.size())

@@ -18,24 +18,24 @@
 
 namespace etcdscope {
 
-/// Judges some keys once: first by what the index knows of them, then those that are left by what the store
-/// says. Both happen in bounded parts, which workers judge. Every signal comes from the event loop.
+/// Matches a set of keys once. It first tries the metadata in the index, and then reads the undecided keys
+/// from the store. Workers match them in bounded batches. Every signal comes from the event loop.
 class QueryPass final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(QueryPass)
 
 public:
-    /// Starts with all keys of `ranges`, and finds those that match.
+    /// Starts a pass over all keys in `ranges`. It reports only the matches.
     QueryPass(const QuerySources &sources, QueryPlan plan, const KeyRanges &ranges);
-    /// Starts with these keys, and also finds those that do not match or are gone.
+    /// Starts a pass over `keys`. It also reports the keys that do not match or were deleted.
     QueryPass(const QuerySources &sources, QueryPlan plan, std::vector<QByteArray> keys);
     ~QueryPass() override;
 
-    /// Ends the requests and the work. resume() goes on without a key missing or twice, also after an error.
+    /// Cancels all work. resume() continues without skipping or repeating a key, even after an error.
     void stop();
     void resume();
-    /// While paused, nothing more is judged.
+    /// While paused, no further batch is given to a worker.
     void setPaused(bool paused);
 
     [[nodiscard]] bool isByName() const { return m_isByName; }
@@ -43,7 +43,7 @@ public:
     [[nodiscard]] std::optional<QByteArray> failedAt() const { return m_failedAt; }
 
 signals:
-    /// Only for ranges. Every key will be judged as it is at `position` or later. Invalid = not known.
+    /// Only for a pass over ranges. It sees every key at `position` or later. An invalid position = unknown.
     void began(etcdscope::Position position);
     void judged(const etcdscope::Judged &part);
     /// The slot may destroy the pass.
@@ -83,7 +83,7 @@ private:
     const bool m_isByName;
     KeyRanges m_ranges;
     std::vector<QByteArray> m_names;
-    size_t m_walked = 0; // ranges or names
+    size_t m_walked = 0; // how many of m_ranges or m_names were looked up in the index
     QByteArray m_nextKey;
     std::vector<KeyRange> m_rangesToRead;
     std::vector<QByteArray> m_namesToRead;

@@ -42,7 +42,7 @@ QueryPlan QueryPlan::of(const Query &query, const FormatRules &rules, const Quer
     if (!isKeptOfEveryMatch(layout.sortedBy))
         plan.orderedBy = layout.sortedBy;
     plan.ofMatches = KeyNeeds::of({layout.sortedBy});
-    if (layout.groupedBy) // a group has the bytes of its values
+    if (layout.groupedBy) // a group shows the total size of its values, so they must be read
         plan.ofMatches = plan.ofMatches.with(KeyNeeds::of({*layout.groupedBy})).with({.value = true});
     return plan;
 }

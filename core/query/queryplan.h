@@ -12,7 +12,7 @@ namespace etcdscope {
 
 class LeaseDeadlines;
 
-/// What some subjects need to know of a key, beyond its name, its version and its last revision.
+/// The data that fields or facts need from a key, beyond its name, version and mod revision.
 struct KeyNeeds
 {
     bool value = false;
@@ -22,23 +22,23 @@ struct KeyNeeds
 
     [[nodiscard]] static KeyNeeds of(const QList<QuerySubject> &subjects);
     [[nodiscard]] KeyNeeds with(const KeyNeeds &other) const;
-    /// The index may still lack the lease of a key, see KeyLease.
+    /// Whether the index has the needed data. It may still lack the lease of some keys, see KeyLease.
     [[nodiscard]] bool fitIndex() const { return !value && !created; }
-    /// For an item that has come without its value.
+    /// Whether `item`, which was read without its value, has all the needed data.
     [[nodiscard]] bool areMetBy(const EntryBatch::Item &item) const
     {
         return !value && (!created || item.createRevision != 0) && (!lease || item.lease.isKnown());
     }
 };
 
-/// What a search judges keys by, and what it keeps of each match.
+/// What a search matches keys against, and which data it stores for each match.
 struct QueryPlan
 {
     Query query = {};
     FormatRules rules = {};
     QueryNames names = {};
     std::optional<QuerySubject> groupedBy = {};
-    std::optional<QuerySubject> orderedBy = {}; ///< unless every match keeps it anyway
+    std::optional<QuerySubject> orderedBy = {}; ///< the sort column; unset for @key and @modified
     KeyNeeds ofQuery = {};
     KeyNeeds ofMatches = {};
 
@@ -49,7 +49,7 @@ struct QueryPlan
         return query.kind() == Query::Kind::Empty && !names.pattern.text.isEmpty();
     }
     [[nodiscard]] KeyNeeds needs() const { return ofQuery.with(ofMatches); }
-    /// Whether the index can rule keys out.
+    /// Whether the query uses metadata that the index has, so that the index can rule keys out.
     [[nodiscard]] bool hasIndexedFact() const;
     /// Whether the matches of this plan can be put into `layout` without reading them again.
     [[nodiscard]] bool serves(const QueryLayout &layout) const;
@@ -63,7 +63,7 @@ struct QuerySources
     LiveFeed &feed;
     LeaseDeadlines &deadlines;
 
-    /// The index has every key, and not from an earlier session.
+    /// Whether the index has every key, and is not just the cache of an earlier session.
     [[nodiscard]] bool hasWholeIndex() const;
 };
 

@@ -33,7 +33,7 @@ constexpr qint64 maxShownRows = 1'000;
 class QuerySearch::Private
 {
 public:
-    /// Why keys are judged.
+    /// Why the current pass runs: the initial search, changed keys, or a new sort order or grouping.
     enum class Purpose { First, Changes, Layout };
 
     Private(QuerySearch &search, KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases);
@@ -53,7 +53,7 @@ public:
     void publish();
     void showCells();
     [[nodiscard]] bool isSettled() const { return !pass && !hits.isBusy(); }
-    /// The first rows, or the last ones, are not published yet.
+    /// Whether to publish without delay, because the first rows or the final result are ready.
     [[nodiscard]] bool isAwaited() const
     {
         return (table->byName.empty() && !hits.table()->byName.empty()) ||
@@ -67,20 +67,20 @@ public:
     QueryLayout layout;
     State state = State::Idle;
     std::optional<Error> error;
-    KeyRanges refused; // to the search, but not yet to the feed
+    KeyRanges refused; // ranges that the server has denied to this search, but that the feed still has
     std::unique_ptr<QueryPass> pass;
     Purpose purpose = Purpose::First;
     QueryTally tally;
     std::pair<qint64, qint64> layoutProgress;
-    QueryTally nextTally;   // of a later pass over all keys
-    bool hasFailed = false; // the pass, which is tried again
+    QueryTally nextTally;   // replaces `tally` when a repeated pass over all keys ends
+    bool hasFailed = false; // the pass has failed, and is being retried
     Position position;
     Position passPosition;
     Position tallyPosition;
     QueryFollower follower;
     HitList hits;
-    std::shared_ptr<const HitTable> table; // the rows
-    bool holdsRows = false;                // until all are there in another order
+    std::shared_ptr<const HitTable> table; // the published rows
+    bool holdsRows = false; // keep the old rows until the pass for a new sort order is complete
     RowCells cells;
     std::vector<qint64> shownRows;
     QElapsedTimer sinceBegan;
@@ -109,7 +109,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&follower, &QueryFollower::due, &q, [this] { judge(Purpose::Changes, follower.takeRound()); });
     connect(&follower, &QueryFollower::outdated, &q, [this] { beginSoon(); });
     connect(&feed, &LiveFeed::stateChanged, &q, [this] {
-        // The user reloads, or another one has signed in.
+        // A new listing means a reload or another user, so a search that failed or was denied starts again.
         const LiveFeed::State now = sources.feed.state();
         const bool isListing = now == LiveFeed::State::Loading || now == LiveFeed::State::Comparing;
         isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? beginSoon() : publishSoon();
@@ -124,7 +124,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&cells, &RowCells::changed, &q, report);
     connect(&feed, &LiveFeed::positionChanged, &q, report);
     connect(&feed, &LiveFeed::lagChanged, &q, report);
-    connect(&feed, &QObject::destroyed, &q, [this] { // and with it the index and the store
+    connect(&feed, &QObject::destroyed, &q, [this] { // the index and the store are destroyed too
         forget();
         state = State::Idle;
         cells.reset({}, {});
@@ -132,7 +132,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     sincePublished.start();
 }
 
-/// Ends all work. The rows stay until publish().
+/// Cancels all work. The old rows stay visible until publish().
 void QuerySearch::Private::forget()
 {
     pass.reset();
@@ -172,7 +172,7 @@ void QuerySearch::Private::beginSoon()
     restarting.start();
 }
 
-/// `keys` std::nullopt = all.
+/// `keys` is std::nullopt for a pass over all keys.
 void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArray>> keys)
 {
     purpose = why;
@@ -204,7 +204,7 @@ void QuerySearch::Private::take(const Judged &part)
 {
     if (purpose == Purpose::First)
         tally.merge(part.tally);
-    else if (pass->isByName()) // a field may have come that no value had
+    else if (pass->isByName()) // a changed key may have a field that no value had before
         tally.merge({.isPresent = part.tally.isPresent, .remarks = part.tally.remarks});
     else
         nextTally.merge(part.tally);
@@ -244,7 +244,8 @@ void QuerySearch::Private::fail(const Error &failure)
         refused = refused.with(*range);
         return begin();
     }
-    if (isDenied && pass->isByName() && state == State::Complete) { // a pass over all will find the range
+    // A pass by name does not say which range was denied, so fall back to a pass over all keys.
+    if (isDenied && pass->isByName() && state == State::Complete) {
         pass.reset();
         follower.abandonRound();
     } else if (failure.mayPass() && state == State::Complete) {
@@ -278,7 +279,9 @@ void QuerySearch::Private::publishIfPaced()
     if (!isAwaited() && !pacer.ready())
         return;
     pacer.batchStarted();
-    pacer.batchApplied(); // it measures until the event loop comes round, and a slot may destroy the search
+    // Called before publish(), whose slots may destroy the search. The pacer still measures publish(),
+    // because it measures until the next event loop iteration.
+    pacer.batchApplied();
     publish();
 }
 

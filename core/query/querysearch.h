@@ -38,16 +38,16 @@ struct QueryLayout
 struct QueryNames
 {
     KeyPattern pattern = {};
-    QByteArray prefix = {}; ///< the search reads only the keys that begin with it
+    QByteArray prefix = {}; ///< restricts the whole search to the keys with this prefix
 };
 
 struct QueryGroup
 {
-    QueryCell name = {}; ///< keys that lack it, and those with each obstacle, have a group without a text
+    QueryCell name = {}; ///< has no text for the groups of keys whose field is missing or unknown
     qint64 first = 0;    ///< its first row
     qint64 count = 0;
-    std::optional<qint64> bytes = {}; ///< of its values; std::nullopt = they are not read yet
-    bool isRest = false; ///< it has all keys whose names got no group, see QuerySearch::maxGroups
+    std::optional<qint64> bytes = {}; ///< the total size of its values; std::nullopt = not read yet
+    bool isRest = false;              ///< the overflow group for all names beyond QuerySearch::maxGroups
 };
 
 struct QueryRow
@@ -56,28 +56,28 @@ struct QueryRow
     qint64 modRevision = 0;
     /// For QueryLayout::columns. std::nullopt = not read yet, see QuerySearch::showRows().
     std::optional<std::vector<QueryCell>> cells = {};
-    MatchingLine excerpt = {};             ///< of plain text; it comes with the cells
-    std::optional<ValueLine> preview = {}; ///< instead of an excerpt, see RowCells::reset()
+    MatchingLine excerpt = {}; ///< the matching line of a plain-text search; loaded with the cells
+    std::optional<ValueLine> preview = {}; ///< the start of the value, if there is no excerpt
 };
 
-/// All keys that match a query, kept true while they change. A query on facts that the index has reads no
-/// value. Otherwise it reads the values in bounded parts, only where the facts leave a match possible.
+/// Finds all keys that match a query, and keeps the result up to date. It uses the metadata in the index
+/// where it can, and reads only the values of keys that may still match.
 ///
-/// It keeps the name of every match, but cells only for the rows on screen. Rows change only in progressed().
+/// It stores the name of every match, but cells only for visible rows. Rows change only at progressed().
 class QuerySearch final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(QuerySearch)
 
 public:
-    /// Further names share one group, which comes before that of the keys without the field.
+    /// Further group names share one overflow group, which comes before the group of keys without the field.
     static constexpr qsizetype maxGroups = 10'000;
 
     enum class State {
         Idle,
-        Reading,  ///< the first pass, or one for another layout
-        Stopped,  ///< by stop(), or by error()
-        Complete, ///< all keys of the feed's ranges were judged
+        Reading,  ///< the first pass is running, or a pass for a new layout
+        Stopped,  ///< after stop(), or after a failure, see error()
+        Complete, ///< all keys in the feed's ranges were searched
     };
 
     /// All are borrowed. `leases` null = the store has none. The index need not be complete.
@@ -88,10 +88,10 @@ public:
     /// match. Without `names`, an Empty or Mistaken query ends the search.
     void start(const Query &query, const FormatRules &rules, const QueryLayout &layout = {},
                const QueryNames &names = {});
-    /// Groups or an order by something that was not kept read the matches again. Other groups begin without
-    /// rows, at once.
+    /// A new grouping, or a sort column that was not stored, reads the matches again. A new grouping also
+    /// clears the rows at once.
     void setLayout(const QueryLayout &layout);
-    void stop(); ///< at once; the results stay
+    void stop(); ///< stops immediately, and keeps the results so far
     void resume();
     /// Reads the cells of these rows. progressed() follows.
     void showRows(qint64 first, qint64 last);
@@ -105,10 +105,10 @@ public:
     [[nodiscard]] const std::optional<Error> &error() const;
     /// `matches` is rowCount(). The other counts are those of the last pass over all keys.
     [[nodiscard]] const QueryTally &tally() const;
-    [[nodiscard]] qint64 expected() const;     ///< keys that the pass will look at; 0 = unknown
-    [[nodiscard]] KeyRanges denied() const;    ///< what the server has refused to this user
-    [[nodiscard]] Position position() const;   ///< up to which the results are true
-    [[nodiscard]] Position searchedAt() const; ///< of the pass that tally() counts
+    [[nodiscard]] qint64 expected() const;     ///< keys to search in total; 0 = unknown
+    [[nodiscard]] KeyRanges denied() const;    ///< the ranges that this user may not read
+    [[nodiscard]] Position position() const;   ///< the results include all changes up to this position
+    [[nodiscard]] Position searchedAt() const; ///< the position of the pass that tally() counts
     /// How many keys the running pass has read, and how many it will; 0 = unknown. Unlike tally(), it also
     /// counts a pass for another layout.
     [[nodiscard]] std::pair<qint64, qint64> progress() const;
@@ -122,7 +122,7 @@ public:
     [[nodiscard]] const std::vector<QueryGroup> &groups() const;
 
 signals:
-    /// progressed() follows in the same turn, with other rows or groups.
+    /// Emitted just before the rows or groups change. progressed() follows synchronously.
     void aboutToChangeRows();
     /// Rows, cells, counts or the state have changed. At most some 20 times a second.
     void progressed();

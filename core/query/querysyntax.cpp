@@ -11,7 +11,7 @@ namespace {
 
 using State = ScannedSubject::State;
 
-/// Empty if `c` is no quote. Languages pair the curly ones in different ways.
+/// Returns the quotes that can close the opening quote `c`, if it is one. Curly quotes pair up either way.
 QStringView closingQuotes(QChar c)
 {
     switch (c.unicode()) {
@@ -52,7 +52,7 @@ std::optional<ScannedOperator> symbolAt(QStringView text, qsizetype at)
     return std::nullopt;
 }
 
-/// Like operatorAt() after blanks, but `matches` needs an expression. Else it is a word of a name.
+/// Whether an operator comes next, after any spaces. `matches` counts only if a regex follows it.
 bool followsOperator(QStringView text, qsizetype at)
 {
     const std::optional<ScannedOperator> found = operatorAt(text, skipBlanks(text, at));
@@ -83,7 +83,7 @@ qsizetype skipNameCharacters(QStringView text, qsizetype at)
     return at;
 }
 
-/// A word with its apostrophes, brackets and escaped dots, such as `owner's`, `size(kB)` or `k8s\.io`.
+/// Skips a word, including apostrophes, brackets and escaped dots: `owner's`, `size(kB)` or `k8s\.io`.
 qsizetype skipWord(QStringView text, qsizetype at)
 {
     const qsizetype begin = at;
@@ -123,7 +123,7 @@ bool isListIndex(QStringView name)
     return !name.isEmpty() && std::ranges::all_of(name, [](QChar c) { return c >= u'0' && c <= u'9'; });
 }
 
-/// `[0]` or `['name']`.
+/// Scans a path step in square brackets: `[0]` or `['name']`.
 ScannedString bracketsAt(QStringView text, qsizetype at)
 {
     ScannedString name{.end = at + 1};
@@ -151,7 +151,7 @@ ScannedString nameAt(QStringView text, qsizetype at, bool endsAtGermanJoin)
     return {.text = name, .end = end, .isClosed = end > at};
 }
 
-/// kubectl writes `[*]` and jq `[]` for every element of a list, which a path means anyway.
+/// Skips kubectl's `[*]` and jq's `[]`. They mean "every element", which is the default for a list anyway.
 qsizetype skipWildcards(QStringView text, qsizetype at)
 {
     while (text.sliced(at).startsWith(u"[]") || text.sliced(at).startsWith(u"[*]"))
@@ -161,7 +161,7 @@ qsizetype skipWildcards(QStringView text, qsizetype at)
 
 ScannedSubject pathAt(QStringView text, qsizetype at)
 {
-    // A filter that is one comparison may name the column `Soll und Haben`.
+    // `und` and `oder` do not end the path that starts the query, so `Soll und Haben > 0` names one field.
     const bool endsAtGermanJoin = at > skipBlanks(text, 0) || keywordAt(text, at).keyword == Keyword::Has;
     ScannedSubject found{.end = at};
     if (text.sliced(at).startsWith(u"./"))
@@ -180,7 +180,7 @@ ScannedSubject pathAt(QStringView text, qsizetype at)
         const ScannedString name = nameAt(text, at, endsAtGermanJoin);
         const bool isBadBracket = isAt(text, at, u'[') && !name.isClosed && name.end < text.size();
         const bool isNothing = name.end == at && !(isAfterDot && found.state == State::Whole);
-        // `a[*][0]` is not `a[0]`, and no path can say it.
+        // Refuse an index after a wildcard: wildcards are dropped, and `a[*][0]` does not mean `a[0]`.
         if (isBadBracket || isNothing || (std::exchange(isAfterWildcard, false) && isListIndex(name.text)))
             return found;
         found.subject.path += name.text.toUtf8();
@@ -192,7 +192,7 @@ ScannedSubject pathAt(QStringView text, qsizetype at)
     return found;
 }
 
-/// A known fact, `has` and a subject, or a subject and an operator.
+/// Whether a simple condition starts here: a known fact, `has` and a subject, or a subject and an operator.
 bool beginsTest(QStringView text, qsizetype at)
 {
     const ScannedSubject found = subjectAt(text, at);
@@ -269,7 +269,7 @@ std::optional<ScannedList> listAt(QStringView text, qsizetype at)
     if (!isWordAt(text, at, u"in"))
         return std::nullopt;
     at = skipBlanks(text, at + 2);
-    // `size in (kB) > 5` has a name with brackets.
+    // In `size in (kB) > 5`, "in (kB)" is part of the field's name, and not a list.
     if (!isAt(text, at, u'(') || followsOperator(text, skipWord(text, at)))
         return std::nullopt;
     return ScannedList{isNegated, at + 1};
@@ -340,7 +340,7 @@ bool isUnfinishedPart(QStringView text, qsizetype at)
     const ScannedSubject found = subjectAt(text, begin);
     if (skipBlanks(text, found.end) < text.size())
         return false;
-    // A name by itself may be the last word of a literal: `band = rock and roll`.
+    // A complete name alone does not count, because it may end a literal: `band = rock and roll`.
     return found.state != State::Whole || keywordAt(text, begin).keyword == Keyword::Has ||
            text.sliced(at, begin - at).contains(u'(');
 }

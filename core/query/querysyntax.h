@@ -10,8 +10,8 @@
 #include <optional>
 #include <vector>
 
-/// The words of a query, for its parser and its completion. Positions count UTF-16 units, up to the size of
-/// the text. docs/design/query.md has the rules.
+/// Scans the tokens of a query, for the parser and for completion. Positions count UTF-16 units, and may
+/// equal the size of the text. docs/design/query.md has the rules.
 namespace etcdscope::querysyntax {
 
 enum class Keyword { None, And, Or, Not, Has, Matches };
@@ -30,7 +30,7 @@ struct ScannedOperator
     qsizetype end = 0;
 };
 
-/// `in (`, `not in (` or `notin (`.
+/// The opening of a list: `in (`, `not in (` or `notin (`.
 struct ScannedList
 {
     bool isNegated = false;
@@ -40,7 +40,7 @@ struct ScannedList
 struct ScannedString
 {
     QString text = {};
-    std::vector<qsizetype> places = {}; ///< of each unit of `text` in the query
+    std::vector<qsizetype> places = {}; ///< for each UTF-16 unit of `text`, its position in the query
     qsizetype end = 0;
     bool isClosed = false;
 };
@@ -55,9 +55,9 @@ struct ScannedSubject
     };
 
     State state = State::None;
-    QuerySubject subject = {}; ///< the last name of an Unfinished path is what there is of it
+    QuerySubject subject = {}; ///< in an Unfinished path, the last name is incomplete or empty
     qsizetype end = 0;
-    qsizetype lastName = 0; ///< where it begins
+    qsizetype lastName = 0; ///< the position at which the last name of the path begins
 };
 
 [[nodiscard]] bool isNameCharacter(QChar c);
@@ -66,7 +66,7 @@ struct ScannedSubject
 [[nodiscard]] qsizetype skipBlanks(QStringView text, qsizetype at);
 
 [[nodiscard]] ScannedKeyword keywordAt(QStringView text, qsizetype at);
-/// Like keywordAt(), and also `und` and `oder`, which the German window prints.
+/// Like keywordAt(), but also accepts `und` and `oder`, which the German UI prints.
 [[nodiscard]] ScannedKeyword joinAt(QStringView text, qsizetype at);
 [[nodiscard]] std::optional<ScannedOperator> operatorAt(QStringView text, qsizetype at);
 [[nodiscard]] std::optional<ScannedList> listAt(QStringView text, qsizetype at);
@@ -74,7 +74,7 @@ struct ScannedSubject
 [[nodiscard]] bool isComparedAt(QStringView text, qsizetype at);
 /// Whether `not` stands here as a keyword, and not as the name of a field.
 [[nodiscard]] bool isNegationAt(QStringView text, qsizetype at);
-/// A quote must stand at `at`.
+/// The character at `at` must be an opening quote.
 [[nodiscard]] ScannedString stringAt(QStringView text, qsizetype at);
 [[nodiscard]] ScannedSubject subjectAt(QStringView text, qsizetype at);
 /// Returns the position after any blanks, `not` and `(`.
@@ -84,7 +84,7 @@ struct ScannedSubject
 [[nodiscard]] bool beginsPart(QStringView text, qsizetype at);
 /// Whether the rest of the text can only be the beginning of a condition, such as `status.` or nothing.
 [[nodiscard]] bool isUnfinishedPart(QStringView text, qsizetype at);
-/// False for plain text.
+/// Whether the text is meant as a condition, even a faulty one, and not as plain text.
 [[nodiscard]] bool readsAsCondition(QStringView text);
 
 /// "@key", "@size" and so on, in the order of QuerySubject::Kind.

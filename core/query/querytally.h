@@ -12,15 +12,15 @@ namespace etcdscope {
 class Query;
 enum class QueryVerdict;
 
-/// Something that a search has met, and that may make its results other than the user expects.
+/// A warning that the results of a search may differ from what the user expects.
 struct QueryRemark
 {
     enum class Kind {
-        NotKnown,           ///< the source does not know this fact of some key
-        NumbersNotCompared, ///< `literal` is a text, and has no order with the numbers of `subject`
-        TextsNotCompared,   ///< the reverse
+        NotKnown,           ///< the source lacks the fact `subject` for at least one key
+        NumbersNotCompared, ///< `<` or `>` skipped numeric fields, because `literal` is not a number
+        TextsNotCompared,   ///< `<` or `>` skipped text fields, because `literal` is a number
         Thousandths,        ///< "5m" was read as 0.005
-        NotChecked,         ///< `literal` is the printable name of such a key; only the first few are kept
+        NotChecked,         ///< @problem skipped the key that `literal` names; at most five are kept
         UnknownCharset,     ///< a value was skipped, because it is text in an unknown character set
     };
 
@@ -31,29 +31,28 @@ struct QueryRemark
     friend bool operator==(const QueryRemark &, const QueryRemark &) = default;
 };
 
-/// What a search has looked at, and what it could not judge. Each key that was looked at is in `searched`,
-/// and in at most one of the counts below it.
+/// The counts and samples of a search. Every searched key is counted in `searched`, and in at most one of the
+/// other counts.
 struct QueryTally
 {
     qint64 searched = 0;
     qint64 matches = 0;
     qint64 encrypted = 0;
     qint64 undecodable = 0;   ///< damaged in their format, or beyond a limit of decoding
-    qint64 tooCostly = 0;     ///< an expression took too long
+    qint64 tooCostly = 0;     ///< a regex took too long
     qint64 unchecked = 0;     ///< beyond a limit of the validator
-    qint64 templates = 0;     ///< the validator has no verdict on them
+    qint64 templates = 0;     ///< templates, which the validator cannot check
     qint64 appsUnread = 0;    ///< see QueryVerdict::AppUnread
     qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
-    qint64 withoutFields = 0; ///< no match, and plain text or bytes, while the query names a field
+    qint64 withoutFields = 0; ///< non-matching values without any fields, if the query names a field
 
     /// For each of Query::subjects(): whether any value has it; true for a fact. Empty until a value was
     /// read.
     QList<bool> isPresent = {};
-    QList<QueryRemark> remarks = {}; ///< each once
+    QList<QueryRemark> remarks = {}; ///< without duplicates
     FieldCatalog seen = {};          ///< a sample of the searched values
     FieldCatalog found = {};         ///< a sample of the matching values
 
-    /// Counts one key.
     void count(QueryVerdict verdict);
     void note(const QueryRemark &remark);
     void merge(const QueryTally &other);

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The stored names of the kinds. A substring has none.
+/// The names of the pattern kinds in saved JSON. Substring is the default, and has no name.
 constexpr std::array<std::pair<KeyPattern::Kind, QLatin1String>, 4> patternKindNames{
     {{KeyPattern::Kind::Fuzzy, QLatin1String("fuzzy")},
      {KeyPattern::Kind::RegularExpression, QLatin1String("regex")},

@@ -8,16 +8,16 @@
 
 namespace etcdscope {
 
-/// What the user has typed to find keys, with the options of the field. Pages hand it to each other.
+/// What the user has typed to find keys, with the search options. Pages pass it to each other.
 struct QueryText
 {
-    KeyPattern pattern = {};        ///< only a Substring can be a condition
+    KeyPattern pattern = {};        ///< it is parsed as a condition only if its kind is Substring
     bool inValues = false;          ///< plain text is also searched in values; conditions ignore it
     bool isLiteral = false;         ///< plain text, even if it reads as a condition
-    QLocale numbers = QLocale::c(); ///< the language of its numbers; C = English
+    QLocale numbers = QLocale::c(); ///< the locale in which numbers in the text are read; C = English
 
     [[nodiscard]] bool isEmpty() const { return pattern.text.isEmpty(); }
-    /// Has the numbers in English, see Query::inEnglish(). docs/file-formats.md has the members.
+    /// Writes numbers in English form, see Query::inEnglish(). docs/file-formats.md describes the JSON.
     [[nodiscard]] QJsonObject toJson() const;
     [[nodiscard]] static QueryText fromJson(const QJsonObject &object);
 

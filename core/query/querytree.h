@@ -15,12 +15,12 @@ namespace etcdscope {
 struct QuerySpan
 {
     qsizetype begin = 0;
-    qsizetype end = 0; ///< after the last one
+    qsizetype end = 0; ///< exclusive
 
     friend bool operator==(const QuerySpan &, const QuerySpan &) = default;
 };
 
-/// What a condition, a column or a group is about: a fact of the key, or a field of its value.
+/// What a condition, column or group refers to: a field of the value, or a *fact* (metadata such as @size).
 struct QuerySubject
 {
     enum class Kind {
@@ -35,7 +35,7 @@ struct QuerySubject
         Format,
         Value,
         Problem,
-        // Of a Kubernetes object.
+        // The facts of a Kubernetes object.
         ObjectKind,
         Name,
         Namespace,
@@ -43,7 +43,7 @@ struct QuerySubject
     };
 
     Kind kind = Kind::Field;
-    FieldPath path = {}; ///< of a Field, never empty; `[0]` is the name "0"
+    FieldPath path = {}; ///< only for a Field, and then never empty; the index `[0]` is stored as "0"
 
     /// As a query writes it: "@size", or `metadata.labels."app.kubernetes.io/name"`.
     [[nodiscard]] QString text() const;
@@ -66,7 +66,7 @@ struct QueryNode
         And,
         Or,
         Not,
-        Text, ///< a string in quotes by itself: `literal` is in the name or in the value
+        Text, ///< a quoted string alone, which is searched in the name and in the value
         Has,
         Equal,
         NotEqual,
@@ -80,19 +80,19 @@ struct QueryNode
     };
 
     Kind kind = Kind::Has;
-    std::vector<QueryNode> children = {}; ///< two or more of And and Or, one of Not
+    std::vector<QueryNode> children = {}; ///< And and Or have two or more, and Not has one
     QuerySubject subject = {};
-    QString literal = {}; ///< without its quotes; an expression for Matches
+    QString literal = {}; ///< without its quotes; for Matches, the regex
     /// The literal as an exact number in the form of JSON, in bytes or seconds if it has a unit. For @lease,
     /// the id in decimal. Empty = it is no number.
     std::string number = {};
-    /// Of a number without a unit: as it was typed, but in English and without groups. A string equals only
-    /// this.
+    /// A number without a unit as it was typed, but in English form and without thousands separators. String
+    /// fields are compared with this text, so `1.10` does not find "1.1".
     std::string digits = {};
     bool isTime = false; ///< the number has a unit of time
     QuerySpan span = {};
 
-    /// `<`, `<=`, `>` and `>=`.
+    /// Whether the operator is `<`, `<=`, `>` or `>=`.
     [[nodiscard]] bool isOrder() const { return kind >= Kind::Less && kind <= Kind::GreaterOrEqual; }
 };
 

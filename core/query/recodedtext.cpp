@@ -19,14 +19,14 @@ bool hasControlByte(const QByteArray &bytes)
     return std::ranges::any_of(bytes, [](uchar c) { return c < ' ' && (c < '\t' || c > '\r') && c != 0x1b; });
 }
 
-/// Trying character sets is slow, so this rules out most binary values before.
+/// A cheap check that rules out most binary values, because trying character sets is slow.
 bool mayBeUtf16(const QByteArray &bytes)
 {
     return bytes.size() % 2 == 0 && !bytes.contains(QByteArrayView("\0\0\0", 3)) &&
            4 * bytes.count('\0') >= bytes.size();
 }
 
-/// A short value without control bytes may also be a binary ID, half of whose bytes are beyond ASCII.
+/// Tells short text from a binary ID, in which about half of the bytes are not ASCII.
 bool isLikelyText(const QByteArray &bytes)
 {
     const qsizetype beyondAscii = std::ranges::count_if(bytes, [](uchar c) { return c >= 0x80; });
@@ -59,8 +59,8 @@ std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
         return RecodedText{textInCharset(bytes, charsetOf(*proposed)).bytes};
     if (hasControl || !isLikelyText(bytes))
         return std::nullopt;
-    QString text = QString::fromLatin1(bytes); // has a character for every byte
-    // In another script, a byte of a character would be found as a letter such as "é".
+    QString text = QString::fromLatin1(bytes); // never fails, because every byte is a Latin-1 character
+    // This is probably another script. Hide its bytes, or a search for "é" would match them by accident.
     if (hasLongRunBeyondAscii(bytes))
         std::ranges::replace_if(
             text, [](QChar c) { return c.unicode() >= 0x80; }, QChar(QChar::ReplacementCharacter));

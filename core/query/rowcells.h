@@ -15,8 +15,8 @@
 
 namespace etcdscope {
 
-/// The cells of the results on screen: from the index where that has them, and else from the store. The cells
-/// of a key that has changed stay until the new ones are there.
+/// Loads the cells of the visible result rows, from the index if possible, and otherwise from the store. When
+/// a key changes, its old cells stay until the new ones arrive.
 class RowCells final : public QObject
 {
     Q_OBJECT
@@ -26,11 +26,11 @@ public:
     explicit RowCells(const QuerySources &sources);
     ~RowCells() override;
 
-    /// Forgets all rows. With `hasPreviews`, a row without an excerpt gets the line that the tree shows.
+    /// Forgets all rows. With `hasPreviews`, a row without an excerpt gets a preview of its value.
     void reset(const QueryPlan &plan, const QList<QuerySubject> &columns, bool hasPreviews = false);
-    /// Takes the key and the revision of each row, and forgets all other rows.
+    /// Loads the cells of these rows, and forgets all others. It uses only their keys and revisions.
     void show(const std::vector<QueryRow> &rows);
-    /// Gives `row` its cells and its excerpt, if they are there.
+    /// Copies the loaded cells, excerpt and preview into `row`. Does nothing for a row that is not visible.
     void fill(QueryRow &row) const;
 
 signals:
@@ -55,13 +55,13 @@ private:
     bool m_hasExcerpts = false;
     std::optional<FormatRules> m_previewRules; // std::nullopt = no previews
     QHash<QByteArray, Shown> m_rows;
-    std::vector<QByteArray> m_keys;    // of m_rows, from the top
-    QHash<QByteArray, qint64> m_asked; // the revisions of the rows when they were asked for
+    std::vector<QByteArray> m_keys;    // the keys of m_rows, in display order
+    QHash<QByteArray, qint64> m_asked; // each row's mod revision at the time its cells were requested
     NamedKeyReader m_reader;
     std::unique_ptr<MatcherPool> m_pool;
     Call<NamedKeyReader::Batch> m_reading;
     Call<Rows> m_making;
-    QTimer m_again; // for times that run out, and after an error
+    QTimer m_again; // refreshes TTL cells, and retries after an error
 };
 
 } // namespace etcdscope

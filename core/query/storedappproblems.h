@@ -8,16 +8,16 @@
 
 namespace etcdscope {
 
-/// What app definitions find in the stored keys, for `@problem`. It never changes, so threads share it.
+/// The problems that app definitions find in the stored keys, for `@problem`. Immutable, so threads share it.
 struct StoredAppProblems
 {
     struct OfKey
     {
-        QByteArray value = {}; ///< the problems hold only for this value
+        QByteArray value = {}; ///< the problems apply only while the key has this value
         Problems problems = {};
     };
 
-    std::map<QByteArray, OfKey> keys = {}; ///< only those with problems
+    std::map<QByteArray, OfKey> keys = {}; ///< only the keys that have problems
     KeyRanges unchecked = {};              ///< keys of apps that are not fully analyzed
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 struct TextEscape
 {
-    size_t size = 0; ///< in the text; 0 = it is no escape
+    size_t size = 0; ///< the escape's length in the text; 0 = not a valid escape
     std::string meaning = {};
 };
 
@@ -35,7 +35,6 @@ TextEscape escapeOfCodePoint(size_t size, char32_t codePoint)
     return {size, QString::fromUcs4(&codePoint, 1).toStdString()};
 }
 
-/// `text` begins with the backslash.
 TextEscape readBackslashEscape(std::string_view text)
 {
     if (text.starts_with("\\\n") || text.starts_with("\\\r\n"))
@@ -55,7 +54,6 @@ TextEscape readBackslashEscape(std::string_view text)
     return isSign ? TextEscape{2, {text[1]}} : TextEscape();
 }
 
-/// `text` begins with the ampersand.
 TextEscape readXmlEscape(std::string_view text)
 {
     constexpr std::array<std::pair<std::string_view, char>, 5> entities{
@@ -88,7 +86,7 @@ std::optional<QByteArray> resolveEscapes(std::string_view text)
             resolved.append(escape.meaning.data(), qsizetype(escape.meaning.size()));
             done = at + escape.size;
         }
-        // No escape contains the sign of the other kind.
+        // Only the character just handled needs a new search: no `\` escape contains `&`, and vice versa.
         (at == backslash ? backslash : ampersand) = text.find(text[at], std::max(done, at + 1));
     }
     if (done == 0)

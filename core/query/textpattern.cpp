@@ -23,8 +23,8 @@ constexpr qsizetype windowStarts = 128;
 constexpr qsizetype shortSubject = 256;
 constexpr std::array<qint64, 5> stepLimits{100'000, 25'000, 6'000, 1'500, 400};
 
-/// Each step that PCRE2 counts can run through all of the text. Returns the highest limit with which an
-/// attempt stays below `work`, or the lowest.
+/// Returns the index of the highest step limit for which steps * length stays within `work`, or else the last
+/// index. One step of PCRE2 can scan the whole text.
 size_t levelForWork(qsizetype length, qint64 work)
 {
     size_t level = 0;
@@ -156,8 +156,8 @@ std::vector<ByteRange> TextPattern::marks(std::string_view text)
     return ranges;
 }
 
-/// PCRE2 counts its limit anew at each place where a match may start, so a long text could take hours. A
-/// window tries some places under one limit, and the clock is read between windows.
+/// PCRE2 resets its step limit at each start position, so a long text could take hours. With `isWindow`, the
+/// pattern tries 128 start positions under one limit, and the caller checks the time between windows.
 const QRegularExpression &TextPattern::compiled(bool isWindow)
 {
     std::optional<QRegularExpression> &known = m_compiled[2 * m_level + (isWindow ? 1 : 0)];
@@ -166,7 +166,7 @@ const QRegularExpression &TextPattern::compiled(bool isWindow)
     QString text =
         QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)").arg(stepLimits[m_level]);
     const QString given = m_expression.value_or(QString());
-    if (isWindow) // the end closes an open \Q and an open comment
+    if (isWindow) // the suffix closes any \Q or comment that the user's regex leaves open
         text += QStringLiteral("\\G(?s:.{0,%1}?)\\K(?:").arg(windowStarts - 1) + given +
                 QLatin1String("\\E(?x)\n)");
     else
@@ -213,7 +213,7 @@ TextPattern::Found TextPattern::search(qsizetype from)
     m_level = levelForWork(m_subject.size(), 200'000'000);
     if (m_subject.size() <= shortSubject)
         return attempt(compiled(false), from, m_subject.size() - from + 1);
-    // These refer to the whole expression, which is another one in a window.
+    // Recursion into the whole pattern would include the window's prefix, so such a regex gets no window.
     const QString given = m_expression.value_or(QString());
     const bool fitsWindow = !given.contains(QLatin1String("(?R")) && !given.contains(QLatin1String("(?0")) &&
                             !given.contains(QLatin1String("\\g"));
@@ -225,10 +225,11 @@ TextPattern::Found TextPattern::search(qsizetype from)
         const bool isWindow = fitsWindow && compiled(true).isValid();
         Found found = isWindow ? attempt(compiled(true), from, windowStarts) : searchEachPlace(from);
         if (found.verdict == QueryVerdict::TooCostly && m_level > topLevel && m_budget->hasTimeLeft()) {
-            --m_level; // the steps have proved cheap
+            --m_level; // the step limit was hit with time left, so retry with a higher limit
             continue;
         }
-        if (found.verdict == QueryVerdict::TooCostly && isWindow) // each place may be within the limit
+        // The positions of a window share one step limit. Each position alone may stay within it.
+        if (found.verdict == QueryVerdict::TooCostly && isWindow)
             found = searchEachPlace(from);
         if (found.verdict != QueryVerdict::No)
             return found;

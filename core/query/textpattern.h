@@ -39,7 +39,7 @@ public:
         m_deadline = 0;
         m_isSpent = false;
     }
-    /// Returns the result of `work`, such as decoding, whose time does not count.
+    /// Runs `work`, such as decoding, without charging its time to the budget. Returns its result.
     template<class Work> auto exempt(const Work &work)
     {
         const qint64 begin = m_deadline == 0 ? 0 : threadTime();
@@ -47,15 +47,15 @@ public:
         m_deadline += m_deadline == 0 ? 0 : threadTime() - begin;
         return result;
     }
-    /// Call it before an expression is tried at so many places. False = the time is over.
+    /// Call it before a regex is tried at `starts` positions. Returns false if the time is used up.
     [[nodiscard]] bool allows(qsizetype starts);
-    /// The same, but it always reads the clock, which is a system call.
+    /// Like allowsAttempts(), but always reads the clock, which costs a system call.
     [[nodiscard]] bool hasTimeLeft();
     [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
 
 private:
     std::shared_ptr<std::atomic<bool>> m_isCancelled;
-    qsizetype m_starts = 0; // since the clock was read
+    qsizetype m_starts = 0; // start positions tried since the clock was last read
     qint64 m_deadline = 0;
     bool m_isSpent = false;
 };
@@ -73,13 +73,13 @@ public:
 
     /// Yes, No or TooCostly.
     [[nodiscard]] QueryVerdict find(std::string_view text);
-    /// In ascending order, and at most some dozen.
+    /// The ranges of the first few dozen matches, in ascending order.
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
     struct Found
     {
         QueryVerdict verdict = QueryVerdict::No;
-        qsizetype begin = 0; ///< in the subject
+        qsizetype begin = 0; ///< a position in the text from setSubject()
         qsizetype end = 0;
         std::optional<QRegularExpressionMatch> groups = {};
     };
@@ -106,11 +106,11 @@ private:
     bool m_matchCase;
     QRegularExpression::PatternOptions m_options = QRegularExpression::DotMatchesEverythingOption;
     QByteArray m_bytes;
-    std::string m_needle; // m_bytes, folded unless case matters
+    std::string m_needle; // m_bytes, case-folded unless m_matchCase
     std::string m_folded;
     std::optional<QString> m_expression;
-    std::array<std::optional<QRegularExpression>, 10> m_compiled; // two for each level
-    size_t m_level = 0; // the higher, the fewer steps an attempt may take
+    std::array<std::optional<QRegularExpression>, 10> m_compiled; // per step limit: plain and windowed
+    size_t m_level = 0; // an index into stepLimits; a higher level allows fewer steps
     QString m_subject;
 };
 

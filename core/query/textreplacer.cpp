@@ -22,8 +22,8 @@ void normalizeLineBreaks(QString &text)
         text.replace("\r\n"_L1, "\n"_L1).replace(u'\r', u'\n');
 }
 
-/// Unlike that of editors and Python, the ^ of PCRE2 does not match on the empty line after a final line
-/// break. Qt does not offer the option that changes this.
+/// Rewrites each ^ so that it also matches after a final line break, as in editors and Python. PCRE2 has an
+/// option for that, but Qt does not offer it.
 QString withLastLineStart(const QString &pattern)
 {
     static const QRegularExpression endsMultiline(uR"(\(\?(\^|\w*-\w*m))"_s);
@@ -39,7 +39,7 @@ QString withLastLineStart(const QString &pattern)
     return result;
 }
 
-/// Walks forward through UTF-8 and its decoded text, in which CRLF is one character.
+/// Maps ascending positions in decoded text, in which CRLF is one character, to offsets in the UTF-8 bytes.
 class BytePositions
 {
 public:
@@ -62,7 +62,7 @@ public:
         return qsizetype(m_offset);
     }
 
-    /// The ending of the current line. The last line takes that of the line before it.
+    /// The line break that ends the current line. The last line has none, and uses that of the line before.
     QString lineEnding()
     {
         if (!m_ending.isEmpty() && m_offset <= m_lineEnd)
@@ -90,7 +90,7 @@ private:
     QString m_ending;
 };
 
-/// Valid JSON has no control characters, so this byte can stand for the inside of an escape.
+/// Replaces the bytes of an escape after its backslash. Valid JSON never contains this byte.
 constexpr char insideEscape = '\1';
 
 QByteArray withBlankEscapes(QByteArray json)
@@ -125,7 +125,7 @@ TextReplacer::TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>>
     const QRegularExpression given(m_search.isRegex ? m_search.text
                                                     : QRegularExpression::escape(m_search.text));
     const QString boundary = m_search.wholeWord ? uR"((?!(?<=\w)\w))"_s : QString();
-    // The end of the group also closes an open \Q and an open comment.
+    // The group's suffix closes any \Q or comment that the user's regex leaves open.
     const QRegularExpression whole(boundary + "(?:"_L1 + withLastLineStart(given.pattern()) +
                                    "\\E(?x)\n)"_L1 + boundary);
     if (!given.isValid() || !whole.isValid()) {
@@ -233,7 +233,7 @@ TextReplacer::Matches TextReplacer::findInJson(const QByteArray &json)
     }
     const UnescapedJson unescaped(json);
     const QByteArray blanked = withBlankEscapes(unescaped.text());
-    // In blanked text, the n of \n is no part of the word after it.
+    // Search `blanked` if possible. There, the t of an escape like \t does not join the word after it.
     const bool needsEscapes = m_search.isRegex || m_search.text.contains(u'\\');
     Matches matches = findInBytesAsWritten(needsEscapes ? unescaped.text() : blanked);
     const auto splitsEscape = [&blanked](qsizetype at) {
@@ -279,7 +279,7 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
             return {.status = Status::TooSlow};
         if (!found.groups && !wasEmpty)
             break;
-        // \C can match half a character, and \K can move the beginning anywhere.
+        // Skip an unusable match: \C can match half a character, and \K can move the start anywhere.
         if (!found.groups || found.begin < from || found.end < found.begin || splitsPair(found.begin) ||
             splitsPair(found.end)) {
             from += splitsPair(from + 1) ? 2 : 1;

@@ -14,8 +14,8 @@ namespace etcdscope {
 /// Why a TextSearch cannot be used.
 struct SearchMistake
 {
-    bool isInReplacement = false; ///< it names a group that does not exist; otherwise the regex is invalid
-    qsizetype offset = 0;         ///< in the text or the replacement
+    bool isInReplacement = false; ///< true = the replacement names a missing group; false = invalid regex
+    qsizetype offset = 0;         ///< the position in the search text or in the replacement
     QString detail = {};          ///< the reference to the group, or the message of PCRE2
 };
 
@@ -74,7 +74,7 @@ private:
 
     TextSearch m_search;
     MatchBudget m_budget;
-    std::optional<TextPattern> m_prefilter; // rules bytes out without decoding them
+    std::optional<TextPattern> m_prefilter; // a cheap check that skips values without the search text
     std::optional<TextPattern> m_pattern;   // absent if a substring search is enough
     std::optional<TextPattern> m_nonEmpty;  // tried where m_pattern has matched the empty string
     std::vector<Part> m_parts;

@@ -25,7 +25,7 @@ std::optional<DecodedValue> asConfigFile(const DecodedValue &value, bool isDetec
     return config.encoding.format == "text" ? std::nullopt : std::optional(std::move(config));
 }
 
-/// Fields that could not be read become an alias that was not followed, so that a query skips the value.
+/// Without `fields`, the result holds an unresolved alias, which makes a query skip the value as unreadable.
 DecodedValue withFieldsOrUnread(const DecodedValue &value, std::optional<Datum> fields)
 {
     return {value.encoding, value.layers, fields ? std::move(*fields) : Datum::tagged("alias", {})};
@@ -57,7 +57,7 @@ std::optional<DecodedValue> fieldsOfText(const DecodedValue &value, const Decodi
     return mayHaveFields ? std::optional(withFieldsOrUnread(value, {})) : std::nullopt;
 }
 
-/// JSON that was encoded twice is one string, and so counts as text.
+/// Reads the fields of JSON that was encoded twice. Such a value is one JSON string, and is detected as text.
 std::optional<DecodedValue> asNestedJson(const DecodedValue &value, bool isDetected,
                                          const DecodingLimits &limits)
 {
@@ -114,7 +114,7 @@ EncodedValue withExpandedField(const DecodedValue &value, bool isDetected, const
         return refusal;
     const Datum *const own = findField(former.datum, path);
     const Datum *const shown = findField(before->datum, path);
-    // Only an alias itself, or a field that is merged into the top level, can get a value of its own.
+    // Refuse a nested field that exists only through an alias or a merge, because it has no text of its own.
     if (shown && !own && path.size() > 1)
         return refusal;
     const bool isText = shown ? shown->kind == Datum::Kind::Text : addsText;

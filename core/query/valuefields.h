@@ -19,7 +19,7 @@ namespace etcdscope {
 [[nodiscard]] std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected,
                                                          DecodingLimits limits);
 
-/// withField() for such a field. Fails with SharedPart if a YAML alias would change too.
+/// Like withField(), for a field from expandedFields(). Fails with SharedPart if a YAML alias would change.
 [[nodiscard]] EncodedValue withExpandedField(const DecodedValue &value, bool isDetected,
                                              const FieldPath &path, const QByteArray &typed, bool addsText);
 

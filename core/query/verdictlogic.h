@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-// The logic of three values: every verdict but Yes and No is open.
+// Three-valued logic: every verdict other than Yes and No means "unknown".
 
 [[nodiscard]] inline QueryVerdict verdictIf(bool holds)
 {
@@ -18,7 +18,7 @@ namespace etcdscope {
     return isOpen ? verdict : verdictIf(verdict == QueryVerdict::No);
 }
 
-/// Of two open verdicts, LacksFact wins, because the caller may be able to get that fact.
+/// Logical or. If both are unknown, LacksFact wins, because the caller may be able to fetch that fact.
 [[nodiscard]] inline QueryVerdict eitherVerdict(QueryVerdict one, QueryVerdict other)
 {
     const bool otherWins =

@@ -36,10 +36,10 @@ void CatalogSample::read()
     readNext();
 }
 
-/// The largest folders of the first level that has enough of them, and then the root.
+/// Descends until a level of the tree has enough folders. Returns its largest folders, and then the root.
 QByteArrayList CatalogSample::folders() const
 {
-    constexpr int maxRows = 500; // of one folder
+    constexpr int maxRows = 500; // the most rows that are examined in one folder
     const KeyIndex &index = m_keys.index();
     std::vector<DirectoryId> found{rootDirectory};
     for (bool goesDeeper = true; goesDeeper && found.size() < maxFolders;) {
@@ -68,7 +68,7 @@ QByteArrayList CatalogSample::folders() const
     return prefixes << QByteArray();
 }
 
-/// Where the index has the keys, a range ends with them. The server would count all keys of a wider one.
+/// Each range spans only the few keys to sample, if the index has them. etcd counts all keys in a range.
 std::vector<KeyRange> CatalogSample::rangesToRead() const
 {
     const bool hasPages = m_keys.store().features().pages;
@@ -107,7 +107,7 @@ void CatalogSample::readNext()
         Listing *const done = m_listing.release();
         done->setParent(this);
         done->deleteLater();
-        if (error) // completion only lacks fields; a search says what is wrong
+        if (error) // only costs some completions; a real search reports the error
             return;
         take(done->pending());
         readNext();

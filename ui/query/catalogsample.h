@@ -20,9 +20,9 @@ class CatalogSample final : public QObject
     Q_DISABLE_COPY_MOVE(CatalogSample)
 
 public:
-    static constexpr size_t maxFolders = 16; ///< each takes one call
+    static constexpr size_t maxFolders = 16; ///< each folder costs one request
     static constexpr int keysOfFolder = 4;
-    static constexpr qsizetype maxBytes = 4 * 1024 * 1024; ///< no call follows after these
+    static constexpr qsizetype maxBytes = 4 * 1024 * 1024; ///< reading stops after this many bytes
 
     /// `keys` is borrowed.
     CatalogSample(KeySpace &keys, QObject *parent);
@@ -48,7 +48,7 @@ private:
     FieldCatalog m_catalog;
     qsizetype m_bytes = 0;
     bool m_isRead = false;
-    bool m_isOld = false; // the catalog is that of the sample before
+    bool m_isOld = false; // m_catalog is from the previous sample, and the next result replaces it
 };
 
 } // namespace etcdscope

@@ -178,7 +178,7 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     auto *const help = new QPushButton(tr("Query Syntax"), m_foot);
     help->setObjectName(QStringLiteral("queryHelp"));
     help->setAccessibleName(help->text());
-    help->setFocusPolicy(Qt::NoFocus); // F1 does the same
+    help->setFocusPolicy(Qt::NoFocus); // keyboard users press F1 instead
     help->setAutoDefault(false);
     setButtonRole(*help, ButtonRole::Link);
     connect(help, &QPushButton::clicked, this, [this] { press(Qt::Key_F1); });
@@ -259,7 +259,7 @@ void CompletionPopup::place(int x, int wantedWidth)
 
 bool CompletionPopup::event(QEvent *event)
 {
-    // The filters of the application come before those that a page has put on its field.
+    // Filter on the application, to get the field's key presses before any event filter of a page.
     if (event->type() == QEvent::Show)
         qApp->installEventFilter(this);
     else if (event->type() == QEvent::Hide)
@@ -319,7 +319,7 @@ void CompletionPopup::choose(int row)
 {
     if (row < 0 || row >= m_completions.size())
         return;
-    const QueryCompletion completion = m_completions.at(row); // the receiver's edit brings new ones
+    const QueryCompletion completion = m_completions.at(row); // copied: a slot may replace m_completions
     emit chosen(completion);
 }
 

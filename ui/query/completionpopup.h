@@ -12,8 +12,8 @@ class QListWidget;
 
 namespace etcdscope {
 
-/// The list of completions below a field. It lies in the field's window and never takes the focus, so input
-/// methods and shortcuts work as without it. While it is shown, it gets the field's keys before all others.
+/// The list of completions below a field. It is a child of the field's window and never takes the focus, so
+/// input methods and shortcuts keep working. While it is shown, it sees the field's key presses first.
 class CompletionPopup final : public QWidget
 {
     Q_OBJECT
@@ -30,7 +30,7 @@ public:
 
 signals:
     void chosen(const etcdscope::QueryCompletion &completion);
-    /// The user wants none of them.
+    /// The user has closed the list without choosing a completion.
     void dismissed();
 
 protected:

@@ -10,13 +10,13 @@ namespace etcdscope {
 
 struct FilterOutcome;
 
-/// What the line below the filter of a table or of a list of events says.
+/// Builds the content of the summary line below the filter of a table or an event list.
 struct FilterFacts
 {
     Q_DECLARE_TR_FUNCTIONS(FilterFacts)
 
 public:
-    /// Says which reading is shown, and offers the other. `scope` are sentences of the caller.
+    /// Says if the filter was searched as text, or offers to do so. `scope` is extra text from the caller.
     [[nodiscard]] static QueryLine::Facts of(const FilterOutcome &outcome, const QString &scope,
                                              bool isComplete);
 };

@@ -124,7 +124,7 @@ void QueryField::readText()
     typed.pattern.text = text();
     typed.isLiteral = false;
     if (typed.pattern.kind == KeyPattern::Kind::Wildcard || typed.pattern.kind == KeyPattern::Kind::Words)
-        typed.pattern.kind = KeyPattern::Kind::Substring; // no button shows these two
+        typed.pattern.kind = KeyPattern::Kind::Substring; // no button could turn these two modes off
     typed.numbers = QLocale();
     take(typed);
     m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);
@@ -168,8 +168,6 @@ QWidget *QueryField::makeStar(Preferences &preferences, QWidget *parent)
     return m_star;
 }
 
-// --- colours ---
-
 std::optional<QuerySpan> QueryField::underlined() const
 {
     const auto &mistake = m_query.mistake();
@@ -177,7 +175,7 @@ std::optional<QuerySpan> QueryField::underlined() const
         return std::nullopt;
     QuerySpan span = mistake->span;
     if (text().mid(span.begin, span.end - span.begin).trimmed().isEmpty()) {
-        // Something is lacking here, so the word before it carries the line.
+        // The span is blank because something is missing, so underline the word before it.
         const QString before = text().left(span.begin);
         for (span.begin = before.size(); span.begin > 0 && before[span.begin - 1].isSpace();)
             --span.begin;
@@ -195,8 +193,8 @@ QFont QueryField::conditionFont() const
     return fixed;
 }
 
-/// A QLineEdit takes formats only from an input method. Their positions count from the cursor, and `composed`
-/// characters stand there that are not in the text yet.
+/// QLineEdit accepts text formats only through input method events. Their positions are relative to the
+/// cursor, where the input method shows `composed` characters that are not in text() yet.
 QList<QInputMethodEvent::Attribute> QueryField::formats(qsizetype composed) const
 {
     QList<QInputMethodEvent::Attribute> attributes;
@@ -228,7 +226,8 @@ QList<QInputMethodEvent::Attribute> QueryField::formats(qsizetype composed) cons
 
 void QueryField::recolour()
 {
-    if (m_isComposing || (!isParsed(m_query) && !m_isColoured)) // our event would end a composition
+    // Colours are sent as an input method event, which would end a composition in progress.
+    if (m_isComposing || (!isParsed(m_query) && !m_isColoured))
         return;
     m_isColoured = isParsed(m_query);
     QInputMethodEvent event({}, formats(0));
@@ -251,8 +250,6 @@ void QueryField::inputMethodEvent(QInputMethodEvent *event)
     recolour();
 }
 
-// --- completion ---
-
 void QueryField::setCatalog(const FieldCatalog &catalog)
 {
     m_catalog = catalog;
@@ -262,7 +259,7 @@ void QueryField::setCatalog(const FieldCatalog &catalog)
 
 void QueryField::startCompleting(Completing how)
 {
-    // An ordinary word or key must leave Tab, Down and Enter to the page.
+    // Do not open the popup for plain text, because it would take Tab, Down and Enter away from the page.
     const bool isCondition = isParsed(m_query) || text().startsWith(u'@');
     const bool isAsked = how == Completing::OnRequest || m_completing == Completing::OnRequest;
     if (m_isComposing || m_query.text().pattern.kind != KeyPattern::Kind::Substring ||
@@ -317,8 +314,6 @@ void QueryField::stopCompleting()
         m_popup->hide();
 }
 
-// --- keys ---
-
 void QueryField::endTyping()
 {
     m_isTyping = false;
@@ -342,7 +337,7 @@ bool QueryField::event(QEvent *event)
             event->accept();
             return true;
         }
-        // A page may filter the press of Enter, but the events before and after it get here.
+        // A page may filter out the KeyPress of Enter, but its ShortcutOverride and KeyRelease still arrive.
         if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter)
             endTyping();
     }

@@ -34,31 +34,31 @@ public:
     ~QueryField() override;
 
     [[nodiscard]] const Query &query() const { return m_query; }
-    /// The query that is saved: query(), unless the text was read in another way.
+    /// The text as it is actually searched and saved: query(), or a fallback such as a wildcard pattern.
     [[nodiscard]] const Query &reading() const { return m_reading ? *m_reading : m_query; }
-    /// Returns the line that chooses reading() from now on, and says which it is. queryChanged() also tells
-    /// of another reading. A query from setQuery() is read exactly. The caller gives the line a place.
+    /// Creates the ReadingLine that chooses and shows reading() from now on. The caller adds it to a layout.
+    /// A new reading also emits queryChanged(). A query from setQuery() always gets its exact reading.
     [[nodiscard]] ReadingLine *makeReadingLine(QWidget *parent,
                                                ReadingLine::Choice choice = ReadingLine::Choice::FirstMatch);
     /// For an owner that chooses the reading without a ReadingLine.
     void setReading(const std::optional<Query> &reading) { m_reading = reading; }
-    /// The place of the mistake. None while the user is only typing on at the end.
+    /// The span of the mistake to underline. None while the user is typing an unfinished query at its end.
     [[nodiscard]] std::optional<QuerySpan> underlined() const;
-    /// Takes the text and the options. QueryText::isLiteral, wildcards and words hold until the user edits
-    /// the text. Numbers that the language of the window would misread are respelled.
+    /// Sets the text and the options. QueryText::isLiteral and the Wildcard and Words modes last until the
+    /// user edits the text. Numbers that the UI's locale would misread are rewritten.
     void setQuery(const QueryText &text);
-    /// Takes all but the text and the language of numbers.
+    /// Sets the search options. The text and the locale of its numbers stay as they are.
     void setOptions(const QueryText &options);
     void setCatalog(const FieldCatalog &catalog);
-    /// Returns a button with a star, which keeps the query by name in `preferences` and offers those that are
-    /// kept. The caller gives it a place, and Alt+Down opens it. `preferences` is borrowed.
+    /// Creates the star button, which saves and lists named queries in `preferences` (borrowed). The caller
+    /// adds it to a layout. Alt+Down opens its menu.
     [[nodiscard]] QWidget *makeStar(Preferences &preferences, QWidget *parent);
 
 signals:
     void queryChanged();
-    /// The user has chosen a kept query, which the field has now. It counts as Enter.
+    /// The user has chosen a saved query, which is now in the field. Treat it like Enter.
     void keptChosen();
-    /// The user types a condition, and the catalog is empty: give one with setCatalog().
+    /// Completion needs fields, but the catalog is empty. The receiver should call setCatalog().
     void catalogWanted();
 
 protected:
@@ -87,7 +87,7 @@ private:
     FieldCatalog m_catalog;
     QPointer<CompletionPopup> m_popup; // a child of the window, made when it is first needed
     QPointer<QueryStar> m_star;
-    Completing m_completing = Completing::No; // also while there is nothing to offer yet
+    Completing m_completing = Completing::No; // stays active while the popup is hidden for lack of entries
     int m_completesAt = -1;
     bool m_hasAskedForCatalog = false;
     bool m_isTyping = false;

@@ -36,7 +36,7 @@ QString markupInTone(const QWidget &widget, Tone tone, const QString &text)
         .arg(toneText(widget.palette(), tone, QPalette::Window).name(), text.toHtmlEscaped());
 }
 
-/// "Decrypt Kubernetes Objects…" of the tab; null outside of one.
+/// Finds the tab's action "Decrypt Kubernetes Objects…". Returns null if the widget is not in a tab.
 QAction *decryptionActionAround(const QWidget &widget)
 {
     for (const QWidget *above = &widget; above != nullptr; above = above->parentWidget()) {
@@ -55,14 +55,14 @@ QueryLine::QueryLine(QWidget *parent)
     , m_label(makeSentences(QStringLiteral("queryLineText"), this))
 {
     setObjectName(QStringLiteral("queryLine"));
-    m_label->setTextFormat(Qt::RichText); // every text that goes into it is escaped
+    m_label->setTextFormat(Qt::RichText); // safe, because all inserted text is HTML-escaped
     newColumn(this)->addWidget(m_label);
     connect(m_label, &QLabel::linkActivated, this, [this](const QString &name) {
         if (QAction *const decrypt = name == u"decrypt" ? decryptionActionAround(*this) : nullptr)
             return decrypt->trigger();
         if (!m_links.contains(name))
             return;
-        const QueryText target = m_links.value(name); // a receiver gives new facts, and so new links
+        const QueryText target = m_links.value(name); // copied: a slot may rebuild m_links
         emit queryProposed(target);
     });
     hide();
@@ -107,8 +107,8 @@ void QueryLine::rewrite()
         words.isLiteral = false;
         parts += linkMarkup(QStringLiteral("words"), tr("Search as separate words"), words);
     }
-    // On a busy cluster the scope has a new revision every moment. That alone is not spoken, and does not
-    // take the keyboard away from a link.
+    // On a busy cluster, the revision in `scope` changes constantly. If nothing else has changed, do not
+    // notify screen readers, and do not update the label while one of its links has the focus.
     const QString news = parts.join(u' ') + (m_facts.isComplete ? u'.' : u'…');
     const bool isNews = std::exchange(m_news, news) != news;
     if (!isNews && m_label->hasFocus())
@@ -117,7 +117,7 @@ void QueryLine::rewrite()
     parts.removeAll(QString());
 
     const QString markup = parts.join(u' ');
-    if (markup != m_markup) { // a label that gets a text forgets which link has the focus
+    if (markup != m_markup) { // setText() would reset which link has the focus
         m_markup = markup;
         const QString whole = QStringLiteral("<span style='white-space:pre-wrap'>%1</span>").arg(markup);
         m_label->setText(markup.isEmpty() ? QString() : whole);
@@ -132,7 +132,7 @@ void QueryLine::rewrite()
         announce(*this, m_facts.isComplete ? text() : QString());
 }
 
-/// The count with the meaning, and the mistake.
+/// The start of the line: the count and how the query was interpreted, or its syntax error.
 QString QueryLine::openingMarkup() const
 {
     const Query &query = m_facts.query;

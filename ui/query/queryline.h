@@ -15,8 +15,8 @@ class QLabel;
 
 namespace etcdscope {
 
-/// The line below a QueryField: how the query was understood or what is wrong with it, what was searched,
-/// what could not be, and fields that no value has. It wraps, and is hidden while it has nothing to say.
+/// The summary line below a QueryField. It shows the query's interpretation or error, what was searched and
+/// skipped, and the fields that no value has. It wraps, and is hidden while it is empty.
 class QueryLine final : public QWidget
 {
     Q_OBJECT
@@ -27,24 +27,24 @@ public:
     {
         Query query = {};
         std::optional<QueryTally> tally = {}; ///< std::nullopt = nothing was searched yet
-        bool isComplete = true;               ///< else no field is called missing
-        QString count = {};                   ///< stands first, in bold: "16 keys"
-        QString scope = {};                   ///< sentences of the caller: "Searched 412 values at r 57."
-        /// The link that leads to the same text as plain text: "3 names contain this text". Empty = none.
+        bool isComplete = true;               ///< missing fields are reported only when this is true
+        QString count = {};                   ///< shown first, in bold: "16 keys"
+        QString scope = {};                   ///< what was searched: "Searched 412 values at r 57."
+        /// The label of a link that searches as plain text: "3 names contain this text". Empty = no link.
         QString asText = {};
-        QString warning = {}; ///< sentences of the caller on what could not be searched, and why
-        /// `scope` tells of encrypted values. The line offers to decrypt them, as it does for a tally.
+        QString warning = {}; ///< says what could not be searched, and why
+        /// Shows the link to decrypt values, for a caller that reports them in `scope` instead of `tally`.
         bool skipsEncrypted = false;
-        QString meaning = {}; ///< for a caller that searches more than keys; empty = queryMeaning()
+        QString meaning = {}; ///< replaces queryMeaning(), for a caller that searches more than keys
     };
 
     explicit QueryLine(QWidget *parent = nullptr);
 
     void setFacts(const Facts &facts);
-    [[nodiscard]] QString text() const; ///< all that it says, as plain text
+    [[nodiscard]] QString text() const; ///< the whole line, as plain text
 
 signals:
-    /// The user has followed a link to this query: the plain text, that of a hint, or word by word.
+    /// The user has clicked a link that suggests another query, such as one with a corrected field name.
     void queryProposed(const etcdscope::QueryText &text);
 
 protected:
@@ -59,7 +59,7 @@ private:
     Facts m_facts;
     QLabel *m_label;
     QString m_markup;
-    QString m_news; // the markup without the scope
+    QString m_news; // the last markup without Facts::scope, to detect other changes
     QHash<QString, QueryText> m_links;
 };
 

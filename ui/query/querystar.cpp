@@ -55,7 +55,7 @@ void QueryStar::readKept()
     updateLook();
 }
 
-/// Empty if the field's query is not kept.
+/// The name under which the field's query is saved. Empty if it is not saved.
 QString QueryStar::currentName() const
 {
     if (m_kept.isEmpty())
@@ -122,7 +122,8 @@ void QueryStar::addEditing(QMenu &menu)
         rename->setObjectName(QStringLiteral("renameQuery"));
         remove->setObjectName(QStringLiteral("removeQuery"));
         for (const KeptQuery &kept : std::as_const(m_kept)) {
-            const QJsonObject stored = m_preferences->query(kept.name); // with what a later release has added
+            // Use the stored JSON, so that members added by a newer release survive a rename or an undo.
+            const QJsonObject stored = m_preferences->query(kept.name);
             rename->addAction(withPlainAmpersands(kept.name), this,
                               [this, stored, name = kept.name] { askForName(stored, name, name); });
             remove->addAction(withPlainAmpersands(kept.name), m_preferences.data(),
@@ -141,7 +142,7 @@ void QueryStar::addEditing(QMenu &menu)
     }
 }
 
-/// `oldName` is empty for a query that is not kept yet.
+/// `oldName` is empty for a query that is not saved yet.
 void QueryStar::askForName(const QJsonObject &query, const QString &oldName, const QString &proposal)
 {
     auto *const name = new QLineEdit;

@@ -16,8 +16,8 @@ namespace etcdscope {
 class Preferences;
 class QueryField;
 
-/// The star of a QueryField. Its menu keeps the query by name, and runs, renames or removes the kept ones. It
-/// is lit while the field has one of them.
+/// The star button of a QueryField. Its menu saves the query under a name, and runs, renames or removes saved
+/// queries. The star is lit while the field contains a saved query.
 class QueryStar final : public QToolButton
 {
     Q_OBJECT
@@ -41,7 +41,7 @@ private:
     QueryField &m_field;
     QPointer<Preferences> m_preferences;
     QList<KeptQuery> m_kept;
-    QString m_removedName; // of the last removed query, for Undo
+    QString m_removedName; // the name of the last removed query, for Undo
     QJsonObject m_removed;
 };
 
