@@ -10,7 +10,6 @@
 #include "core/edit/workorigin.h"
 #include "core/edit/writeaheadfile.h"
 
-#include <QByteArrayList>
 #include <QList>
 #include <QSet>
 
@@ -29,15 +28,6 @@ struct WorkSummary
 
     /// Takes the contents of a work file, encrypted or not. Errors are those of SavedWork::fromBytes().
     [[nodiscard]] static Result<WorkSummary> ofFile(const QByteArray &bytes);
-};
-
-/// The work that was left out of a file because it has secrets.
-struct WithheldWork
-{
-    QByteArrayList keys = {}; ///< of drafts and staged changes, sorted; empty key = an unnamed new key
-    qint64 changes = 0;       ///< how many were staged; releases up to 1.2.0 stored only this number
-
-    [[nodiscard]] bool isEmpty() const { return keys.isEmpty() && changes == 0; }
 };
 
 /// The person's work on a key space, as it is saved in a file. This is plain data, so that a worker thread
@@ -94,8 +84,7 @@ struct SavedWork
 [[nodiscard]] SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
                                const TemplateStore &templates);
 
-/// What was missing in the file that `keeper` has restored. The user must be told when WorkKeeper::restored()
-/// is emitted, because the next save removes this record from the file.
+/// See WorkKeeper::lostWork().
 [[nodiscard]] WithheldWork lostWorkOf(const WorkKeeper &keeper);
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@
 #include "core/edit/workkey.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QSet>
 #include <QString>
 
@@ -16,6 +17,15 @@
 namespace etcdscope {
 
 class SecretRules;
+
+/// The work that was left out of a file because it has secrets.
+struct WithheldWork
+{
+    QByteArrayList keys = {}; ///< of drafts and staged changes, sorted; empty key = an unnamed new key
+    qint64 changes = 0;       ///< how many were staged; releases up to 1.2.0 stored only this number
+
+    [[nodiscard]] bool isEmpty() const { return keys.isEmpty() && changes == 0; }
+};
 
 /// Says which work must stay off the disk: the values of Kubernetes Secrets, and, unless the files are
 /// encrypted, every value with a recognised secret. A plain value that a worker can own.

@@ -18,7 +18,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QVariant>
 
 #include <algorithm>
 #include <limits>
@@ -34,7 +33,6 @@ constexpr int firstWait = 100;
 constexpr int waitsUntilSaid = 3;
 constexpr int mostDoublings = 5;
 constexpr int usualKeyWait = 2'000; // milliseconds
-constexpr auto lostWorkProperty = "lostWork";
 
 bool needsFile(const SavedWork &work)
 {
@@ -464,7 +462,7 @@ void WorkKeeper::take(const Reading &reading)
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
-    setProperty(lostWorkProperty, QVariant::fromValue(reading.work.withheld));
+    m_lostWork = reading.work.withheld;
     if (hadWork || reading.hasLog || needsMigration || !reading.work.withheld.isEmpty())
         changed();
     m_journal.setLog(m_started ? m_log.get() : nullptr);
@@ -478,7 +476,7 @@ void WorkKeeper::take(const Reading &reading)
 
 WithheldWork lostWorkOf(const WorkKeeper &keeper)
 {
-    return keeper.property(lostWorkProperty).value<WithheldWork>();
+    return keeper.lostWork();
 }
 
 void WorkKeeper::addOrigin(const WorkOrigin &origin)

@@ -67,6 +67,9 @@ public:
     [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
     /// Known from restored() on. While there are any, the drafts do not count as kept.
     [[nodiscard]] WorkConflicts &conflicts() const { return *m_conflicts; }
+    /// The work that the restored file lacks, because it had secrets. Tell the user when restored() is
+    /// emitted, because the next save removes this record from the file.
+    [[nodiscard]] const WithheldWork &lostWork() const { return m_lostWork; }
 
     /// Call it before start(). `source` is borrowed, and may be null.
     void useKeys(WorkKeySource *source);
@@ -189,6 +192,7 @@ private:
     Call<void> m_changingRules;
     std::vector<Promise<void>> m_deferredSaves;
     Withheld m_withheld;
+    WithheldWork m_lostWork;
     SecretFilter m_secrets;
     std::shared_ptr<File> m_file; // shared with the workers
     std::unique_ptr<WriteAheadLog> m_log;
