@@ -107,7 +107,6 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
         m_files->setEditor(*m_editor);
         m_format->setEditor(*m_editor);
         m_footer->setEditor(*m_editor);
-        emit editorChanged();
     });
     m_showFault = new QAction(this);
     connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });

@@ -95,8 +95,6 @@ public:
 signals:
     /// Also emitted when isResolving() changes.
     void refusalsChanged();
-    /// editor() is another one now.
-    void editorChanged();
     /// The person pressed Escape to go back to the list.
     void left();
     /// The user wants Resolve Conflicts. If `isBySave`, a save has met the conflict, and the user may be

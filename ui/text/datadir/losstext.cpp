@@ -61,13 +61,6 @@ QString LossText::shownKeys(const DatabaseLoss &loss)
                : tr("Certain keys (%1) and uncertain ones (%2) are shown together.").arg(certain, uncertain);
 }
 
-QString LossText::shownWord(const DatabaseLoss &loss)
-{
-    return loss.shown == RecoveryChoice::Keys::Certain     ? tr("Certain keys")
-           : loss.shown == RecoveryChoice::Keys::Uncertain ? tr("Uncertain keys")
-                                                           : tr("Certain and uncertain keys");
-}
-
 QString LossText::meaning(const DatabaseLoss &loss)
 {
     QStringList sentences;

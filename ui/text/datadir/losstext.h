@@ -31,8 +31,6 @@ public:
     [[nodiscard]] static QString logBeside();
     /// Which kind of keys the store has, how many, and how many of the other kind are left out.
     [[nodiscard]] static QString shownKeys(const DatabaseLoss &loss);
-    /// "Certain keys", "Uncertain keys" or "Certain and uncertain keys", for a title.
-    [[nodiscard]] static QString shownWord(const DatabaseLoss &loss);
     /// What "certain" and "uncertain" mean here, and that a key may be missing altogether.
     [[nodiscard]] static QString meaning(const DatabaseLoss &loss);
     /// One sentence for each thing that is lost: bytes, pages, revisions, users, leases.
