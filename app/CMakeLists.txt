@@ -141,8 +141,12 @@ add_library(
   storage/keychainnotice.h
   storage/waitingwork.cpp
   storage/waitingwork.h
+  storage/workcleanup.cpp
+  storage/workcleanup.h
   storage/workkeyring.cpp
   storage/workkeyring.h
+  storage/workmessages.cpp
+  storage/workmessages.h
   storage/workoffer.cpp
   storage/workoffer.h
   storage/workshelf.cpp

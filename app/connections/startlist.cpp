@@ -4,7 +4,7 @@
 #include "app/common/connectionnames.h"
 #include "app/common/filekind.h"
 #include "app/files/recentfiles.h"
-#include "app/storage/workshelf.h"
+#include "app/storage/workmessages.h"
 #include "core/base/background.h"
 #include "core/edit/workkeysource.h"
 #include "core/net/unixendpoint.h"
@@ -329,10 +329,10 @@ void StartList::discardWork(const QString &id)
             if (isKeyMissing && m_workKeys && m_workKeys->isLocked())
                 letFinish(m_workKeys->unlock(), this, [this, id](const Result<void> &unlocked) {
                     if (m_page)
-                        unlocked ? discardWork(id) : m_page->showProblem(WorkShelf::missingKeyText());
+                        unlocked ? discardWork(id) : m_page->showProblem(WorkMessages::missingKeyText());
                 });
             else if (isKeyMissing)
-                m_page->showProblem(WorkShelf::missingKeyText());
+                m_page->showProblem(WorkMessages::missingKeyText());
             else if (discarded.error().kind == ErrorKind::Conflict)
                 m_page->showProblem(isOpen);
             else

@@ -2,7 +2,7 @@
 #include "app/storage/workoffer.h"
 
 #include "app/storage/keychainnotice.h"
-#include "app/storage/workshelf.h"
+#include "app/storage/workmessages.h"
 #include "core/base/chained.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
@@ -100,7 +100,7 @@ void WorkOffer::look()
     const WorkKeeper *const keeper = ownKeeper();
     for (const QString &path : WorkKeeper::filesIn(QFileInfo(m_ownPath).path(), QStringLiteral("*.work"))) {
         const WorkName name = WorkName::of(path);
-        // A session that keeps no work asks about its own files: see WorkShelf.
+        // A session that keeps no work asks about its own files: see WorkCleanup.
         const bool isOwn = keeper ? path == m_ownPath : name.connection == own.connection;
         if (name.cluster != own.cluster || name.isV2 != own.isV2 || isOwn || m_seen.contains(path) ||
             (keeper && keeper->origin().otherClusters.contains(name.fileName())))
@@ -199,7 +199,7 @@ void WorkOffer::takeOver(const QString &path)
             }
             if (WorkKeeper *const keeper = ownKeeper())
                 keeper->addStoredSecrets(*work);
-            WorkShelf::reportLostWork(m_view, path, work->withheld);
+            WorkMessages::reportLostWork(m_view, path, work->withheld);
             if (!m_keys.pending().restore(*work, m_keys.templates()))
                 return m_view.showInformation(
                     tr("Some edits were restored. The rest stay on disk, because this tab has other edits of "

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/store/api.h"
+#include "app/storage/workcleanup.h"
+#include "app/storage/workmessages.h"
 
 #include <QHash>
 #include <QObject>
 #include <QSet>
-#include <QTimer>
-
-#include <functional>
 
 namespace etcdscope {
 
 class HistoryKeeper;
-class Journal;
 class KeychainNotice;
 class KeySpace;
 class Link;
@@ -21,17 +18,13 @@ class SessionView;
 class WorkKeeper;
 class WorkKeySource;
 class WorkOffer;
-struct SavedWork;
-struct SessionSettings;
-struct WithheldWork;
 
-/// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
-/// answers. There is one file for each combination of profile (or address), cluster, user and API; a
-/// WorkOffer finds the others of the same cluster and user. A tab stays with the file of its first user. If
-/// work must not be saved on disk, an existing journal is deleted as soon as no other tab uses its file.
-/// Existing edits are not deleted: when their cluster answers, a message offers to restore or delete
-/// them. With SessionSettings::keepHistory, such a session still saves its journal, but only once the
-/// keychain has provided a key. Owned by the view.
+/// Chooses the work file for each link of a session, and starts the keeper that saves the unsaved edits and
+/// the journal in it, as soon as it is known which cluster answers. There is one file for each combination of
+/// profile (or address), cluster, user and API; a WorkOffer finds the others of the same cluster and user. A
+/// tab stays with the file of its first user. If work must not be saved on disk, WorkCleanup handles the
+/// existing files. With SessionSettings::keepHistory, such a session still saves its journal, but only once
+/// the keychain has provided a key. Owned by the view.
 class WorkShelf final : public QObject
 {
     Q_OBJECT
@@ -40,11 +33,6 @@ class WorkShelf final : public QObject
 public:
     /// `view` becomes the parent. `workKeys` is borrowed; null = as without a keychain.
     WorkShelf(SessionView &view, const QString &folder, WorkKeySource *workKeys = nullptr);
-
-    /// Says that a work file cannot be decrypted, and what the user can do.
-    [[nodiscard]] static QString missingKeyText();
-    /// Names the edits that the file at `path` lacked, if there are any. Opens no prompt and takes no focus.
-    static void reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost);
 
 private:
     struct Place
@@ -55,33 +43,21 @@ private:
     };
 
     void look();
-    void keep(KeySpace &space, const QString &path);
-    [[nodiscard]] bool keepsOnlyHistory() const;
     void followSettings();
     void keepHistories();
     void keepHistory(KeySpace &space, Place &place);
-    void reportHistoryNotKept();
-    void followJournal(KeySpace &space, WorkKeeper &keeper);
-    void followKey(WorkKeeper &keeper);
-    void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
-    void followConflicts(KeySpace &space, WorkKeeper &keeper);
-    void followSecrets(WorkKeeper &keeper);
-    void tellOfSettled(const Journal &journal, quint64 run);
+    void startKeeper(KeySpace &space, WorkKeeper &keeper);
     void keepPreferences(Link &link);
-    void clear();
-    void askAbout(const SavedWork &left, const QString &path, const std::function<void()> &remove);
     [[nodiscard]] QString pathFor(Link &link) const;
 
     SessionView &m_view;
     const QString m_folder;
     WorkKeySource *const m_workKeys;
     KeychainNotice *const m_notice;
+    WorkMessages m_messages;
+    WorkCleanup m_cleanup;
     QSet<const Link *> m_followed; // their preferences are kept
     QHash<Link *, Place> m_places; // of the links whose cluster and user are known
-    QSet<QString> m_asked;         // files about whose edits the user was asked
-    QSet<QString> m_locked;        // files that clear() could not decrypt
-    QTimer m_clearing;
-    bool m_hasReportedHistory = false;
 };
 
 } // namespace etcdscope

@@ -2,7 +2,6 @@
 #include "app/tabs/productionoffer.h"
 
 #include "app/common/connectionnames.h"
-#include "app/storage/workshelf.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/storage/workcleanup.h"
+
+#include "app/common/connectionnames.h"
+#include "app/storage/workmessages.h"
+#include "app/storage/workoffer.h"
+#include "core/edit/savedwork.h"
+#include "core/edit/workkeysource.h"
+#include "core/session/session.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+
+#include <QDir>
+#include <QFile>
+
+#include <algorithm>
+#include <chrono>
+
+namespace etcdscope {
+
+bool keepsOnlyHistory(SessionView &view)
+{
+    return view.session().settings().keepHistory && !view.session().settings().keepWork;
+}
+
+bool hasWorkKey(const WorkKeySource *source)
+{
+    return source && source->known().latest();
+}
+
+WorkCleanup::WorkCleanup(SessionView &view, const QString &folder, WorkKeySource *workKeys,
+                         WorkMessages &messages)
+    : m_view(view)
+    , m_folder(folder)
+    , m_workKeys(workKeys)
+    , m_messages(messages)
+{
+    m_retry.setSingleShot(true);
+    m_retry.setInterval(std::chrono::seconds(2));
+    connect(&m_retry, &QTimer::timeout, this, &WorkCleanup::run);
+}
+
+void WorkCleanup::run()
+{
+    const QDir folder(m_folder);
+    const QString pattern = shelfName(m_view.session().settings()) + QLatin1String("-*.work");
+    const QStringList files = WorkKeeper::filesIn(m_folder, pattern);
+    for (const QString &copy : folder.entryList({pattern + QLatin1String(".copy")}, QDir::Files))
+        QFile::remove(folder.filePath(copy));               // see CopyRun
+    if (keepsOnlyHistory(m_view) && hasWorkKey(m_workKeys)) // WorkKeyring has encrypted the files with it
+        return;
+    for (const QString &path : files) {
+        if (m_locked.contains(path))
+            continue;
+        withWorkKeys( // without keys, an encrypted history stays
+            keepsOnlyHistory(m_view) ? nullptr : m_workKeys, this,
+            [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
+            [this, path](const std::optional<SavedWork> &left, bool isKeyMissing) {
+                if (isKeyMissing && keepsOnlyHistory(m_view))
+                    return;
+                if (isKeyMissing) {
+                    m_locked.insert(path);
+                    m_messages.reportMissingKey(path, {}, [this, path] {
+                        m_locked.remove(path);
+                        run();
+                    });
+                } else if (!left) {
+                    m_retry.start(); // another tab keeps its work there
+                } else if (left->hasUnwritten()) {
+                    offerEdits(*left, path, [path] { (void)WorkKeeper::remove(path); });
+                }
+            });
+    }
+}
+
+void WorkCleanup::offerEdits(const SavedWork &left, const QString &path, const std::function<void()> &remove)
+{
+    const auto links = m_view.session().links();
+    const WorkName name = WorkName::of(path);
+    const auto found = std::ranges::find_if(links, [&](Link *link) {
+        const auto &status = link->pulse().status();
+        const bool isSameCluster = status && status->clusterId == name.cluster;
+        return m_links.contains(link) && isSameCluster && (link->api() == Api::V2) == name.isV2;
+    });
+    if (found == links.end() || m_offered.contains(path) || !name.isFor(m_view.session().user(), left.origin))
+        return;
+    m_offered.insert(path);
+    KeySpace &space = (*found)->keys();
+    QByteArrayList keys;
+    for (const Draft &draft : left.drafts)
+        keys += draft.key;
+    if (!left.newKey.isEmpty())
+        keys += left.newKey.name.toUtf8();
+    for (const SharedChange &change : left.staged)
+        keys += change->write.key;
+    const QByteArray topic = "left " + path.toUtf8();
+    const auto restore = [this, &space, remove, left, topic] {
+        m_view.messages().dismiss(topic);
+        // A key that is edited here keeps this edit, and the other one stays on disk.
+        bool isAllBack = space.pending().restoreStaged(left.staged) == 0;
+        for (const Draft &draft : left.drafts)
+            isAllBack = space.drafts().restore(draft) && isAllBack;
+        if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
+            remove();
+    };
+    const auto discard = [this, remove, topic] {
+        m_view.messages().dismiss(topic);
+        remove();
+    };
+    m_view.messages().show(
+        topic,
+        {.severity = Severity::Warning,
+         .text =
+             tr("%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.",
+                nullptr, int(keys.size()))
+                 .arg(shortKeyList(keys)),
+         .buttons = {
+             {.text = tr("Continue Editing"),
+              .objectName = QStringLiteral("keptEdits.restore"),
+              .clicked = restore},
+             {.text = tr("Discard"), .objectName = QStringLiteral("keptEdits.delete"), .clicked = discard}}});
+}
+
+} // namespace etcdscope

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayList>
+#include <QObject>
+
+#include <functional>
+
+namespace etcdscope {
+
+class Journal;
+class KeychainNotice;
+class KeySpace;
+class SessionView;
+class WorkKeeper;
+class WorkKeySource;
+struct WithheldWork;
+
+/// The first few key names, for a message: "a, b, c, …".
+[[nodiscard]] QString shortKeyList(const QByteArrayList &keys);
+
+/// Shows a tab's messages about its work files: what was restored, and what cannot be saved or read. Owned by
+/// the WorkShelf.
+class WorkMessages final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WorkMessages)
+
+public:
+    /// All are borrowed. `workKeys` may be null.
+    WorkMessages(SessionView &view, WorkKeySource *workKeys, KeychainNotice &notice);
+
+    // Call these before the keeper starts: one of the first two, and then connectKeeper().
+    void connectEditKeeper(KeySpace &space, WorkKeeper &keeper);
+    void connectHistoryKeeper(WorkKeeper &keeper);
+    void connectKeeper(WorkKeeper &keeper);
+
+    /// Says that no keychain can encrypt the change history. Only the first call shows a message.
+    void reportHistoryNotKept();
+    [[nodiscard]] bool hasReportedHistory() const { return m_hasReportedHistory; }
+    void reportInterruptedRun(const Journal &journal, quint64 run);
+    /// Says that the file at `path` cannot be decrypted. `effect` is a sentence on what that means for the
+    /// tab, or empty if the tab does not write this file. Calls `retry` when the user unlocks the keychain or
+    /// clicks Retry.
+    void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
+
+    /// Says that a work file cannot be decrypted, and what the user can do.
+    [[nodiscard]] static QString missingKeyText();
+    /// Names the edits that the file at `path` lacked, if there are any. Opens no prompt and takes no focus.
+    static void reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost);
+
+private:
+    void connectKeySignals(WorkKeeper &keeper);
+    void connectSecretSignals(WorkKeeper &keeper);
+    void connectConflicts(KeySpace &space, WorkKeeper &keeper);
+
+    SessionView &m_view;
+    WorkKeySource *const m_workKeys;
+    KeychainNotice &m_notice;
+    bool m_hasReportedHistory = false;
+};
+
+} // namespace etcdscope
