@@ -46,9 +46,9 @@ QByteArray boltMetaPage(quint64 id, quint64 rootPage, quint64 pages)
     appendLittleEndian(meta, quint32(0));
     appendLittleEndian(meta, rootPage);
     appendLittleEndian(meta, quint64(0));
-    appendLittleEndian(meta, std::numeric_limits<quint64>::max()); // no list of free pages, as etcd has it
+    appendLittleEndian(meta, std::numeric_limits<quint64>::max()); // no free list, like etcd's files
     appendLittleEndian(meta, pages);
-    appendLittleEndian(meta, 2 - id); // bbolt keeps an even transaction on page 0
+    appendLittleEndian(meta, 2 - id); // the transaction ID; bbolt keeps the even one on page 0
 
     quint64 hash = 0xcbf29ce484222325; // FNV-1a
     for (const char byte : std::as_const(meta))
@@ -82,7 +82,7 @@ QByteArray BoltWriter::finish()
     for (const Child &bucket : m_buckets) {
         QByteArray value;
         appendLittleEndian(value, bucket.page);
-        appendLittleEndian(value, quint64(0)); // its sequence, which etcd does not use
+        appendLittleEndian(value, quint64(0)); // the bucket's sequence; etcd does not use it
         add(bucket.key, value);
     }
     const quint64 rootPage = endTree();
@@ -104,7 +104,7 @@ bool BoltWriter::isFullFor(qsizetype bytes) const
 void BoltWriter::writeNode()
 {
     const bool isBranch = m_node == Node::Branch;
-    qsizetype toData = qsizetype(m_elements.size()) * boltElementSize; // from the element that is written
+    qsizetype toData = qsizetype(m_elements.size()) * boltElementSize; // from the current element to the data
     const qsizetype pages = wholeBoltPages(boltHeaderSize + toData + m_data.size());
     QByteArray bytes = boltPageHeader(m_nextPage, isBranch ? BoltPageKind::Branch : BoltPageKind::Leaf,
                                       m_elements.size(), pages);
@@ -137,7 +137,7 @@ quint64 BoltWriter::endTree()
     while (m_children.size() > 1) {
         const std::vector<Child> below = std::exchange(m_children, {});
         for (const Child &child : below) {
-            // bbolt panics when it rebalances below a branch with one child, so the last joins the others.
+            // The last child joins the current node: bbolt panics if it rebalances below a one-child branch.
             if (&child != &below.back() && isFullFor(child.key.size()))
                 writeNode();
             addElement(child.key, {}, child.page);

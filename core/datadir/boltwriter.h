@@ -9,14 +9,14 @@
 
 namespace etcdscope {
 
-/// Lays out a new bbolt database from front to back, with full pages and no free ones. Add the items of a
-/// bucket in the order of their keys, end the bucket, and go on with the next in the order of their names.
+/// Writes a new bbolt database sequentially, with full pages and no free pages. For each bucket, call add()
+/// for its items in key order and then endBucket(). Write the buckets in the order of their names.
 class BoltWriter final
 {
 public:
     static constexpr qsizetype pageSize = 4'096;
 
-    /// Gets all pages after the two meta pages, in order.
+    /// Receives all pages that follow the two meta pages, in order.
     using Sink = std::function<void(QByteArrayView)>;
 
     explicit BoltWriter(Sink sink);
@@ -51,7 +51,7 @@ private:
     Node m_node = Node::Leaf;
     std::vector<Element> m_elements; // of the node that is being filled
     QByteArray m_data;
-    std::vector<Child> m_children; // the nodes of this level that are written
+    std::vector<Child> m_children; // the finished nodes of the tree level that is being written
     std::vector<Child> m_buckets;
 };
 

@@ -11,7 +11,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Of one revision. A deletion can have millions, and many requests may be held against it.
+/// Limits how many versions of one revision are compared with a request. One range delete can create millions
+/// of versions, and many requests may be compared with that revision.
 constexpr VersionNumber maxCheckedVersions = 256;
 
 } // namespace
@@ -23,7 +24,7 @@ DatabaseHistory::DatabaseHistory(const SnapshotContents &contents)
 {
     if (const std::optional<DatabaseLoss> &loss = contents.facts.loss) {
         m_isGarbled = loss->isGarbled;
-        // The compaction is noted in the bucket "meta".
+        // Without an intact bucket "meta", the compaction revision is unknown.
         m_isIntact = loss->gaps.empty() && loss->doubted.empty() && loss->uncertainUpTo == 0 &&
                      !loss->isEndLost && !m_isGarbled && loss->shown != RecoveryChoice::Keys::Uncertain &&
                      !loss->damagedBuckets.contains("meta");
@@ -68,7 +69,8 @@ DatabaseHistory::State DatabaseHistory::stateOf(const QByteArray &key, const Rev
 {
     if (m_isGarbled || at.high > m_newest)
         return {};
-    // A version that has survived the compaction was the key's value from its own revision up to there.
+    // A compaction keeps only the version that was current at the compaction revision. So that version also
+    // gives the key's state at older revisions, back to its own modRevision.
     const std::optional<StoredVersion> version = newest(key, std::max(at.high, m_compacted));
     if (!version)
         return {.isKnown = m_isIntact && at.low >= m_compacted};
@@ -96,7 +98,7 @@ bool DatabaseHistory::mayHaveWritten(const RequestWrites::Write &write, const St
     const LoggedRequest::Step &put = *write.step;
     if (QByteArrayView(put.key) != version.key || (!put.keepsLease && put.lease != version.lease))
         return false;
-    // A value with a sector of zeros may differ from what was written.
+    // A stored value with a zeroed sector may differ from the put's value, so it is not compared.
     const std::optional<DatabaseLoss> &loss = m_contents.facts.loss;
     return put.keepsValue || (loss && loss->zeroedValues > 0 && !loss->isCertain(version.modRevision)) ||
            (put.value.size() == version.valueSize && valueOf(version).value_or(put.value) == put.value);
@@ -119,7 +121,7 @@ std::optional<bool> DatabaseHistory::holds(const LoggedRequest::Comparison &comp
     std::strong_ordering order = std::strong_ordering::equal;
     if (comparison.target == Target::Value) {
         if (!state.version)
-            return false; // whatever the test is
+            return false; // in etcd, every comparison with the value of a missing key fails
         const std::optional<QByteArray> value = valueOf(version);
         if (!value)
             return std::nullopt;
@@ -188,7 +190,8 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint6
             return false;
         const State after = stateOf(write.step->key, RevisionBounds::exactly(revision));
         const bool isWritten = after.version && after.version->modRevision == revision;
-        // Only a transaction can delete a key and write it again.
+        // A put must leave a version at this revision. A delete must leave no key, unless the same
+        // transaction wrote the key again.
         return after.isKnown && !isWritten && (!write.isDelete() || after.version);
     };
     return !anyWrite(leftNoTrace) && mayTake(row, branch, RevisionBounds::exactly(revision - 1));
@@ -205,7 +208,8 @@ bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const 
 {
     if (row.writes.size() == 1 && !row.writes.front().isDelete())
         return row.writes.front().branch == branch && !row.writes.front().isNested;
-    // The keys that the next revision has deleted were there to be deleted.
+    // For a range delete or a lease revocation, test the first key that the next revision changed. If the
+    // request covers that key and the key existed, the request would delete it.
     const auto [first, end] = before.isExact() && hasAllOf(before.low + 1)
                                   ? versionsOf(before.low + 1)
                                   : std::pair<VersionNumber, VersionNumber>();

@@ -12,8 +12,9 @@ namespace etcdscope {
 
 struct SnapshotContents;
 
-/// What a database proves about its past. Above its compaction an intact database has every version. Below
-/// it, and after damage, the versions that it has are true, but a missing one proves nothing. For one thread.
+/// Answers questions about past revisions from the versions in a database. An intact database has every
+/// version above its compaction revision. Below that revision, or after damage, the stored versions are
+/// correct, but a missing version proves nothing. Not thread-safe.
 class DatabaseHistory final
 {
 public:
@@ -25,30 +26,29 @@ public:
         std::optional<StoredVersion> version = {}; ///< empty = the key did not exist, or that is not known
     };
 
-    /// `contents` are borrowed.
     explicit DatabaseHistory(const SnapshotContents &contents);
 
-    /// False if bytes of the database were changed. Then it proves nothing.
+    /// False if bytes of the database were corrupted, not just lost. Such a database proves nothing.
     [[nodiscard]] bool isTrusted() const { return !m_isGarbled; }
     [[nodiscard]] bool isIntact() const { return m_isIntact; }
-    /// Whether it has all versions that were written at this revision.
+    /// Whether the database has all versions that were written at this revision.
     [[nodiscard]] bool hasAllOf(qint64 revision) const;
-    /// The first version that it has of this revision, and the one after the last.
+    /// The numbers of the stored versions of this revision, as a half-open range.
     [[nodiscard]] std::pair<VersionNumber, VersionNumber> versionsOf(qint64 revision) const;
-    /// The newest put or deletion of the key that it has, up to this revision.
+    /// The key's newest stored put or deletion at or before `revision`.
     [[nodiscard]] std::optional<StoredVersion> newest(const QByteArray &key, qint64 revision) const;
-    /// Known only if the key was the same at all these revisions.
+    /// The result is known only if the key had the same state at every revision within `at`.
     [[nodiscard]] State stateOf(const QByteArray &key, const RevisionBounds &at) const;
     /// Empty if the file cannot be read, or has changed.
     [[nodiscard]] std::optional<QByteArray> valueOf(const StoredVersion &version) const;
 
-    // These say false only where the database proves it.
+    // The may…() functions return false only if the database proves that the answer is no.
     [[nodiscard]] bool mayHaveWritten(const RequestWrites::Write &write, const StoredVersion &version) const;
     [[nodiscard]] bool mayTake(const RequestWrites &row, Branch branch, const RevisionBounds &before) const;
     [[nodiscard]] bool mayHaveMade(const RequestWrites &row, Branch branch, qint64 revision) const;
     [[nodiscard]] bool mayHaveMade(const RequestWrites &row, qint64 revision) const;
 
-    /// Whether the branch is known to change a key, unless the request is refused.
+    /// Whether this branch of the request is certain to change a key, provided that etcd does not reject it.
     [[nodiscard]] bool wouldWrite(const RequestWrites &row, Branch branch,
                                   const RevisionBounds &before) const;
 
@@ -61,7 +61,7 @@ private:
     const qint64 m_compacted;
     const qint64 m_newest;
     bool m_isIntact = true;
-    mutable VersionNumber m_lastFound = 0; // revisions are mostly asked for in a row
+    mutable VersionNumber m_lastFound = 0; // speeds up versionsOf() for consecutive revisions
     bool m_isGarbled = false;
 };
 

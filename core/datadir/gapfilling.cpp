@@ -25,7 +25,7 @@ struct GapAnchor
     qint64 revision = 1; ///< RevisionBounds::unbounded = unknown
 };
 
-/// The entries to replay, without `end`.
+/// The WAL entries to replay, from `begin` up to but not including `end`.
 struct GapSpan
 {
     GapAnchor begin;
@@ -38,7 +38,8 @@ bool hasLostRevision(const SnapshotContents &contents, qint64 first, qint64 last
     return first <= last && gap != contents.lostRevisions.end() && gap->first <= last;
 }
 
-/// The shortest spans that cover all lost revisions. Empty if the keys before the first one are unknown.
+/// The shortest spans of WAL entries that together cover all lost revisions. Empty if the state of the keys
+/// before the first span is unknown.
 std::vector<GapSpan> spansOfGaps(const MemberFiles &files, const RequestOutcomes &outcomes, GapAnchor end)
 {
     const SnapshotContents &contents = *files.contents;
@@ -62,11 +63,12 @@ std::vector<GapSpan> spansOfGaps(const MemberFiles &files, const RequestOutcomes
     return spans;
 }
 
-/// Continues a history with replayed requests and stored versions, and checks each against the other.
+/// Rebuilds the history of a damaged database from WAL requests and from the versions that survived. The
+/// replayed keys are checked against the surviving versions.
 class GapReplay final
 {
 public:
-    /// All are borrowed. `start` has the first versions of `stored`.
+    /// `stored` has all surviving versions. `start` has only those before the first replayed request.
     GapReplay(const RaftLog &log, const VersionLog &stored, const SnapshotContents &start, ReplayedKeys &keys,
               const SnapshotProgress &progress)
         : m_log(log)
@@ -79,7 +81,7 @@ public:
     {
     }
 
-    /// Takes the stored versions up to this revision. False if they contradict the history so far.
+    /// Copies stored versions up to `revision` into the keys. False if they contradict the replay.
     [[nodiscard]] bool copyUpTo(qint64 revision)
     {
         while (m_keys.revision() < revision) {
@@ -98,7 +100,8 @@ public:
         return true;
     }
 
-    /// For a WAL that begins with an empty cluster, so that users, leases and alarms are always known.
+    /// Replays all entries before `end`. The WAL must begin with an empty cluster, so that users, leases and
+    /// alarms are known at every entry.
     [[nodiscard]] bool replayFromStart(GapAnchor end)
     {
         RequestApplier applier(m_log, SnapshotContents(), m_keys);
@@ -110,9 +113,9 @@ public:
         return end.revision == RevisionBounds::unbounded || end.revision == m_keys.revision();
     }
 
-    /// The users, leases and alarms of that time are unknown, so this assumes that they rejected nothing.
-    /// The final revision proves that, provided that every request after a doubtful one writes: then no
-    /// other request can have made up for a rejected one.
+    /// Replays the span without knowing the users, leases and alarms of that time. It assumes that they
+    /// rejected nothing. Reaching the final revision proves that, if every request after the first doubtful
+    /// one writes. Otherwise another request could have created the revision of a rejected one.
     [[nodiscard]] bool replay(const GapSpan &span, const RequestOutcomes &outcomes)
     {
         bool isDoubtful = false;
@@ -150,7 +153,7 @@ private:
         return number < m_stored.size() && m_stored.at(number).modRevision <= revision;
     }
 
-    /// Compares the newest revision with the database. Also false after a cancellation.
+    /// Whether the replayed keys match the stored versions up to the current revision. False if cancelled.
     [[nodiscard]] bool matchesStored()
     {
         const auto metadata = [](const StoredVersion &one) {
@@ -177,7 +180,7 @@ private:
     VersionNumber m_next; // the first stored version that was not compared yet
 };
 
-/// Replaces the history after `revision` with what `fill` replays, unless that fails.
+/// Replaces the history after `revision` with what `fill` replays. If `fill` fails, the old history stays.
 bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &contents,
                          const SnapshotProgress &progress, const std::function<bool(GapReplay &)> &fill)
 {
@@ -187,7 +190,7 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
     const VersionNumber kept = stored.countUpTo(revision);
     for (VersionNumber number = 0; number < kept; ++number) {
         const StoredVersion version = stored.at(number);
-        if (version.lease != 0) // the lease may have been revoked in a gap
+        if (version.lease != 0) // a lost revision may have revoked the lease and removed its record
             contents.leases.try_emplace(version.lease);
         contents.append(version);
     }

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Follows one key through the log.
+/// Builds the KeyTrail of one key from the rows of the WAL, which must be added in order.
 class TrailWalk final
 {
 public:
@@ -57,7 +57,8 @@ public:
 private:
     using Presence = TouchFate::Presence;
 
-    /// After entries that are not there, only the database knows of leases that the key may have.
+    /// Called where WAL entries are missing. The key may then exist or not, and may have any lease that one
+    /// of its stored versions has.
     void forget()
     {
         m_presence = Presence::Unknown;
@@ -125,7 +126,7 @@ private:
         if (touch.isDelete)
             return noteDeletion(isDone || fate.wasRun(&write));
         if (write.step->keepsLease)
-            return; // a key whose lease is not known can go with any lease
+            return; // the possible leases stay the same
         if (isDone) {
             setLeases({touch.lease});
             m_presence = Presence::Present;
@@ -144,7 +145,7 @@ private:
     std::deque<TrailStep> m_steps;
     qint64 m_index = 0;
     Presence m_presence = Presence::Unknown;
-    std::set<qint64> m_leases; // that the key may have; 0 = none
+    std::set<qint64> m_leases; // the leases that the key may have; 0 = no lease
     bool m_hasStoredLeases = false;
 };
 

@@ -15,34 +15,33 @@ namespace etcdscope {
 class RequestOutcomes;
 struct MemberFiles;
 
-/// What one request of the write-ahead log does to one key. A transaction can have one for each branch.
+/// What one WAL request does to one key. A transaction can have one KeyTouch for each branch.
 struct KeyTouch
 {
-    /// For a request that the database lacks: what happens if it is applied.
+    /// Whether the write took effect. For an unapplied request: whether it would take effect if applied.
     enum class Fate {
         Done,
-        MayBeRefused,  ///< or, for a deletion, the key may not have been there
-        BranchUnknown, ///< it stands in a transaction, which may have taken the other branch
+        MayBeRefused,  ///< etcd may have rejected the request, or a delete may have found no key
+        BranchUnknown, ///< the write is in a transaction that may have taken the other branch
         OtherBranch,
         Refused,
         NoChange,    ///< the request changed nothing, or the key was not there to be deleted
-        Overwritten, ///< by a later leader
+        Overwritten, ///< a later leader overwrote the WAL entry
     };
 
     QByteArray key = {};
     bool isDelete = false;
     Fate fate = Fate::MayBeRefused;
-    RequestOutcome::Branch branch =
-        RequestOutcome::Branch::Unknown; ///< it stands in; Unknown = no transaction
-    /// That a put writes. Empty for a deletion, for a put that keeps the value, and in a KeyTrail.
+    RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown; ///< Unknown = not in a transaction
+    /// The value that a put writes. Empty for a deletion, for a put with ignore_value, and in a KeyTrail.
     std::optional<QByteArray> value = {};
     bool keepsValue = false;
-    qint64 lease = 0; ///< that a put names
+    qint64 lease = 0; ///< the lease ID in a put
 
     [[nodiscard]] bool isPossible() const { return fate <= Fate::BranchUnknown; }
 };
 
-/// One row of the log in the trail of a key.
+/// One write or lease revocation in the WAL that concerns the key of a KeyTrail.
 struct TrailStep
 {
     qsizetype row = 0;
@@ -52,16 +51,16 @@ struct TrailStep
     RequestStatus status = RequestStatus::Applied;
     RequestOutcome outcome = {};
     KeyTouch touch = {};
-    int place = 0; ///< tells the touches of one row apart
+    int place = 0; ///< the position of this write in RequestWrites::writes
 };
 
-/// The requests that name a key, delete a range with it, or revoke its lease.
+/// The WAL requests that put or delete one key, delete a range that contains it, or revoke its lease.
 struct KeyTrail
 {
     static constexpr size_t maxSteps = 10'000;
 
     std::vector<TrailStep> steps = {}; ///< in the order of the log
-    bool isCut = false;                ///< these are only the newest
+    bool isCut = false;                ///< only the newest maxSteps steps were kept
     bool hasGaps = false;              ///< entries are missing from the log, or could not be read
 };
 
@@ -71,40 +70,41 @@ struct KeyTrail
 /// The value that a step of a trail writes. Blocks. Empty if it writes none, or the file has changed.
 [[nodiscard]] std::optional<QByteArray> valueOf(const MemberFiles &files, const TrailStep &step);
 
-/// What a key had just before a request.
+/// The value and lease that a key had just before a request.
 struct FormerValue
 {
     enum class Source {
         Database,
-        Log,          ///< the database does not have it
+        Log,          ///< from an earlier put in the WAL; the database lacks that version
         Absent,       ///< the key did not exist
-        OlderThanLog, ///< if the key existed
+        OlderThanLog, ///< unknown; if the key existed, it was written before the WAL begins
     };
-    /// The first reason why the key may have had something else.
+    /// Why the former value may be wrong. Only the first reason found is kept.
     enum class Doubt {
         None,
-        MayBeRefused,  ///< the request that wrote it, or a later one
-        BranchUnknown, ///< of the transaction that wrote it, or of a later one
-        Damage,        ///< the database has lost versions, or this one is from a page that nothing points to
+        MayBeRefused,  ///< etcd may have rejected the request that wrote the value, or a later one
+        BranchUnknown, ///< the write, or a later one, is in a transaction whose branch is unknown
+        Damage,        ///< the database has lost versions, or the version is from an unreferenced page
         GapInLog,
     };
 
     Source source = Source::OlderThanLog;
     Doubt doubt = Doubt::None;
-    /// Empty without one, and past RowKeys::maxValueBytes. Then ask keysOfRow() for this key alone.
+    /// Empty if there is no value, or if RowKeys::maxValueBytes is used up. In the second case, call
+    /// keysOfRow() with this key as `only`.
     std::optional<QByteArray> value = {};
     qint64 lease = 0;
-    qint64 revision = 0;               ///< at which it was written; 0 = not known
-    std::optional<qsizetype> row = {}; ///< that wrote it, or for Absent deleted it
-    qint64 index = 0;                  ///< of that row
-    QByteArray user = {};              ///< of that row
+    qint64 revision = 0;               ///< the revision that wrote the value; 0 = not known
+    std::optional<qsizetype> row = {}; ///< the WAL row that wrote the value or, for Absent, deleted the key
+    qint64 index = 0;                  ///< the raft index of `row`
+    QByteArray user = {};              ///< the user who sent the request in `row`
 };
 
 /// The keys that one request writes or deletes.
 struct RowKeys
 {
     static constexpr size_t maxKeys = 100'000;
-    static constexpr qint64 maxValueBytes = 64 * 1024 * 1024; ///< of all former values
+    static constexpr qint64 maxValueBytes = 64 * 1024 * 1024; ///< for all former values together
 
     struct Key
     {
@@ -112,14 +112,15 @@ struct RowKeys
         FormerValue former = {};
     };
 
-    std::vector<Key> keys = {}; ///< sorted; both branches of a transaction
-    bool isCut = false;         ///< there are more than maxKeys
-    /// It deletes a range or revokes a lease, which may have had keys that neither file knows any more.
+    std::vector<Key> keys = {}; ///< sorted by key; includes both branches of a transaction
+    bool isCut = false;         ///< the request has more than maxKeys keys
+    /// The request deletes a range or revokes a lease, and may have removed keys that neither the database
+    /// nor the WAL still has.
     bool mayLackKeys = false;
 };
 
-/// With `only`, the result has that key alone. May read the log up to the row. Blocks. Empty if it was
-/// cancelled.
+/// Finds the keys that the request in `row` writes, and their former values. `only` limits the result to one
+/// key. May read the whole WAL up to the row. Blocks. Empty if it was cancelled.
 [[nodiscard]] std::optional<RowKeys> keysOfRow(const MemberFiles &files, const RequestOutcomes &outcomes,
                                                qsizetype row, const std::atomic<bool> &isCancelled,
                                                const std::optional<QByteArray> &only = {});

@@ -14,17 +14,17 @@
 #include <array>
 #include <utility>
 
-// The numbers of fields are those of etcd's raft_internal.proto, rpc.proto and etcdserver.proto, and of
-// raft.proto. A secret cannot get into a result, because only the fields that are named here are copied.
+// The field numbers come from etcd's raft_internal.proto, rpc.proto and etcdserver.proto, and from
+// raft.proto. Only the fields named here are copied, so no password or token can get into a result.
 
 namespace etcdscope {
 
 namespace {
 
 constexpr int maxTxnDepth = 128;     // etcd's own limit, unless --max-txn-ops is raised
-constexpr int maxTxnParts = 200'000; // each takes a hundred times the memory of its shortest form
+constexpr int maxTxnParts = 200'000; // a decoded part needs 100 times the memory of its shortest encoding
 
-/// The fields 1 to 8 of a message. Fields that are absent, or of another type, are 0 or empty.
+/// Reads fields 1 to 8 of a protobuf message. A field that is absent or has another type reads as 0 or empty.
 class LoggedMessage final
 {
 public:
@@ -51,7 +51,7 @@ private:
     bool m_isValid = false;
 };
 
-/// `name` is a literal.
+/// `name` must be a string literal, because it is not copied.
 void nameRequest(LoggedRequest &request, LoggedRequest::Kind kind, const char *name)
 {
     request.kind = kind;
@@ -67,7 +67,7 @@ bool readLoggedComparison(QByteArrayView bytes, LoggedRequest::Comparison &compa
     comparison.test = Comparison::Test(message.id(1));
     comparison.target = Comparison::Target(message.id(2));
     comparison.key = message.bytes(3);
-    // etcd compares with nothing if the operand is not that of the target.
+    // Each target has its own operand field, 4 to 8. If another one is set, etcd compares with 0 or "".
     comparison.number = message.number(4 + message.id(2));
     if (comparison.target == Comparison::Target::Value)
         comparison.value = message.bytes(7);
@@ -80,11 +80,11 @@ bool readLoggedComparison(QByteArrayView bytes, LoggedRequest::Comparison &compa
 
 struct LoggedStepContext
 {
-    const char *entry = nullptr; // where its data begins
+    const char *entry = nullptr; // the start of the WAL entry's data, for Step::valueOffset
     int parts = 0;
 };
 
-/// `operation` is the field of a RequestOp: 1 = range, 2 = put, 3 = delete, 4 = transaction.
+/// `operation` is the field number in RequestOp: 1 = range, 2 = put, 3 = delete, 4 = transaction.
 bool readLoggedStep(quint32 operation, QByteArrayView bytes, LoggedRequest::Step &step, int depth,
                     LoggedStepContext &context)
 {
@@ -126,7 +126,7 @@ bool readLoggedStep(quint32 operation, QByteArrayView bytes, LoggedRequest::Step
     return message.isValid();
 }
 
-/// etcd keeps the name and the addresses of a member as JSON.
+/// Copies a member's name and URLs from etcd's JSON into `request`, and returns the parsed object.
 QJsonObject takeMemberJson(QByteArrayView json, QStringView urlsName, LoggedRequest &request)
 {
     QJsonObject member = QJsonDocument::fromJson(json.toByteArray()).object();
@@ -141,7 +141,7 @@ QJsonObject takeMemberJson(QByteArrayView json, QStringView urlsName, LoggedRequ
 
 bool readConfChange(QByteArrayView data, LoggedRequest &request)
 {
-    // The first form has a number in field 2, and the second a list of changes.
+    // Raft has two formats. Field 2 is a number in ConfChange (the first form), and a list in ConfChangeV2.
     int changes = 0;
     bool isFirstForm = false;
     const bool isValid = readLoggedFields(data, [&](const wire::Head &head, QByteArrayView) {
@@ -274,7 +274,7 @@ bool readPublishedMember(const LoggedMessage &message, LoggedRequest &request)
     });
 }
 
-/// `field` is that of the InternalRaftRequest.
+/// `field` is the number of the InternalRaftRequest field that contains `bytes`.
 bool readRequestBody(quint32 field, QByteArrayView bytes, QByteArrayView entry, LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;
@@ -363,7 +363,8 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
     return true;
 }
 
-/// etcd 3.4 logs passwords in clear. Its entries cannot be told from those of later releases by their kind.
+/// etcd 3.4 logs passwords in plaintext. An entry does not show which release wrote it, so these kinds of
+/// request always count.
 bool mayHavePassword(const LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;

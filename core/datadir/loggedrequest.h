@@ -9,12 +9,12 @@
 
 namespace etcdscope {
 
-/// What one entry of the write-ahead log asks for. It is a request, not its outcome. It never has a password,
-/// the hash of one, or a token.
+/// The decoded request of one WAL entry. It does not say whether the request succeeded. It never contains a
+/// password, a password hash or a token.
 struct LoggedRequest
 {
     enum class Kind {
-        Unknown, ///< it cannot be read, or is of a newer etcd
+        Unknown, ///< the entry cannot be decoded, or comes from a newer etcd
         NewLeader,
         Range,
         Put,
@@ -28,7 +28,7 @@ struct LoggedRequest
         SignIn,
         Access,  ///< authentication, users and roles
         Member,  ///< a change of the membership, or a member's name and addresses
-        Cluster, ///< its version, or a downgrade
+        Cluster, ///< a change of the cluster version, or a downgrade
         V2,
     };
     struct Comparison
@@ -51,7 +51,7 @@ struct LoggedRequest
         QByteArray rangeEnd = {};
         QByteArray value = {};
         qint64 lease = 0;
-        qint64 revision = 0; ///< at which a range reads
+        qint64 revision = 0; ///< the revision at which a Range reads
         bool keepsValue = false;
         bool keepsLease = false;
         bool wantsPrevious = false;
@@ -69,25 +69,25 @@ struct LoggedRequest
     Kind kind = Kind::Unknown;
     /// For scripts: "put", "delete", "txn", "lease-grant", "user-add", … See docs/command-line/wal.md.
     QByteArray name = {};
-    QByteArray user = {}; ///< empty = authentication was off, or etcd itself asked
+    QByteArray user = {}; ///< empty = authentication was off, or etcd itself made the request
     qint64 authRevision = 0;
-    /// Bytes of the entry. Empty if it may have a password, whose length they would tell.
+    /// The entry's size in bytes. Empty if it may contain a password, whose length the size would reveal.
     std::optional<qint64> size = {};
 
     Step step = {};          ///< for Range, Put, Delete and Txn
-    qint64 lease = 0;        ///< its id
-    qint64 number = 0;       ///< the seconds of a lease, the revision of a compaction
-    quint64 memberId = 0;    ///< of an alarm or a change of members
+    qint64 lease = 0;        ///< the lease ID of GrantLease and RevokeLease
+    qint64 number = 0;       ///< the TTL in seconds for GrantLease, the revision for Compact
+    quint64 memberId = 0;    ///< the member that an alarm or a membership change is about
     QByteArray subject = {}; ///< the user, role, alarm, member, version or v2 path that it is about
-    /// The role that a user gets or loses, the key of a permission, a member's URLs, the value of a v2 key.
+    /// By kind of request: a granted or revoked role, a permission's key, a member's URLs, or a v2 value.
     QByteArray detail = {};
     std::vector<Checkpoint> checkpoints = {};
 
-    /// The ranges, puts and deletes of the request, from all branches, in their order. They point into it.
+    /// The ranges, puts and deletes of all branches, in order. The pointers point into this request.
     [[nodiscard]] std::vector<const Step *> keySteps() const;
 };
 
-/// Any bytes are safe to pass.
+/// Safe for any input. Malformed data gives Kind::Unknown.
 [[nodiscard]] LoggedRequest decodeRequest(QByteArrayView data, bool isConfChange);
 
 } // namespace etcdscope

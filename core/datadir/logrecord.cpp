@@ -65,7 +65,7 @@ std::optional<LogRecordData> LogRecordData::read(QByteArrayView data)
 {
     LogRecordData result;
     const bool isRead = readLoggedFields(data, [&result](const wire::Head &head, QByteArrayView contents) {
-        if (head.field > 4) // of a newer etcd
+        if (head.field > 4) // ignore fields that a newer etcd may add
             return true;
         if (head.type == wire::Type::Varint && head.field <= 3) {
             result.numbers[head.field - 1] = head.value;

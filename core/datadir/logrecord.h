@@ -29,7 +29,7 @@ template<class Take> [[nodiscard]] bool readLoggedFields(QByteArrayView message,
     return true;
 }
 
-/// The frame and the head of one record in a segment of the write-ahead log. Offsets are in the file.
+/// The length prefix ("frame") and header of one record in a WAL segment. All offsets are file offsets.
 struct LogRecord
 {
     static constexpr qint64 frameBytes = 8;
@@ -47,26 +47,27 @@ struct LogRecord
     [[nodiscard]] static LogRecord read(FileWindow &window, qint64 fileSize, qint64 offset);
 
     Status status = Status::Malformed;
-    Type type = Type::None; ///< may be none of the known ones
-    quint32 checksum = 0;   ///< of the data of all records up to this one
+    Type type = Type::None; ///< a damaged record may have a value outside the enum
+    quint32 checksum = 0;   ///< the running CRC of the data of all records, including this one
     qint64 dataOffset = 0;
     qint64 dataSize = 0;
-    qint64 end = 0; ///< as the frame says, with the padding; 0 = the frame is incomplete
+    qint64 end = 0; ///< the offset after the record and its padding; 0 = the frame is incomplete
 };
 
-/// The data of a record. Every type has up to three numbers, and then bytes.
+/// The decoded data of a WAL record. Every record type has up to three numbers, followed by optional bytes.
 struct LogRecordData
 {
-    /// Empty unless the data has that form.
+    /// Empty if the data is malformed or has another layout.
     [[nodiscard]] static std::optional<LogRecordData> read(QByteArrayView data);
 
-    /// - Metadata: member, cluster
+    /// The meaning depends on the record's type:
+    /// - Metadata: member ID, cluster ID
     /// - Entry: type, term, index
     /// - HardState: term, vote, commit
     /// - Snapshot: index, term
     std::array<quint64, 3> numbers = {};
     QByteArrayView bytes = {}; ///< the request of an entry, or the members of a snapshot
-    quint32 bytesField = 0;    ///< 0 = there are none
+    quint32 bytesField = 0;    ///< the protobuf field number of `bytes`; 0 = there are no bytes
 };
 
 } // namespace etcdscope

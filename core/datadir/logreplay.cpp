@@ -15,14 +15,15 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 longReplay = 10'000; // entries
+constexpr qint64 longReplay = 10'000; // a replay of more entries reports its progress
 
-/// Whether it is known what the entry after the database's index finds.
+/// Whether the database is known to be the state to which the next WAL entry applies. Without an applied
+/// index, that is true only for an empty database of a cluster that was not restored.
 bool isStartKnown(const RaftLog &log, const SnapshotContents &database)
 {
     if (database.facts.appliedIndex != 0)
         return database.facts.appliedIndex > 0;
-    // A restore marks a snapshot in term 1, in which no leader is ever elected.
+    // A restore writes a snapshot record with term 1. No elected leader ever has that term.
     const bool wasRestored =
         std::ranges::any_of(log.facts().snapshots, [](const RaftLog::SnapshotMark &mark) {
             return mark.index > 0 && mark.term == 1;
@@ -30,7 +31,7 @@ bool isStartKnown(const RaftLog &log, const SnapshotContents &database)
     return !wasRestored && database.facts.position.value <= 1;
 }
 
-/// Why the log has nothing after this index. None at its true end.
+/// Why the WAL has no usable entry after `lastIndex`. Stop::None if the WAL simply ends there.
 LogReplay::Stop reasonForEnd(const RaftLog &log, qint64 lastIndex)
 {
     using enum RaftLogFault::Kind;
@@ -52,7 +53,7 @@ void takeReplayedRecords(SnapshotContents &contents, BucketRecords records, qint
     contents.records = std::move(records);
     std::map<QByteArray, QByteArray> &meta = contents.records["meta"];
     meta["consistent_index"] = storedNumber(index);
-    if (meta.contains("term")) // since 3.5
+    if (meta.contains("term")) // etcd stores the term since 3.5
         meta["term"] = storedNumber(term);
     contents.decodeRecords();
 }
@@ -120,7 +121,8 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     if (reach.stop == Stop::None)
         reach.stop = reasonForEnd(log, reach.lastIndex);
     reach.isCutShort = reach.stop != Stop::None;
-    // Damage at the end of the log may hide a later commit.
+    // The committed part gets the same stop reason if the replay stopped inside it. It also does if it ends
+    // with the WAL, because damage at the end may hide a later commit index.
     const bool endsWithLog = reach.lastIndex >= log.facts().lastIndex;
     if (reach.lastIndex < replay->m_agreedIndex ||
         (endsWithLog && reach.lastIndex == replay->m_agreed.lastIndex))

@@ -16,8 +16,8 @@ class RaftLog;
 struct SnapshotContents;
 struct SnapshotProgress;
 
-/// What etcd would make of the requests that its log has and its database lacks. It never changes, so threads
-/// may share it.
+/// The result of applying, as etcd would, the requests that the WAL has and the database lacks. It is
+/// immutable, so threads may share it.
 class LogReplay final
 {
 public:
@@ -27,44 +27,44 @@ public:
         MissingEntries,
         DamagedLog,
         UnknownRequest,
-        DamagedDatabase, ///< the request needs what the database may have lost
+        DamagedDatabase, ///< the request depends on data that the database may have lost
         /// The database does not say how far it has applied the log. Or there is no database, and the member
         /// began with the keys of a snapshot.
         UnknownStart,
-        DependsOnServer, ///< on its patch release, on a flag, or on the member that the client asked
+        DependsOnServer, ///< the outcome depends on the patch release, a flag, or the member asked
     };
-    /// The state after some of those requests.
+    /// How far a replay gets, and the state of the store at that point.
     struct Reach
     {
         qint64 lastIndex = 0;
-        qint64 requests = 0; ///< on top of the database; each entry counts
+        qint64 requests = 0; ///< the number of entries applied on top of the database, of any kind
         qint64 revision = 0;
-        qint64 keys = 0;         ///< certain and uncertain ones
-        bool isCutShort = false; ///< what follows is damaged or missing, or its outcome cannot be known
-        Stop stop = Stop::None;  ///< why it is cut short
+        qint64 keys = 0;         ///< the number of keys, both certain and uncertain
+        bool isCutShort = false; ///< the next entry is damaged or missing, or its outcome cannot be known
+        Stop stop = Stop::None;  ///< the reason for isCutShort
     };
 
-    /// Works out all those requests, and applies to `contents` the ones that `apply` names. `contents` were
-    /// just read, and still have both kinds of keys. Blocks. Null if it was cancelled.
+    /// Determines the outcome of every unapplied request, and applies those that `apply` selects to
+    /// `contents`. Call it before SnapshotContents::keepChosenKeys(). Blocks. Null if it was cancelled.
     [[nodiscard]] static std::shared_ptr<const LogReplay> run(const RaftLog &log, SnapshotContents &contents,
                                                               RecoveryChoice::Apply apply,
                                                               SnapshotProgress &progress);
 
-    /// What each choice gives, whichever was made. Apply::None is the database itself.
+    /// The result for any choice, not only the one passed to run(). Apply::None gives the stored database.
     [[nodiscard]] Reach reachOf(RecoveryChoice::Apply apply) const;
-    /// Entries up to this index are agreed.
+    /// Entries up to this index are committed.
     [[nodiscard]] qint64 agreedIndex() const { return m_agreedIndex; }
     /// Empty for an index that the database has applied, and past reachOf(Apply::All).
     [[nodiscard]] std::optional<RequestOutcome> outcomeOf(qint64 index) const;
-    /// Users that got their password from a request that was applied to the contents. etcd 3.4 logs a
-    /// password in clear, and it is not kept. So these users cannot sign in until they get a new one.
+    /// The users whose password was set by a replayed request of etcd 3.4. That release logs passwords in
+    /// plaintext, and the replay discards them. These users cannot sign in until they get a new password.
     [[nodiscard]] const QByteArrayList &usersWithoutPassword() const { return m_usersWithoutPassword; }
 
 private:
-    /// There may be millions.
+    /// A compact RequestOutcome, because there may be millions of entries.
     struct ShortOutcome
     {
-        quint32 revisions = 0; ///< that the entries up to this one have made
+        quint32 revisions = 0; ///< how many revisions the replay has created, including this entry's
         quint8 effect = 0;
         quint8 branch = 0;
     };

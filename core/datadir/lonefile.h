@@ -7,18 +7,19 @@ namespace etcdscope {
 
 class SnapshotInfo;
 
-/// Whether the file ends inside the SHA-256 that follows a snapshot's database. All pages are there then,
-/// and SnapshotInfo::checksum() is Absent, because there is none to compare.
+/// Whether the file is truncated inside the SHA-256 that follows a snapshot's database. All pages are present
+/// then, but SnapshotInfo::checksum() is Absent.
 [[nodiscard]] bool hasCutChecksum(const SnapshotInfo &snapshot);
 
-/// How many bytes follow the SHA-256 of a snapshot. etcd does not find the checksum then.
+/// The number of extra bytes after a snapshot's SHA-256. Such bytes hide the checksum from etcd.
 [[nodiscard]] qint64 bytesAfterChecksum(const SnapshotInfo &snapshot);
 
-/// The number of keys at the newest revision. Of a damaged database, only the kind that is shown.
+/// The number of keys at the newest revision. For a damaged database, it counts either the certain or the
+/// uncertain keys, whichever are shown.
 [[nodiscard]] qint64 storedKeyCount(const SnapshotInfo &snapshot);
 
-/// For the file snap/db of a member that also has a write-ahead log: its data directory. Otherwise empty.
-/// Lists a few folders, so it may block.
+/// If `path` is the file snap/db of a member that also has a WAL, returns the member's data directory.
+/// Otherwise empty. Lists a few folders, so it may block.
 [[nodiscard]] QString dataDirectoryOfDatabase(const QString &path);
 
 } // namespace etcdscope

@@ -42,7 +42,7 @@ QString snapFileNameOf(const RaftLog::SnapshotMark &mark)
     return QString::asprintf("%016llx-%016llx.snap", quint64(mark.term), quint64(mark.index));
 }
 
-/// The index with which the segment begins, by its name.
+/// The index of a segment's first entry, from its file name SEQUENCE-INDEX.wal.
 qint64 firstIndexInName(const QString &segment)
 {
     return qint64(segment.mid(17, 16).toULongLong(nullptr, 16));
@@ -66,7 +66,7 @@ public:
     {
     }
 
-    /// In the order in which etcd comes to the faults.
+    /// Runs the checks in the order in which a starting etcd would hit the faults.
     void run()
     {
         identify();
@@ -77,7 +77,8 @@ public:
         checkDatabaseFile();
         checkLog();
         checkFreeSpace();
-        // The files of a running member are of different moments, and damage hides snapshots and entries.
+        // checkStart() compares the WAL with the other files. That proves nothing if a running member changes
+        // them, or if WAL damage hides snapshot records and entries.
         if (!m_files.isInUse && m_isLogWhole && m_log.memberId != 0)
             checkStart();
         else if (m_database.state == State::Missing || m_database.state == State::Empty)
@@ -90,7 +91,7 @@ public:
         std::set<QByteArray> kinds;
         for (const Alarm &alarm : m_alarms) {
             if ((alarm.kind == "NOSPACE" || alarm.kind == "CORRUPT") &&
-                kinds.insert(alarm.kind).second) // an alarm refuses writes, but stops no start
+                kinds.insert(alarm.kind).second) // with an alarm, etcd starts but rejects writes
                 add({.kind = Kind::Alarm,
                      .effect = Effect::Starts,
                      .words = QString::fromLatin1(alarm.kind)});
@@ -111,7 +112,7 @@ private:
         add(std::move(fault));
     }
 
-    /// False if the version is not known.
+    /// Whether the cluster version is 3.`minor` or newer. False if the version is not known.
     [[nodiscard]] bool isAtLeast(int minor) const
     {
         return QVersionNumber::fromString(QString::fromLatin1(m_files.version)) >= QVersionNumber(3, minor);
@@ -174,7 +175,7 @@ private:
             m_files.name = own->name;
     }
 
-    /// etcd applies it while it starts.
+    /// Records the effect of a committed but unapplied request, because etcd applies it during startup.
     void takeUnapplied(const LoggedRequest &request)
     {
         const Alarm alarm{request.memberId, request.subject};
@@ -197,8 +198,9 @@ private:
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         if (m_files.databaseName.isEmpty() || !loss)
             return;
-        // etcd walks all pages when it starts. Which damage it notices, and its words, depend on the release.
-        // It takes the older meta page only if the newer one is of no use, never because of damage below it.
+        // etcd walks all pages at startup. Which damage it notices, and its error message, depend on the
+        // release. It uses the older meta page only if the newer meta page itself is invalid, never because
+        // of a damaged tree.
         const bool lacksMeta = loss->usesOlderMeta && lacksMetaPage(*m_files.contents);
         m_isIndexKnown =
             !loss->damagedBuckets.contains("meta") && !loss->isGarbled && loss->usesOlderMeta == lacksMeta;
@@ -210,7 +212,7 @@ private:
                                                                                    : Effect::Starts});
     }
 
-    /// etcd allocates its next segment ahead, and stops if it cannot write.
+    /// etcd preallocates its next WAL segment, and exits if it cannot write it.
     void checkFreeSpace()
     {
         constexpr qint64 segmentBytes = 64'000'000;
@@ -237,7 +239,7 @@ private:
             if ((isTorn && m_files.isInUse) || !seen.insert(fault.kind).second)
                 continue;
             const MemberFault found{.kind = Kind::Log, .log = fault};
-            // etcd ends its reading at the first fault.
+            // etcd stops reading at the first fault, so only that fault can determine its error message.
             const char *const words = m_isLogWhole && !fault.looksTorn ? wordsOfStop(fault) : nullptr;
             if (isTorn && (!fault.passesFileEnd || isAtLeast(6)))
                 add({.kind = Kind::Log, .effect = Effect::Starts, .log = fault});
@@ -249,23 +251,22 @@ private:
         }
     }
 
-    /// Null unless the fault certainly stops etcd. It verifies all segments, also those that it does not
-    /// need.
+    /// Part of the message with which etcd exits on this fault, or "" if that is not known. Null unless the
+    /// fault is certain to stop etcd. etcd verifies all segments, even those that it does not need.
     [[nodiscard]] const char *wordsOfStop(const RaftLogFault &fault) const
     {
         using enum RaftLogFault::Kind;
         if (fault.kind == WrongChecksum || fault.kind == MissingSegment)
             return fault.row > 0 || fault.kind == WrongChecksum ? "crc mismatch" : nullptr;
-        if (fault.kind == CutShort) // an empty first segment is skipped
+        if (fault.kind == CutShort) // etcd skips an empty first segment
             return fault.row > 0 ? "" : nullptr;
-        // In an older segment, etcd passes over a record of an unknown type. It also passes over an empty
-        // one.
+        // etcd skips a record of an unknown type in an older segment. It also skips an empty segment.
         return fault.kind == Malformed && fault.bytes > 0 && fault.segment == m_folder.wal.rbegin()->first
                    ? ""
                    : nullptr;
     }
 
-    /// Empty if the file cannot be read, which proves nothing.
+    /// Whether the snapshot's .snap file exists and matches its checksum. Empty if it cannot be read.
     [[nodiscard]] std::optional<bool> hasSnapFile(const RaftLog::SnapshotMark &mark)
     {
         if (!m_folder.hasSnapFolder || !m_folder.snapRefusal.isEmpty())
@@ -281,8 +282,8 @@ private:
         return file ? std::optional(snapFileFits(*file, m_isCancelled)) : std::nullopt;
     }
 
-    /// etcd starts from the newest agreed snapshot. Before 3.7 it needs its file, and else takes an older
-    /// one.
+    /// Checks that etcd has a snapshot to start from. It uses the newest committed one. Before 3.7, it needs
+    /// that snapshot's .snap file, and otherwise falls back to an older snapshot.
     void checkStart()
     {
         const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files.log);
@@ -297,7 +298,7 @@ private:
                      !row || m_files.log->at(*row).term != mark->term)
                 isWhole = false;
         }
-        // Without a version, it is not known whether etcd needs the file.
+        // If the newest .snap file is missing, etcd's starting point is known only if its version is.
         const bool isStartKnown = start == newest || isAtLeast(0);
 
         checkDatabaseAgainst(start, isStartKnown && m_folder.hasSnapFolder, logBegin <= start && isWhole);
@@ -317,19 +318,19 @@ private:
     {
         const char *const noSnapshotFile = "snapshot file doesn't exist";
         const qint64 applied = m_files.databaseIndex;
-        if (m_database.isReplaced) { // by a rename that etcd makes up for when it starts
+        if (m_database.isReplaced) { // at startup, etcd renames the leader's INDEX.snap.db to db
             if (m_database.state == State::Missing)
                 addStop({.kind = Kind::NoDatabase}, "of the backend is missing");
         } else if (m_database.state == State::Missing || m_database.state == State::Empty) {
             if (start > 0 && isStartKnown)
                 addStop({.kind = Kind::NoDatabase}, noSnapshotFile);
-            else // etcd makes it again from a log that begins with the first entry
+            else // etcd rebuilds the database if the WAL begins with the first entry
                 add({.kind = Kind::NoDatabase,
                      .effect = isStartKnown && hasEntries ? Effect::Starts : Effect::MayStopStart});
         } else if (m_database.state == State::Read && m_isIndexKnown) {
             if (applied < start)
                 addStop({.kind = Kind::DatabaseBehind, .index = applied}, noSnapshotFile);
-            else if (applied > m_log.lastIndex) // alone it skips new requests; with a leader it panics
+            else if (applied > m_log.lastIndex) // a sole member skips new requests; a follower panics
                 add({.kind = Kind::DatabaseAhead, .index = applied});
         }
     }
@@ -340,9 +341,9 @@ private:
     const StoredDatabase &m_database;
     const std::atomic<bool> &m_isCancelled;
     std::vector<Alarm> m_alarms;
-    std::map<QString, std::unique_ptr<RawFile>> m_snapFiles; // a file of an archive opens only once
+    std::map<QString, std::unique_ptr<RawFile>> m_snapFiles; // an archived file can be opened only once
     bool m_isRemoved = false;
-    bool m_isLogWhole = true; // but for a torn tail
+    bool m_isLogWhole = true; // the WAL has no fault other than a torn tail
     bool m_isIndexKnown = true;
 };
 
@@ -355,7 +356,7 @@ std::vector<RaftLog::SnapshotMark> agreedSnapshotsOf(const RaftLog &log)
         return one.index <= 0 || one.index > log.facts().commit;
     });
     std::ranges::sort(marks, std::greater(), &RaftLog::SnapshotMark::index);
-    // A member marks a snapshot twice if it was killed at the wrong moment.
+    // The WAL has the same snapshot record twice if the member was killed at the wrong moment.
     marks.erase(std::unique(marks.begin(), marks.end(),
                             [](const auto &one, const auto &other) { return one.index == other.index; }),
                 marks.end());

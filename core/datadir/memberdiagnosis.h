@@ -18,29 +18,32 @@ struct MemberFolder;
 struct StoredDatabase
 {
     enum class State {
-        Read, ///< perhaps with a loss
+        Read, ///< the database was read, possibly with salvage
         Missing,
         Empty,    ///< the file has no bytes
-        NotRead,  ///< `refusal` says why; empty = it changes too fast
-        Unusable, ///< nothing of etcd can be found in it
+        NotRead,  ///< `refusal` says why; if that is empty, a running member changes the file too fast
+        Unusable, ///< the file contains no etcd data
     };
 
     State state = State::Missing; ///< of the file "db"
     QString refusal = {};
     bool hasMetaPage = true;
     bool isArchiveDamaged = false;
-    bool isReplaced = false; ///< by a newer one that the leader had sent, which the rest is about
+    /// A newer INDEX.snap.db from the leader was read instead of "db". `alarms` and `removedMembers` are from
+    /// it.
+    bool isReplaced = false;
     std::vector<Alarm> alarms = {};
     std::vector<quint64> removedMembers = {};
 };
 
-/// The snapshots that etcd may start from, newest first.
+/// The WAL's committed snapshot records, newest first. etcd can start only from one of these.
 [[nodiscard]] std::vector<RaftLog::SnapshotMark> agreedSnapshotsOf(const RaftLog &log);
 
-/// Fills in whose the files are, and their faults. `files` has its log, contents and replay. Reads the
-/// snapshot files and a part of the log, and blocks. False if it was cancelled.
+/// Fills in the member's identity and faults. `files` must already have `log`, `contents` and `replay`. Reads
+/// the .snap files and part of the WAL, so it blocks. False if it was cancelled.
 ///
-/// Each effect is what etcd 3.4, 3.5, 3.6 and 3.7 were seen to do; tst_memberdiagnosis asks the one at hand.
+/// Each MemberFault::Effect was observed with etcd 3.4, 3.5, 3.6 and 3.7. tst_memberdiagnosis checks it
+/// against the installed etcd.
 [[nodiscard]] bool diagnoseMember(MemberFiles &files, const MemberFolder &folder,
                                   const StoredDatabase &database, const std::atomic<bool> &isCancelled);
 

@@ -18,27 +18,26 @@ class SnapshotInfo;
 struct SnapshotFacts;
 struct SnapshotContents;
 
-/// Something that the files of a member prove.
+/// A problem that the diagnosis found in a member's files.
 struct MemberFault
 {
     enum class Kind {
-        Log,        ///< see `log`
-        NoLog,      ///< it may be elsewhere (--wal-dir); with StopsStart, its segments are empty
-        LogNotRead, ///< `words` are those of the operating system
+        Log,        ///< the WAL is damaged; `log` has the details
+        NoLog,      ///< no WAL, or it is elsewhere (--wal-dir); with StopsStart, all segments are empty
+        LogNotRead, ///< the WAL cannot be read; `words` is the system's error message
         NoDatabase,
-        DatabaseNotRead, ///< `words` are those of the operating system; empty = a running member changes it
-                         ///< too fast
+        DatabaseNotRead, ///< `words` is the system's error; empty = a running member changes it too fast
         DatabaseDamaged,
-        DatabaseBehind,      ///< it has applied up to `index`, and etcd starts from a later snapshot
-        DatabaseAhead,       ///< it has applied up to `index`, and the log ends before
-        MissingSnapshotFile, ///< or a damaged one; `words` names it
-        Alarm,               ///< `words` names it
+        DatabaseBehind,      ///< the applied index (`index`) is below the snapshot that etcd starts from
+        DatabaseAhead,       ///< the applied index (`index`) is beyond the end of the WAL
+        MissingSnapshotFile, ///< the .snap file named in `words` is missing or damaged
+        Alarm,               ///< an alarm is active; `words` is NOSPACE or CORRUPT
         Removed,
-        V2Entries,      ///< of etcd 3.5: 3.6 would replay v2 entries up to `index`, and panic
+        V2Entries,      ///< a 3.5 WAL has v2 entries up to `index`; 3.6 would panic when it replays them
         DiskFull,       ///< the file system of the WAL has only `index` bytes free
-        ArchiveDamaged, ///< so the files in it prove no other fault
+        ArchiveDamaged, ///< the archive itself is damaged, so no other fault is reported
     };
-    /// What etcd of this version does with it, as far as that is known.
+    /// Whether etcd of the member's version can start in spite of the fault.
     enum class Effect { StopsStart, MayStopStart, Starts };
 
     Kind kind = Kind::Log;
@@ -46,51 +45,50 @@ struct MemberFault
     std::optional<RaftLogFault> log = {};
     qint64 index = 0;
     QString words = {};
-    QString etcdWords = {}; ///< a part of what etcd stops with; empty = it starts, or that is not known
+    QString etcdWords = {}; ///< part of etcd's fatal error message; empty = none, or not known
 };
 
-/// All that is known of one data directory. It never changes, so threads may share it.
+/// Everything that was read from one data directory. It is immutable, so threads may share it.
 struct MemberFiles
 {
     QString path = {};    ///< of the folder or the archive
-    bool isInUse = false; ///< a member runs on it, so the files may change
+    bool isInUse = false; ///< a running member uses the directory, so the files may change
 
-    // Empty or 0 = the files do not say.
+    // The member's identity. A field is empty or 0 if the files do not contain it.
     QString name = {};
     quint64 memberId = 0;
     quint64 clusterId = 0;
     QByteArray version = {};
     std::vector<Member> members = {};
-    bool hasV2Keys = false;     ///< the .snap file has some, or the WAL writes one
-    bool mayHaveV2Keys = false; ///< that, or the files are too incomplete to tell
+    bool hasV2Keys = false;     ///< the .snap file has v2 keys, or the WAL writes one
+    bool mayHaveV2Keys = false; ///< hasV2Keys is true, or the files are too incomplete to rule it out
     qint64 lastV2Entry = 0;     ///< the index of the newest v2 request after the .snap file; 0 = none
 
     std::vector<MemberFault> faults = {}; ///< worst first
 
     std::shared_ptr<const RaftLog> log = {}; ///< never null, but it may be empty
-    /// The database, as SnapshotFacts::choice has made it. Never null: without a database it begins empty.
+    /// The database after applying SnapshotFacts::choice. Never null: without a database it starts out empty.
     std::shared_ptr<const SnapshotContents> contents = {};
     std::shared_ptr<const LogReplay> replay = {}; ///< never null
-    /// Whether the database is damaged, and the log alone gives at least as much. Only then is
-    /// RecoveryChoice::ignoresDatabase followed: the faults stay, and all else is as without a database.
+    /// Whether the database is damaged, and replaying the WAL alone reaches at least the same revision. Only
+    /// then does RecoveryChoice::ignoresDatabase take effect. `faults` still reports the damage in that case.
     bool canBeRebuilt = false;
     bool areGapsFilled = false; ///< the WAL has supplied every revision that the damaged database lost
 
-    qint64 databaseIndex = 0; ///< up to which the database on disk has applied the log; 0 = it does not say
+    qint64 databaseIndex = 0; ///< the last WAL index that the database on disk has applied; 0 = unknown
     qint64 databaseBytes = 0;
-    /// In the folder "snap": "db", or the newer one from the leader that etcd would put in its place. Empty =
-    /// none was read.
+    /// The file in "snap" that was read: "db", or a newer INDEX.snap.db from the leader. Empty = none.
     QString databaseName = {};
 
-    /// Those of `contents`, for callers that may not know that type.
+    /// Returns `contents->facts`, for callers that may not include SnapshotContents.
     [[nodiscard]] const SnapshotFacts &facts() const;
     [[nodiscard]] bool has(MemberFault::Kind kind) const;
-    /// Whether this member alone decides, so that no other has its data.
+    /// Whether this member is the cluster's only voting member.
     [[nodiscard]] bool isOnlyVoter() const;
     [[nodiscard]] RequestStatus statusOf(const RaftLog::Entry &entry) const;
 };
 
-/// Null unless the store is that of a data directory.
+/// Null unless `snapshot` was opened from a data directory.
 [[nodiscard]] std::shared_ptr<const MemberFiles> memberFilesOf(const SnapshotInfo *snapshot);
 
 } // namespace etcdscope

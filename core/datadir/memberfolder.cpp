@@ -42,11 +42,11 @@ bool namesSnapFile(const QString &name)
 struct FolderNames
 {
     QStringList names = {};
-    QString refusal = {}; ///< empty also if there is no such folder
+    QString refusal = {}; ///< why the folder cannot be listed; empty if it was listed or does not exist
     bool exists = false;
 };
 
-/// QDir does not tell an empty folder from one that may not be read.
+/// Does not use QDir, which cannot distinguish an empty folder from one without read permission.
 FolderNames namesInFolder(const QString &path, qsizetype maxNames = 10'000)
 {
     FolderNames found;
@@ -90,7 +90,7 @@ SnapshotFault tooManyMemberFiles()
             u"more than %1 segments and snapshot files"_s.arg(MemberFolder::maxFiles)};
 }
 
-/// Remembers the members and the first refusal that it comes across.
+/// Searches for member folders. Collects their paths in `found`, and the first listing error in `refusal`.
 struct MemberSearch
 {
     void lookAt(const QString &path)
@@ -109,7 +109,7 @@ struct MemberSearch
             if (QFileInfo::exists(given.path() + u"/snap"_s))
                 lookAt(given.path());
         }
-        // The last ones are below /var/lib/rancher/k3s and /var/lib/rancher/rke2.
+        // The last two paths are for /var/lib/rancher/k3s and /var/lib/rancher/rke2.
         for (const char16_t *below : {u"/member", u"", u"/db/etcd/member", u"/server/db/etcd/member"}) {
             if (found.isEmpty())
                 lookAt(path + QString::fromUtf16(below));
@@ -121,7 +121,7 @@ struct MemberSearch
         children.sort();
         for (const QString &child : std::as_const(children))
             lookAt(path + u'/' + child + u"/member"_s);
-        // Any folder may have a private one inside, such as lost+found.
+        // Ignore unreadable subfolders, such as lost+found, unless their name begins with "etcd".
         if (const QString etcd = path + u"/etcd"_s; !refusal.startsWith(QDir::toNativeSeparators(etcd)))
             refusal.clear();
     }
@@ -202,7 +202,7 @@ ScratchFile *MemberArchive::claim(const QString &name)
         ++(isSegment ? m_withWal : m_withSnap);
     MemberFile &file = files[fileName];
     file.path = name;
-    if (m_withWal <= 1 && m_withSnap <= 1) // of several members only the names are needed
+    if (m_withWal <= 1 && m_withSnap <= 1) // several members are an error, which needs only their paths
         file.unpacked = std::make_shared<ScratchFile>();
     return m_withWal <= 1 && m_withSnap <= 1 ? file.unpacked.get() : nullptr;
 }

@@ -18,8 +18,9 @@ constexpr qint64 privateCopyPiece = qint64(1024) * 1024;
 
 enum class WhileCopying { MayChange, MustNotChange };
 
-/// Windows promises a file's time of change only once its writer has closed it. Each commit of bbolt
-/// rewrites one of the two meta pages at the start, so those are compared too. Empty on other systems.
+/// Returns the two meta pages on Windows, and nothing on other systems. Windows may not update a file's
+/// modification time until the writer closes it. Every bbolt commit changes a meta page, so comparing them
+/// detects a change.
 QByteArray metaPagesOnWindows([[maybe_unused]] const RawFile &file)
 {
 #ifdef Q_OS_WIN
@@ -62,7 +63,8 @@ std::optional<SnapshotFault> copyFirstBytes(const RawFile &file, qint64 size, Wh
 std::optional<SnapshotFault> copyRunningDatabase(const QString &path, RawFile &copy,
                                                  SnapshotProgress &progress)
 {
-    // A try ends with the commit that spoils it, so the next one has the whole time until the next commit.
+    // An attempt fails as soon as etcd commits. The next one starts at once, so it has the whole interval
+    // until the next commit.
     const QDeadlineTimer patience(3'000);
     while (true) {
         RawFile file;
@@ -77,8 +79,8 @@ std::optional<SnapshotFault> copyRunningDatabase(const QString &path, RawFile &c
 std::optional<SnapshotFault> copyRunningSegment(const RawFile &segment, RawFile &copy,
                                                 SnapshotProgress &progress)
 {
-    // etcd only appends, so all bytes before a written one are final. A reader that went forward instead
-    // could see zeros and then later records, which looks like damage.
+    // Search backwards for the last written byte. etcd only appends, so all earlier bytes are final. Copying
+    // forward without that limit could read zeros and then newer records, which looks like damage.
     constexpr qint64 sector = 512;
     QByteArray piece;
     qint64 end = segment.size();
@@ -89,7 +91,7 @@ std::optional<SnapshotFault> copyRunningSegment(const RawFile &segment, RawFile 
             return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
         const auto written =
             std::find_if(piece.crbegin(), piece.crend(), [](char byte) { return byte != 0; });
-        if (written != piece.crend()) { // a record may end with zeros
+        if (written != piece.crend()) { // copy one more sector, because a record may end with zeros
             end = std::min(end + (piece.crend() - written) + sector, segment.size());
             break;
         }

@@ -12,14 +12,14 @@ namespace etcdscope {
 class RawFile;
 struct SnapshotProgress;
 
-// Copies of the files that a running member writes to. Each goes into a ScratchFile, which `copy` reads from
-// then on. They block.
+// These functions copy a file that a running member writes to into a ScratchFile. Afterwards, `copy` reads
+// from that ScratchFile. They block.
 
-/// Tries again while the database changes under the copy, and gives Changed after a few seconds.
+/// Starts again whenever the database changes during the copy. Fails with Changed after a few seconds.
 [[nodiscard]] std::optional<SnapshotFault> copyRunningDatabase(const QString &path, RawFile &copy,
                                                                SnapshotProgress &progress);
 
-/// The part of a segment that is written by now. Its last record may be incomplete.
+/// Copies the part of a WAL segment that is written so far. The last record may be incomplete.
 [[nodiscard]] std::optional<SnapshotFault> copyRunningSegment(const RawFile &segment, RawFile &copy,
                                                               SnapshotProgress &progress);
 

@@ -19,20 +19,20 @@ struct SnapshotProgress;
 struct LogSegment
 {
     QString name = {};                        ///< SEQUENCE-INDEX.wal
-    std::shared_ptr<const RawFile> file = {}; ///< null = it cannot be opened
+    std::shared_ptr<const RawFile> file = {}; ///< null = the file cannot be opened
 };
 
-/// Where a write-ahead log is not as etcd left it, or as it needs it.
+/// A place where the WAL is damaged or incomplete.
 struct RaftLogFault
 {
     enum class Kind {
-        TornTail, ///< the last record was not written to its end; etcd mends that by itself
+        TornTail, ///< the last record was only partly written; etcd repairs that by itself
         WrongChecksum,
         Malformed, ///< a frame or a record that etcd cannot have written
         CutShort,  ///< a segment other than the last ends early
         MissingSegment,
-        MissingEntries, ///< the indexes jump, and no snapshot explains it
-        OtherMember,    ///< the segments are not all of one member
+        MissingEntries, ///< the indexes jump, and no snapshot explains the jump
+        OtherMember,    ///< the segment belongs to another member or cluster
         Unreadable,
     };
     struct Span
@@ -44,26 +44,26 @@ struct RaftLogFault
     Kind kind = Kind::Malformed;
     QString segment = {};
     qint64 offset = 0;
-    qint64 bytes = 0;     ///< from there to the end of what was written in that segment
-    qint64 lastIndex = 0; ///< of the last good entry before it
-    QString detail = {};  ///< technical and untranslated; never has contents of the file
+    qint64 bytes = 0;     ///< from `offset` to the end of the segment's written part
+    qint64 lastIndex = 0; ///< the index of the last good entry before the fault
+    QString detail = {};  ///< technical and untranslated; never quotes the file's contents
 
-    qsizetype row = 0;       ///< the number of rows before it
-    qint64 commit = 0;       ///< of the last hard state before it
-    qint64 damagedBytes = 0; ///< up to where records verify again; at most `bytes`
-    /// It is no torn tail, because later records prove that it had reached the disk. But etcd takes it for
-    /// one, and drops all that follows.
+    qsizetype row = 0;       ///< the number of rows before the fault
+    qint64 commit = 0;       ///< the commit index of the last hard state before the fault
+    qint64 damagedBytes = 0; ///< from `offset` to the next record that verifies; at most `bytes`
+    /// etcd would mistake this damage for a torn tail, and drop everything after it. But later records prove
+    /// that the data had reached the disk.
     bool looksTorn = false;
-    /// The record is longer than the rest of the file. Some releases do not mend such a torn tail, and stop
+    /// The record is longer than the rest of the file. Some releases do not repair such a torn tail, and exit
     /// with "max entry size limit exceeded".
     bool passesFileEnd = false;
 
-    // Damaged bytes may be those of a password, and a record's head has its length. Neither is kept.
-    std::vector<Span> zeros = {}; ///< the first stretches of the damaged bytes that are wiped sectors
+    // The damaged bytes and the record's header are not kept: they could reveal a password or its length.
+    std::vector<Span> zeros = {}; ///< the first runs of zeroed sectors within the damaged bytes
 };
 
-/// The entries of a member's write-ahead log. Their data stays in the files. After read() it never changes,
-/// so threads may share it. The files may be hostile.
+/// The entries of a member's write-ahead log (WAL). Their data stays in the files, which may be malicious. A
+/// "row" is an entry's position in the files. The object is immutable after read(), so threads may share it.
 class RaftLog final
 {
 public:
@@ -72,11 +72,11 @@ public:
         qint64 index = 0;
         qint64 term = 0;
         bool isConfChange = false;
-        bool isOverwritten = false; ///< by a later leader
-        bool isAfterFault = false; ///< its own checksum fits, but what stands before it is damaged or missing
-        /// It was not yet agreed when a damaged part or a leader's snapshot followed, and another leader may
-        /// have overwritten it there. So neither a later commit nor the database's index proves that it
-        /// happened, unless the cluster had one voter.
+        bool isOverwritten = false; ///< a later leader replaced this entry
+        bool isAfterFault = false;  ///< the entry is intact, but an earlier part is damaged or missing
+        /// The entry was not yet committed when a damaged part or a leader's snapshot followed it. Another
+        /// leader may have overwritten it in that gap. So a later commit index or applied index does not
+        /// prove that the entry was applied, unless the cluster had only one voter.
         bool mayBeOverwritten = false;
     };
     struct SnapshotMark
@@ -88,42 +88,41 @@ public:
     {
         quint64 memberId = 0;
         quint64 clusterId = 0;
-        qint64 term = 0;   ///< of the last hard state
-        qint64 commit = 0; ///< likewise; it lags
+        qint64 term = 0;   ///< from the last hard state
+        qint64 commit = 0; ///< from the last hard state; may lag behind the real commit index
         qint64 firstIndex = 0;
-        qint64 lastIndex = 0; ///< or that of a leader's snapshot which no entry follows
-        qint64 lastTerm = 0;  ///< of that entry
+        qint64 lastIndex = 0; ///< of the last entry, or of a leader's snapshot if no entry follows that
+        qint64 lastTerm = 0;  ///< the term at lastIndex
         qint64 segments = 0;
-        qint64 bytes = 0; ///< that were written
+        qint64 bytes = 0; ///< the written part of all segments, without the preallocated zeros
         std::vector<SnapshotMark> snapshots = {};
-        std::vector<RaftLogFault> faults = {}; ///< the first hundred
+        std::vector<RaftLogFault> faults = {}; ///< only the first 100
     };
 
     /// Where the data of a row begins.
     struct Place
     {
-        std::shared_ptr<const RawFile> file = {}; ///< null = it no longer has the data
+        std::shared_ptr<const RawFile> file = {}; ///< null = the file no longer has the row's data
         qint64 offset = 0;
     };
 
-    /// Reads the data of many rows for one thread. It is quickest for rows in ascending order.
+    /// Reads the data of many rows, fastest in ascending order. Not thread-safe.
     class Reader final
     {
         Q_DISABLE_COPY_MOVE(Reader)
 
     public:
-        /// `log` is borrowed.
         explicit Reader(const RaftLog &log);
         ~Reader();
 
         /// As RaftLog::dataOf(), but the bytes are only valid until the next call.
         [[nodiscard]] std::optional<QByteArrayView> dataOf(qsizetype row);
-        /// Of the data that the last call has returned.
+        /// The file and offset of the data that dataOf() returned last.
         [[nodiscard]] Place place() const;
 
     private:
         const RaftLog &m_log;
-        size_t m_segment = 0; // of m_window
+        size_t m_segment = 0; // the segment that m_window reads
         std::unique_ptr<FileWindow> m_window;
         qint64 m_offset = 0;
     };
@@ -135,26 +134,26 @@ public:
 
     [[nodiscard]] const Facts &facts() const;
 
-    /// Rows are in the order of the files, with those that were overwritten.
+    /// The number of rows. Rows are in file order, and include overwritten entries.
     [[nodiscard]] qsizetype size() const;
     [[nodiscard]] Entry at(qsizetype row) const;
     /// The row of the entry with this index that was not overwritten.
     [[nodiscard]] std::optional<qsizetype> rowOf(qint64 index) const;
-    /// Reads from the file, so it may wait for the disk. Empty if the file no longer has these bytes. It may
-    /// have passwords.
+    /// Reads the entry's raw data, which may contain a password. May wait for the disk. Empty if the file no
+    /// longer has these bytes.
     [[nodiscard]] std::optional<QByteArray> dataOf(qsizetype row) const;
-    /// Reads the row to find out. For many rows, ask a Reader.
+    /// Reads the row from the file. For many rows, use a Reader.
     [[nodiscard]] Place placeOf(qsizetype row) const;
 
 private:
     friend class RaftLogBuilder;
     friend class SegmentScan;
 
-    /// Where a row's record is. This is all that is kept for each row.
+    /// The location of a row's record in its segment. Nothing else is stored per row.
     struct Anchor
     {
-        quint32 word = 0;           // its offset, in steps of 8 bytes
-        quint32 checksumBefore = 0; // lets each later read verify the record again
+        quint32 word = 0;           // the record's offset divided by 8
+        quint32 checksumBefore = 0; // the running CRC before the record, so that each read can verify it
     };
     struct Segment
     {
@@ -162,7 +161,7 @@ private:
         qsizetype firstRow = 0;
         std::vector<Anchor> anchors = {};
     };
-    /// Rows that differ only in their indexes, which count up.
+    /// Consecutive rows whose entries differ only in their index, which counts up from `first`.
     struct Run
     {
         Entry first = {};
@@ -173,8 +172,8 @@ private:
     Facts m_facts;
     qsizetype m_size = 0;
     std::vector<Segment> m_segments;
-    std::vector<Run> m_runs;    // by row
-    std::vector<Run> m_current; // those that are not overwritten, by index
+    std::vector<Run> m_runs;    // all runs, sorted by row
+    std::vector<Run> m_current; // the runs that are not overwritten, sorted by index
 };
 
 } // namespace etcdscope

@@ -109,7 +109,8 @@ void RaftLogBuilder::takeEntries(const SegmentScan::Event &event, qint64 offset,
                      .row = m_log.m_size,
                      .count = event.count};
     m_log.m_size += event.count;
-    // No leader overwrites what is agreed. These are old sectors, or a value that looks like a log.
+    // A leader never overwrites committed entries. So an already committed index after damage comes from
+    // stale sectors, or from a value that looks like a WAL.
     if (event.index <= m_agreedBeforeFault.value_or(0)) {
         run.first.isOverwritten = true;
         m_log.m_runs.push_back(run);
@@ -128,7 +129,8 @@ void RaftLogBuilder::takeSnapshot(const SegmentScan::Event &event)
     if (mark.index <= std::max(m_newestSnapshot.index, m_agreedBeforeFault.value_or(0)))
         return;
     m_newestSnapshot = mark;
-    // A member's own snapshot is of an entry that it has. A leader's takes the place of the whole log.
+    // A member's own snapshot refers to an entry in its log, and changes nothing. A snapshot from the leader
+    // replaces the whole log.
     const auto run = std::ranges::partition_point(m_log.m_current, [&mark](const RaftLog::Run &one) {
         return one.first.index + one.count <= mark.index;
     });
@@ -152,7 +154,8 @@ void RaftLogBuilder::takeDamage(const SegmentScan::Event &event, bool isSynced,
     fault->segment = m_segment;
     const bool wasInGap = m_agreedBeforeGap.has_value();
     addFault(std::move(*fault));
-    if (m_isBehindTornTail && !wasInGap) // the member never acted on what it had not written
+    // The member never acted on a torn write, so earlier entries stay certain.
+    if (m_isBehindTornTail && !wasInGap)
         m_agreedBeforeGap = lastIndex();
 }
 
@@ -172,7 +175,7 @@ void RaftLogBuilder::beginGap()
     m_agreedBeforeGap = m_agreedBeforeGap.value_or(m_agreed);
 }
 
-/// Makes `index` the first of a run, if a run has it.
+/// Splits the run that contains `index`, if there is one, so that a run begins at `index`.
 void RaftLogBuilder::splitAt(qint64 index)
 {
     std::vector<RaftLog::Run> &runs = m_log.m_current;
@@ -198,8 +201,8 @@ void RaftLogBuilder::overwriteFrom(qint64 index)
     }
 }
 
-/// `nextTerm` is that of the entry or snapshot after a gap. If the last entry has the same term, one leader
-/// wrote both, and it had all entries before them as they are here.
+/// Sets mayBeOverwritten on the entries after `index`. `nextTerm` is the term of the entry or snapshot after
+/// the gap. If the last entry has the same term, one leader wrote both, so nothing was overwritten.
 void RaftLogBuilder::doubtAfter(qint64 index, qint64 nextTerm)
 {
     std::vector<RaftLog::Run> &runs = m_log.m_current;
@@ -228,7 +231,7 @@ void RaftLogBuilder::finish()
         facts.lastIndex = lastIndex();
         facts.lastTerm = m_log.m_current.back().first.term;
     }
-    // etcd ignores a snapshot that no hard state has confirmed.
+    // The log ends at a newer snapshot only if that is committed. etcd ignores an uncommitted snapshot.
     if (m_newestSnapshot.index > facts.lastIndex && m_newestSnapshot.index <= facts.commit) {
         facts.lastIndex = m_newestSnapshot.index;
         facts.lastTerm = m_newestSnapshot.term;

@@ -10,22 +10,23 @@
 
 namespace etcdscope {
 
-/// Joins segments into one log, by the rules of Raft: which entries count, and what a gap leaves open.
+/// Joins scanned segments into one RaftLog. Raft's rules decide which entries were overwritten, and which may
+/// have been overwritten in a gap.
 class RaftLogBuilder final
 {
 public:
-    /// `log` is borrowed, and empty.
+    /// `log` must be empty.
     explicit RaftLogBuilder(RaftLog &log)
         : m_log(log)
     {
     }
 
-    /// Call it for the segments in the order of their names.
+    /// Call it once for each segment, in the order of the file names.
     void add(const LogSegment &segment, SegmentScan scan);
     void finish();
 
 private:
-    /// False if the segment is another member's.
+    /// Checks that the segment continues the previous one. False if it belongs to another member.
     [[nodiscard]] bool join(const QString &name, const SegmentScan &scan);
     void takeState(const SegmentScan::HardState &state);
     void takeEntries(const SegmentScan::Event &event, qint64 offset, qint64 end);
@@ -39,15 +40,15 @@ private:
     [[nodiscard]] qint64 lastIndex() const;
 
     RaftLog &m_log;
-    QString m_segment; // the last one that was joined
+    QString m_segment; // the name of the last segment that was added
     std::optional<quint64> m_sequence;
-    std::optional<quint32> m_checksum; // at its end
+    std::optional<quint32> m_checksum; // the running CRC at the end of m_segment
     qint64 m_segmentBytes = 0;
     bool m_hasIds = false;
     RaftLog::SnapshotMark m_newestSnapshot;
-    qint64 m_agreed = 0;                       // the last commit that was about entries of this log
-    std::optional<qint64> m_agreedBeforeFault; // the first fault
-    std::optional<qint64> m_agreedBeforeGap;   // set from a fault to the next entry
+    qint64 m_agreed = 0;                       // the last commit index that was not beyond the entries read
+    std::optional<qint64> m_agreedBeforeFault; // m_agreed at the first fault; empty = no fault so far
+    std::optional<qint64> m_agreedBeforeGap; // the last certain index; set from a fault until the next entry
     bool m_isBehindEtcdsEnd = false;
     bool m_isBehindTornTail = false;
 };

@@ -44,7 +44,7 @@ bool isInRequestGroup(const LoggedRequest &request, RequestGroup group)
     return true;
 }
 
-/// Judges requests in the order of the log.
+/// Matches requests against a RequestFilter. Pass them in WAL order: earlier puts affect later matches.
 class LoggedRequestMatcher final
 {
 public:
@@ -61,7 +61,8 @@ public:
             learnLiterals(filter.query.root());
     }
 
-    /// Takes note of the names that a request puts. Call it for those of other groups too.
+    /// Remembers the matching keys that the request puts, so that a later range delete can match. Also call
+    /// it for requests outside the filter's group.
     void learnNames(const LoggedRequest &request)
     {
         if (m_filter.query.kind() == Query::Kind::Empty || m_nameBytes > maxNameBytes)
@@ -72,7 +73,8 @@ public:
         }
     }
 
-    /// Takes note of the leases that matching names are put with. Call it for requests of other groups too.
+    /// Remembers the leases with which matching keys are put, so that a later revocation can match. Also call
+    /// it for requests outside the filter's group.
     void learnLeases(const LoggedRequest &request)
     {
         using enum LoggedRequest::Kind;
@@ -81,7 +83,7 @@ public:
         if (const auto known = m_leases.find(request.lease); known != m_leases.end()) {
             if (request.kind == RevokeLease)
                 known->second = true;
-            else if (known->second) // a client may choose the id of a lease that has ended
+            else if (known->second) // a new grant reuses the ID of a revoked lease
                 m_leases.erase(known);
         }
         for (const LoggedRequest::Step *step : request.keySteps()) {
@@ -118,7 +120,7 @@ public:
     }
 
 private:
-    // So many names match that the query is no search for one key.
+    // Limits the memory of m_names. A query that matches more keys is not a search for one key anyway.
     static constexpr qsizetype maxNameBytes = 16 << 20;
 
     void learnLiterals(const QueryNode &node)
@@ -136,7 +138,8 @@ private:
             m_nameBytes += key.size() + overhead;
     }
 
-    /// A request without a value does not match a condition on values, and that is no gap in the search.
+    /// Matches a key without a value. A condition on the value then gives No, not LacksFact, so the search
+    /// does not count as incomplete.
     QueryVerdict judgeName(QByteArrayView key)
     {
         const QueryVerdict verdict = m_matcher.peek({.key = key, .lease = 0, .isValueLost = true});
@@ -209,9 +212,9 @@ private:
     const bool m_isPlain;
     const bool m_needsValues;
     const bool m_usesLease;
-    std::set<QByteArray> m_names; // that match without a value
+    std::set<QByteArray> m_names; // the keys that match the query by name alone
     qsizetype m_nameBytes = 0;
-    std::unordered_map<qint64, bool> m_leases; // of matching names; true = it was revoked
+    std::unordered_map<qint64, bool> m_leases; // the leases of matching keys; true = revoked
 };
 
 } // namespace

@@ -22,30 +22,30 @@ class RaftLog;
 
 enum class RequestGroup {
     All,
-    Deletes, ///< also transactions that have one
-    Writes,  ///< puts, likewise
+    Deletes, ///< deletes, and transactions that contain one
+    Writes,  ///< puts, and transactions that contain one
     Leases,
-    Members, ///< also alarms and the cluster's version
-    Access,  ///< also sign-ins
+    Members, ///< membership changes, new leaders, alarms and the cluster version
+    Access,  ///< changes of users and roles, and sign-ins
 };
 
-/// Chooses requests of a log.
-/// - A request matches if one of its keys does, with the value if it puts one.
-/// - The delete of a range also matches for a key inside it: one that the query spells out, or a matching
-///   name that was put earlier in the log.
-/// - The revocation of a lease matches if a matching name was put with that lease earlier in the log. It then
-///   counts as a delete too.
-/// - Plain text is also searched in the user, and in the name or id of what else the request is about.
+/// Selects requests of a WAL.
+/// - A request matches if one of its keys does. For a put, the query also sees the value.
+/// - A range delete also matches if the range contains a key that is written literally in the query, or a
+///   matching key that was put earlier in the WAL.
+/// - A lease revocation matches if a matching key was put with that lease earlier in the WAL. It then also
+///   counts as a delete.
+/// - Plain text is also searched in the user name, and in the name or ID of the request's subject.
 struct RequestFilter
 {
     Query query = {};
     RequestGroup group = RequestGroup::All;
     FormatRules rules = {};
-    /// Only entries from this index to `lastIndex` are chosen. Earlier ones still tell of names and leases.
+    /// Only entries from `firstIndex` to `lastIndex` match. Earlier ones are still read for keys and leases.
     qint64 firstIndex = 0;
     qint64 lastIndex = std::numeric_limits<qint64>::max();
 
-    /// Between the two indexes.
+    /// Whether every request from `firstIndex` to `lastIndex` matches.
     [[nodiscard]] bool takesAll() const
     {
         return query.kind() == Query::Kind::Empty && group == RequestGroup::All;
@@ -56,13 +56,13 @@ struct FilteredRequests
 {
     std::vector<quint32> rows = {}; ///< ascending
     QueryTally tally = {};          ///< counts the requests of the group, not keys
-    qint64 unreadable = 0;          ///< rows that were not judged: their files changed, or they are Unknown
+    qint64 unreadable = 0; ///< rows that were skipped because their file changed or they cannot be decoded
 };
 
-/// Lets another thread follow and cancel filterRequests().
+/// Lets another thread read the progress of filterRequests(), and cancel it.
 struct RequestFilterProgress
 {
-    std::atomic<qint64> rows = 0; ///< that were looked at, of RaftLog::size()
+    std::atomic<qint64> rows = 0; ///< the rows checked so far, out of RaftLog::size()
     std::atomic<qint64> matches = 0;
     std::atomic<bool> isCancelled = false;
 };
@@ -72,13 +72,13 @@ struct RequestFilterProgress
 filterRequests(const RaftLog &log, const RequestFilter &filter,
                const std::shared_ptr<RequestFilterProgress> &progress);
 
-/// Tells whether a filter matches one read, put or delete of a transaction. For one thread at a time.
+/// Returns whether a filter matches one range, put or delete of a transaction. Not thread-safe.
 using RequestStepTest = std::function<bool(const LoggedRequest::Step &)>;
-/// Null if the filter takes all. `filter` is borrowed. A range matches only for keys that the query spells
-/// out.
+/// Null if the filter matches everything. `filter` must outlive the result. A range delete matches a key
+/// inside it only if that key is written literally in the query.
 [[nodiscard]] RequestStepTest requestStepTest(const RequestFilter &filter);
 
-/// The place of the first of `names` that the query matches without a value. Blocks.
+/// The index of the first key in `names` that matches the query by name alone. Blocks.
 [[nodiscard]] std::optional<qsizetype>
 firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,
                   const std::shared_ptr<std::atomic<bool>> &isCancelled);

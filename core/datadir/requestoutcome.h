@@ -5,21 +5,21 @@
 
 namespace etcdscope {
 
-/// How far an entry of the log has come.
+/// Whether a WAL entry was committed and applied.
 enum class RequestStatus {
     Applied,     ///< the database on disk has applied it
-    Agreed,      ///< but the database lacks it
-    NotKnown,    ///< it may have been agreed and acknowledged
-    Overwritten, ///< by a later leader, so it never happened
+    Agreed,      ///< committed, but not yet in the database
+    NotKnown,    ///< may or may not have been committed and acknowledged
+    Overwritten, ///< replaced by a later leader, so it was never applied
 };
 
-/// What became of one request, as far as the database and the log prove it. For one that the database lacks:
-/// what becomes of it if it is applied.
+/// The outcome of one request, as far as the database and the WAL prove it. For an unapplied request, it is
+/// the outcome that applying it would have.
 struct RequestOutcome
 {
     enum class Effect {
         Unknown, ///< it may have been refused, or have taken either branch
-        Changed, ///< keys
+        Changed, ///< the request changed at least one key
         NoChange,
         Refused,
     };
@@ -27,13 +27,13 @@ struct RequestOutcome
 
     Effect effect = Effect::Unknown;
     Branch branch = Branch::Unknown;
-    qint64 revision = 0; ///< that it made; 0 = none, or not known
-    /// The nearest revisions that are known before and after it; 0 = none.
+    qint64 revision = 0; ///< the revision that the request created; 0 = none, or not known
+    /// The nearest known revisions before and after this request; 0 = none.
     qint64 revisionBefore = 0;
     qint64 revisionAfter = 0;
 };
 
-/// The revision of a store at some time is one of these.
+/// The lowest and highest revision that the store can have had at some point.
 struct RevisionBounds
 {
     static constexpr qint64 unbounded = qint64(1) << 62;

@@ -17,9 +17,10 @@
 
 namespace etcdscope {
 
-/// An entry makes one revision or none. The matcher keeps the lowest and the highest revision that the store
-/// can have had before each entry, and narrows both in three walks: back from the database's own revision,
-/// forward from the start of the log, and back again. Each step only rules out what cannot have happened.
+/// Determines which WAL entry created which revision. An entry creates one revision or none. The matcher
+/// tracks the lowest and highest possible revision before each entry. It narrows these bounds in three
+/// passes: backwards from the database's revision, forwards from the start of the WAL, and backwards again.
+/// Each step rules out only the impossible.
 class RevisionMatcher final
 {
 public:
@@ -54,7 +55,7 @@ private:
     using Branch = RequestOutcome::Branch;
     using Effect = RequestOutcome::Effect;
 
-    /// A write that a version in the database confirms.
+    /// A request whose put matches a stored version. `hash` is of the request's keys and values.
     struct Witness
     {
         quint32 hash = 0;
@@ -78,7 +79,8 @@ private:
                 }));
     }
 
-    /// A restored member's log also begins at 1: with its members, and a snapshot right after them.
+    /// Whether the WAL starts with an empty store. Index 1 alone does not prove that: a restored member's WAL
+    /// also begins at 1, with its members and then a snapshot record.
     [[nodiscard]] bool beginsEmpty() const
     {
         qint64 index = 1;
@@ -96,7 +98,7 @@ private:
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         if (loss && (loss->isGarbled || (loss->isEndLost && loss->looseVersions > 0)))
             return {};
-        // The revision may be that of a compaction, which is noted in the bucket "meta".
+        // The current revision may be recorded only as the compaction revision, in the bucket "meta".
         const bool mayBeHigher = (loss && loss->isEndLost) || isDamaged("meta");
         return {m_outcomes.m_base, mayBeHigher ? RevisionBounds::unbounded : m_outcomes.m_base};
     }
@@ -126,13 +128,13 @@ private:
                 after.high - mustWrite(row, one, RevisionBounds::exactly(after.high))};
     }
 
-    /// Missing entries may each have made a revision.
+    /// Lowers the lower bound across missing entries, each of which may have created a revision.
     static void skipBack(RevisionBounds &bounds, qint64 entries)
     {
         bounds.low = std::max<qint64>(bounds.low - std::max<qint64>(entries, 0), 1);
     }
 
-    /// Keeps the narrower of both bounds. False if nothing is left between them.
+    /// Intersects `before` with the row's stored bounds, and updates both. False if empty, or if cancelled.
     [[nodiscard]] bool narrow(qsizetype row, RevisionBounds &before)
     {
         const RevisionBounds known = m_outcomes.boundsBefore(row);
@@ -141,7 +143,8 @@ private:
         return before.low <= before.high && !m_isCancelled;
     }
 
-    /// It begins past the applied entries, because etcd 3.4 stores alarms and users without its index.
+    /// The first pass. It also visits the unapplied entries, because etcd 3.4 stores changes of alarms and
+    /// users without updating its applied index.
     [[nodiscard]] bool walkBack()
     {
         const Accounts &accounts = m_files.contents->accounts;
@@ -172,7 +175,7 @@ private:
             if (!isApplied(one.entry))
                 continue;
             stored.hasNoAlarm = hasNoAlarm;
-            // Releases differ in what they allow other users than root.
+            // Only root is certainly permitted, because releases differ in what other users may do.
             stored.isPermitted = isAuthOff || (!isObscure && one.request.authRevision == authRevision &&
                                                accounts.rolesOf(one.request.user).contains(rootName));
             skipBack(now, std::min(missing, m_files.databaseIndex - one.entry.index));
@@ -193,7 +196,8 @@ private:
         for (const RequestWrites::Write &write : one.writes)
             hash = qHashMulti(hash, write.step->key, write.step->value);
         m_hashes[size_t(row)] = quint32(hash);
-        // Clients do repeat "create the key unless it exists", in whole series.
+        // A conditional write is a witness only if it compares with a specific version or mod revision.
+        // Clients do repeat whole series of "create the key unless it exists".
         const auto &comparisons = one.request.step.comparisons;
         const auto namesVersion = [](const Comparison &test) {
             return test.test == Comparison::Test::Equal && test.number > 0 &&
@@ -210,9 +214,10 @@ private:
             m_witnesses.pop_back();
     }
 
-    /// Nothing says at which revision a later segment begins: each request in it might repeat an older one in
-    /// vain. This is the one assumption that is made. Among 16 writes that the log has only once, and that
-    /// the database has in the same order, at least one is no such repetition.
+    /// The bounds before the WAL's first entry. After older segments were purged, nothing records that
+    /// revision, and any request could be a failed repeat of an older one. So the matcher makes its only
+    /// assumption: among 16 writes that appear once in the WAL, and in the same order in the database, at
+    /// least one is not such a repeat.
     [[nodiscard]] RevisionBounds boundsAtStart()
     {
         if (m_outcomes.m_beginsEmpty)
@@ -253,7 +258,7 @@ private:
             stored.isPermitted = stored.isPermitted || (m_outcomes.m_beginsEmpty && row < m_authMayBeOnFrom);
             stored.hasNoAlarm = stored.hasNoAlarm || (m_outcomes.m_beginsEmpty && row < m_alarmMayBeOnFrom);
             if (row + 1 < m_log.size() && m_outcomes.boundsBefore(row + 1).isExact()) {
-                now = {}; // this row cannot narrow them
+                now = {}; // the next row's bounds are already exact, so this row need not be read
                 continue;
             }
             const RequestWrites one(m_log, m_reader, row);
@@ -281,7 +286,7 @@ private:
                     return false;
                 continue;
             }
-            // Most rows are settled by now, and need not be read again.
+            // Fast path: the bounds prove that the row created one revision, so it need not be read again.
             if (const RevisionBounds before = m_outcomes.boundsBefore(row);
                 before.isExact() && now.isExact() && now.low == before.low + 1 &&
                 !rowAt(row).writesOnFailure && !entry.mayBeOverwritten) {
@@ -363,7 +368,8 @@ private:
                (effect == Effect::Unknown || (effect == Effect::Changed) == (one.effect == Effect::Changed));
     }
 
-    /// A compacted database does not tell which requests were refused. Applying them again does.
+    /// Replays the WAL from its first entry to find outcomes that are still unknown. A compacted database
+    /// alone does not show which requests were rejected.
     void takeFirstRequests()
     {
         qsizetype last = m_log.size() - 1;
@@ -371,7 +377,7 @@ private:
             --last;
         if (last < 0)
             return;
-        // One entry more, so that the database can contradict the last outcome too.
+        // Replay one more entry, so that the outcome of row `last` is also checked against the database.
         const qint64 lastIndex = std::min(m_log.at(last).index + 1, m_files.databaseIndex);
         const std::vector<ReplayedRow> rows = replayFirstRequests(m_log, lastIndex, m_isCancelled);
         if (rows.empty() || !std::ranges::all_of(rows, [this](const auto &one) { return fitsDatabase(one); }))
@@ -392,12 +398,12 @@ private:
         m_outcomes.m_numbered = std::move(numbered);
     }
 
-    /// The rows that the database has not applied.
+    /// Sets the outcomes of the rows that the database has not applied, from the LogReplay.
     void takeOthers()
     {
-        // etcd 3.4 stores its index only with keys. Up to the next change of a key, the database may already
-        // have what an entry did to leases or users. A second try is refused then, although the first was
-        // not.
+        // etcd 3.4 does not store its applied index with every entry. Until the next change of a key, the
+        // database may already contain an entry's effect on leases or users. The replay then rejects the
+        // entry as a duplicate, although etcd had accepted it.
         bool mayBeRepeated =
             QVersionNumber::fromString(QLatin1String(m_files.version)) < QVersionNumber(3, 5);
         RevisionBounds now = boundsAtEnd();
@@ -434,11 +440,12 @@ private:
     const DatabaseHistory m_history;
     RequestOutcomes &m_outcomes;
     const std::atomic<bool> &m_isCancelled;
-    std::vector<quint32> m_hashes;                                       // of each row's keys and values
-    std::deque<Witness> m_witnesses;                                     // the oldest
-    qsizetype m_authMayBeOnFrom = std::numeric_limits<qsizetype>::max(); // rows
+    std::vector<quint32> m_hashes;   // per row, a hash of the keys and values that it writes
+    std::deque<Witness> m_witnesses; // the oldest maxWitnesses, in WAL order
+    // The first row from which authentication, or an alarm, may have been on.
+    qsizetype m_authMayBeOnFrom = std::numeric_limits<qsizetype>::max();
     qsizetype m_alarmMayBeOnFrom = std::numeric_limits<qsizetype>::max();
-    RevisionBounds m_end; // after the last applied entry
+    RevisionBounds m_end; // the bounds after the last applied entry
 };
 
 std::shared_ptr<const RequestOutcomes> RequestOutcomes::match(const MemberFiles &files,
@@ -473,7 +480,7 @@ RevisionBounds RequestOutcomes::boundsBefore(qsizetype row) const
 
 void RequestOutcomes::setBoundsBefore(qsizetype row, const RevisionBounds &bounds)
 {
-    // A bound that does not fit gets wider.
+    // A bound that does not fit into 32 bits is clamped to a limit of the type, which means "no bound".
     m_rows[size_t(row)].low = qint32(std::clamp<qint64>(bounds.low - m_base, Row().low, Row().high));
     m_rows[size_t(row)].high = qint32(std::clamp<qint64>(bounds.high - m_base, Row().low, Row().high));
 }

@@ -13,14 +13,14 @@ namespace etcdscope {
 
 struct MemberFiles;
 
-/// The outcomes of all rows of a member's log. It never changes, so threads may share it. Where the files
-/// allow more than one outcome, it is unknown. If they contradict each other, all applied requests are
-/// unknown.
+/// The outcomes of all rows of a member's WAL. An outcome is Unknown if the files allow more than one. If the
+/// files contradict each other, all applied requests that could write are Unknown. The object is immutable,
+/// so threads may share it.
 class RequestOutcomes final
 {
 public:
-    /// Matches the log with the database. It decodes every request, so the list does not wait for it. Blocks.
-    /// Null if it was cancelled.
+    /// Matches the WAL with the database. This decodes every request and is slow, so the request list is
+    /// shown without waiting for it. Blocks. Null if it was cancelled.
     [[nodiscard]] static std::shared_ptr<const RequestOutcomes> match(const MemberFiles &files,
                                                                       const std::atomic<bool> &isCancelled);
 
@@ -37,10 +37,10 @@ public:
 private:
     friend class RevisionMatcher;
 
-    /// There may be millions.
+    /// Kept small, because there may be millions of rows.
     struct Row
     {
-        // boundsBefore(), counted from m_base. The ends of the type mean that there is no bound.
+        // boundsBefore(), relative to m_base. The minimum and maximum of qint32 mean "no bound".
         qint32 low = std::numeric_limits<qint32>::min();
         qint32 high = std::numeric_limits<qint32>::max();
         quint8 effect = 0;
@@ -58,7 +58,7 @@ private:
     qint64 m_base = 0;
     bool m_beginsEmpty = false;
     std::vector<Row> m_rows;
-    std::vector<quint32> m_numbered; // the rows whose revision is known; it is their lower bound + 1
+    std::vector<quint32> m_numbered; // the sorted rows that created a known revision: boundsBefore().low + 1
 };
 
 } // namespace etcdscope

@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// One row of the log, with its puts and deletes in a flat list. A put or a delete by itself counts as the
-/// first branch of a transaction that compares nothing.
+/// One WAL row, with its puts and deletes in a flat list. A plain put or delete counts as the success branch
+/// of a transaction without comparisons.
 class RequestWrites final
 {
     Q_DISABLE_COPY_MOVE(RequestWrites)
@@ -25,20 +25,20 @@ public:
     {
         const LoggedRequest::Step *step = nullptr;
         Branch branch = Branch::Success;
-        bool isNested = false; ///< in an inner transaction, whose branch is not worked out
+        bool isNested = false; ///< inside a nested transaction, whose own branch is not determined
 
         [[nodiscard]] bool isDelete() const { return step->kind == LoggedRequest::Kind::Delete; }
         [[nodiscard]] bool isRange() const { return isDelete() && !step->rangeEnd.isEmpty(); }
         [[nodiscard]] KeyRange range() const;
     };
 
-    /// A row that cannot be read has the kind Unknown. `reader` is that of `log`.
+    /// A row that cannot be read has the kind Unknown. `reader` must read from `log`.
     RequestWrites(const RaftLog &log, RaftLog::Reader &reader, qsizetype row);
 
     [[nodiscard]] bool isUnknown() const { return request.kind == LoggedRequest::Kind::Unknown; }
     [[nodiscard]] bool isRevoke() const { return request.kind == LoggedRequest::Kind::RevokeLease; }
     [[nodiscard]] bool isTransaction() const { return request.kind == LoggedRequest::Kind::Txn; }
-    /// Whether etcd refuses this branch if a lease, a key or a revision that it names is missing.
+    /// Whether the branch depends on an existing lease, key or revision. If that is missing, etcd rejects it.
     [[nodiscard]] bool needsSomething(Branch branch) const { return m_needs[branch == Branch::Failure]; }
 
     const RaftLog::Entry entry;

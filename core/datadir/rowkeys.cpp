@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Finds the keys of one row, and then walks back from it until their former values are known.
+/// Finds the keys that one row writes, and then walks the WAL backwards until their former values are known.
 class FormerValueSearch final
 {
 public:
@@ -62,7 +62,7 @@ private:
     struct Found
     {
         FormerValue former = {};
-        // A put can keep either of them, and then the search goes on.
+        // A put with ignore_value or ignore_lease sets only one of these. The search for the other goes on.
         bool hasValue = false;
         bool hasLease = false;
     };
@@ -114,7 +114,8 @@ private:
         }
     }
 
-    /// Returns whether the log has all that happened before the row.
+    /// Adds the keys of earlier puts that the row's range delete or revocation may remove. Returns whether
+    /// the WAL is complete from the cluster's start up to the row.
     [[nodiscard]] bool wantLoggedKeys()
     {
         bool isWhole = m_outcomes.beginsEmpty();
@@ -185,7 +186,8 @@ private:
         });
     }
 
-    /// Whether the key has gone with its lease, in a row that the walk has passed.
+    /// If a row that was already visited revoked `lease`, marks the key as absent and returns true. A
+    /// doubtful revocation only adds a doubt.
     [[nodiscard]] bool wasRevoked(Found &found, qint64 lease)
     {
         const auto revocation = m_revoked.find(lease);
@@ -200,7 +202,7 @@ private:
         return true;
     }
 
-    /// Returns whether that ends the search for the key.
+    /// Updates the key's former value from one earlier write. Returns true if the key's search is finished.
     [[nodiscard]] bool takeWrite(qsizetype row, const RequestWrites &one, const TouchFate &fates,
                                  const Write &write, const QByteArray &key, Found &found)
     {
@@ -239,7 +241,7 @@ private:
 
     void takeRow(qsizetype row, const RequestWrites &one)
     {
-        std::optional<TouchFate> fates; // few rows need it
+        std::optional<TouchFate> fates; // created on demand, because few rows write a searched key
         if (one.isRevoke() && m_outcomes.at(row).effect != RequestOutcome::Effect::NoChange &&
             m_outcomes.at(row).effect != RequestOutcome::Effect::Refused)
             m_revoked[one.request.lease] = {row, TouchFate(m_history, m_outcomes, one, row).wasRun(nullptr)};
@@ -281,7 +283,7 @@ private:
             takeOlderThanLog(open->first, *open->second, hasGap, next);
     }
 
-    /// No row that is left has written the key. `firstIndex` is that of the oldest one.
+    /// Handles a key whose search has reached the start of the WAL. `firstIndex` is the oldest entry's index.
     void takeOlderThanLog(const QByteArray &key, Found &found, bool hasGap, qint64 firstIndex)
     {
         if (m_outcomes.beginsEmpty() && !hasGap)
@@ -336,8 +338,8 @@ private:
     const std::atomic<bool> &m_isCancelled;
     const std::optional<QByteArray> m_only;
     std::map<QByteArray, Found> m_found;
-    std::map<QByteArray, Found *> m_open;             // those that are still searched for
-    std::unordered_map<qint64, Revocation> m_revoked; // by lease; the oldest that the walk has passed
+    std::map<QByteArray, Found *> m_open;             // the keys whose former value is still being searched
+    std::unordered_map<qint64, Revocation> m_revoked; // by lease ID; the oldest revocation visited so far
     qint64 m_valueBytes = 0;
     RowKeys m_result;
 };

@@ -17,8 +17,8 @@ namespace {
 
 constexpr qint64 logSectorBytes = 512;
 constexpr qint64 logChunkBytes = 128 * 1024;
-constexpr qint64 maxSegmentBytes = LogRecord::frameBytes << 32; // what an Anchor can point to
-constexpr qint64 logMetadataOffset = 16; // at most; it follows the checksum that begins a segment
+constexpr qint64 maxSegmentBytes = LogRecord::frameBytes << 32; // the largest offset that fits into an Anchor
+constexpr qint64 logMetadataOffset = 16; // the metadata record follows the first CRC record, at most here
 
 bool hasOnlyZeroBytes(QByteArrayView bytes)
 {
@@ -26,7 +26,8 @@ bool hasOnlyZeroBytes(QByteArrayView bytes)
            (bytes.front() == 0 && std::memcmp(bytes.data(), bytes.data() + 1, size_t(bytes.size() - 1)) == 0);
 }
 
-// No checksum covers the type of a record. These bounds tell a term or an index from the id of a member.
+// No checksum covers a record's type, so it is checked against the data. These limits distinguish a term or
+// an index from a member ID, which is a 64-bit hash.
 bool isRaftTerm(quint64 number)
 {
     return number > 0 && number < 1ULL << 40;
@@ -51,7 +52,7 @@ public:
         , m_probe(file)
         , m_searchBudget(8 * m_size + 16 * logChunkBytes)
     {
-        // A segment gets its name only after its first records are on the disk.
+        // etcd syncs a segment's first records before it gives the file its final name.
         m_scan.syncedOffset = logMetadataOffset;
     }
 
@@ -60,7 +61,7 @@ public:
         while (m_offset < m_reported + logChunkBytes || reportProgress(m_offset)) {
             LogRecord record = LogRecord::read(m_window, m_size, m_offset);
             Problem problem = take(record);
-            if (problem == Problem::Unreadable) { // the window may only have read ahead into a bad sector
+            if (problem == Problem::Unreadable) { // retry: perhaps only the read-ahead hit a bad sector
                 record = LogRecord::read(m_window, m_size, m_offset);
                 problem = take(record);
             }
@@ -86,7 +87,7 @@ private:
         quint32 checksum = 0;
     };
 
-    /// False if the work is cancelled.
+    /// Returns false if the scan was cancelled.
     bool reportProgress(qint64 offset)
     {
         if (offset > m_reported)
@@ -125,7 +126,8 @@ private:
         const std::optional<LogRecordData> data = LogRecordData::read(*bytes);
         if (!data || !takeData(record.type, *data))
             return Problem::Contents;
-        // etcd writes entries, then a hard state, and waits for the disk before it writes anything else.
+        // etcd syncs after it has written entries and a hard state. So a record after that hard state proves
+        // that those entries reached the disk.
         m_scan.syncedOffset = std::max(m_scan.syncedOffset, synced);
         m_checksum = m_computed;
         return Problem::None;
@@ -181,7 +183,7 @@ private:
             {.isConfChange = isConfChange, .before = m_scan.state, .index = index, .term = term, .count = 1});
     }
 
-    /// Where the zeros begin with which etcd has filled the segment.
+    /// The offset at which the segment's trailing, preallocated zeros begin.
     qint64 writtenEnd()
     {
         for (qint64 end = m_size; !m_writtenEnd; end -= logChunkBytes) {
@@ -199,7 +201,7 @@ private:
         return *m_writtenEnd;
     }
 
-    /// The first `limit` stretches of sectors, or parts of sectors at either end, that have only zeros.
+    /// The first `limit` runs of zeroed sectors from `begin` to `end`. Partial sectors at the ends count.
     std::vector<RaftLogFault::Span> zeroSectors(qint64 begin, qint64 end, size_t limit)
     {
         std::vector<RaftLogFault::Span> spans;
@@ -219,7 +221,7 @@ private:
         return spans;
     }
 
-    /// etcd's own rule: a write is torn if it is in the last segment, and a sector of it is missing.
+    /// etcd's own rule: a record in the last segment is torn if one of its sectors is zeroed or missing.
     bool isTornForEtcd(const LogRecord &record, Problem problem)
     {
         if (!m_isLast)
@@ -240,18 +242,20 @@ private:
         return bytes && crc32c(*bytes, candidate.checksum) == record.checksum;
     }
 
-    /// The checksum runs on from record to record. So a record verifies again once the head of the record
-    /// before it can be read, even if the data of that one is lost.
+    /// Finds the first record after the damage that verifies. Each record's header has the running CRC. So a
+    /// record can be verified from the previous record's header, even if that record's data is lost.
     std::optional<Resumption> findResumption(const LogRecord &damaged, Problem problem)
     {
-        if (problem == Problem::Checksum && verifies({damaged.end, m_computed})) // only its checksum was hit
+        // Perhaps only the record's stored checksum is damaged, and its data is intact.
+        if (problem == Problem::Checksum && verifies({damaged.end, m_computed}))
             return Resumption{damaged.end, m_computed};
         for (qint64 offset = m_offset; offset < writtenEnd() && m_searchBudget > 0;
              offset += LogRecord::frameBytes) {
             if (offset % logChunkBytes == 0 && !reportProgress(offset))
                 break;
             const LogRecord record = LogRecord::read(m_window, m_size, offset);
-            if (record.status == LogRecord::Status::Unreadable) // a failing disk takes long for each try
+            // Skip ahead: a failing disk is slow on each try.
+            if (record.status == LogRecord::Status::Unreadable)
                 offset = (offset / logChunkBytes + 1) * logChunkBytes - LogRecord::frameBytes;
             else if (record.status == LogRecord::Status::Ok && verifies({record.end, record.checksum}))
                 return Resumption{record.end, record.checksum};
@@ -286,7 +290,7 @@ private:
         return fault;
     }
 
-    /// False if nothing verifies after the damage.
+    /// Records the damage, and moves to the next record that verifies. False if there is none.
     bool passDamage(const LogRecord &record, Problem problem)
     {
         m_scan.events.push_back({.kind = Event::Kind::Damage,
@@ -309,13 +313,14 @@ private:
     SnapshotProgress &m_progress;
     SegmentScan &m_scan;
     FileWindow m_window;
-    FileWindow m_probe;    // for looks elsewhere, so that m_window keeps what it has read ahead
-    qint64 m_searchBudget; // bytes; a hostile file could make each of its words cost a pass over all
+    FileWindow m_probe; // for random reads, so that m_window keeps its read-ahead
+    // Bytes that the search after damage may read; else a crafted file takes quadratic time.
+    qint64 m_searchBudget;
     qint64 m_offset = 0;
     qint64 m_reported = 0;
-    quint32 m_checksum = 0; // before m_offset
-    quint32 m_computed = 0; // with the record at m_offset
-    qint64 m_lastEntry = 0; // offsets
+    quint32 m_checksum = 0; // the running CRC before the record at m_offset
+    quint32 m_computed = 0; // the running CRC including the record at m_offset
+    qint64 m_lastEntry = 0; // the offsets of the last entry, and of the last one before a hard state
     qint64 m_entryBeforeState = 0;
     std::optional<qint64> m_writtenEnd;
 };

@@ -13,8 +13,8 @@ namespace etcdscope {
 
 struct SnapshotProgress;
 
-/// What one segment of the write-ahead log says by itself. A segment begins with the checksum of all before
-/// it, so it can be verified without them.
+/// The result of scanning one WAL segment. A segment begins with the running CRC of all earlier segments, so
+/// it can be verified on its own.
 class SegmentScan final
 {
 public:
@@ -22,7 +22,7 @@ public:
 
     struct HardState
     {
-        qint64 term = 0; ///< 0 = there is none
+        qint64 term = 0; ///< 0 = no hard state was read
         qint64 commit = 0;
     };
     struct Event
@@ -31,11 +31,11 @@ public:
 
         Kind kind = Kind::Entries;
         bool isConfChange = false;
-        bool isTornForEtcd = false; ///< etcd would take this damage for the end of the log
-        HardState before = {};      ///< the last one in this segment
-        qint64 index = 0;           ///< of the first entry or the snapshot; the offset of damage
+        bool isTornForEtcd = false; ///< etcd would treat this damage as the end of the WAL
+        HardState before = {};      ///< the segment's last hard state before this event
+        qint64 index = 0; ///< the first entry's or the snapshot's index; for Damage, the file offset
         qint64 term = 0;
-        qsizetype count = 0; ///< of entries, whose indexes count up
+        qsizetype count = 0; ///< the number of entries, which have consecutive indexes
     };
 
     /// Blocks. The result is of no use if it was cancelled.
@@ -43,13 +43,13 @@ public:
 
     std::vector<RaftLog::Anchor> anchors;
     std::vector<Event> events;
-    std::vector<RaftLogFault> faults; ///< for the first events of damage; none is a TornTail yet
+    std::vector<RaftLogFault> faults; ///< one per Damage event, up to maxFaults; never a TornTail yet
     HardState state;
-    std::optional<std::pair<quint64, quint64>> ids; ///< member and cluster
-    std::optional<quint32> checksumBefore;          ///< empty unless the next record confirms it
-    std::optional<quint32> checksumAfter;           ///< empty if the segment ends in damage
-    qint64 bytes = 0;                               ///< that were written
-    qint64 syncedOffset = 0; ///< records that begin up to here had certainly reached the disk
+    std::optional<std::pair<quint64, quint64>> ids; ///< the member ID and the cluster ID
+    std::optional<quint32> checksumBefore; ///< the CRC at the start; empty unless the next record confirms it
+    std::optional<quint32> checksumAfter;  ///< the CRC at the end; empty if the segment ends in damage
+    qint64 bytes = 0;                      ///< the written part, without the preallocated zeros
+    qint64 syncedOffset = 0; ///< records that begin at or before this offset were certainly synced to disk
 
 private:
     class Scanner;

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-/// A .snap file is protobuf: the checksum (1) of the data (2) that follows it.
+/// A .snap file is a protobuf message. Field 1 is the CRC of field 2, which has the data.
 bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
 {
     constexpr qint64 pieceSize = qint64(1024) * 1024;
@@ -39,7 +39,7 @@ bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
     return checksum == stored.value;
 }
 
-/// The data is a raft snapshot, whose first field is the store as JSON.
+/// Field 2 of the file is a raft snapshot. Field 1 of that snapshot is the v2 store as JSON.
 std::optional<SnappedStore> parseSnapFile(QByteArrayView bytes)
 {
     const auto field = [](QByteArrayView message, quint32 number) {

@@ -11,7 +11,7 @@ namespace etcdscope {
 
 class RawFile;
 
-/// Whether a .snap file of a member fits its checksum. Blocks.
+/// Whether a member's .snap file matches its checksum. Blocks.
 [[nodiscard]] bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled);
 
 /// The v2 store in a .snap file.

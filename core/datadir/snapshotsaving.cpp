@@ -54,10 +54,10 @@ SnapshotSaving::Outcome SnapshotSaving::save(const QString &source, const Recove
         return outcome;
     }
     outcome.written = written.value();
-    if (files.member) // the database's own list may be stale
+    if (files.member) // the member list in the database may be stale
         outcome.written.members = files.member->members;
 
-    files = {}; // the check needs as much memory again
+    files = {}; // free the source first, because the check needs as much memory
     shared.step = outcome.step = Step::Checking;
     if (const Result<void> checked = checkWrittenSnapshot(path, outcome.written, shared.progress); !checked)
         outcome.error = checked.error();

@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// Reads a data directory or a snapshot anew, writes it as a new snapshot, and checks that file. It starts at
-/// once. Destroying it cancels the work, and leaves no part of a file.
+/// Reads a data directory or a snapshot from disk, writes it as a new snapshot, and verifies the new file.
+/// The job starts at once. Destroying it cancels the work, and leaves no partial file.
 class SnapshotSaving final : public Job
 {
     Q_OBJECT
@@ -22,9 +22,9 @@ public:
     enum class Step { Reading, Writing, Checking };
     struct Outcome
     {
-        Step step = Step::Reading;               ///< the last one that began
-        std::optional<SnapshotFault> fault = {}; ///< of reading
-        std::optional<Error> error = {};         ///< of writing or checking
+        Step step = Step::Reading;               ///< the last step that began
+        std::optional<SnapshotFault> fault = {}; ///< set if reading failed
+        std::optional<Error> error = {};         ///< set if writing or checking failed
         SnapshotFacts source = {};
         WrittenSnapshot written = {};
     };
@@ -34,13 +34,13 @@ public:
     ~SnapshotSaving() override;
 
     [[nodiscard]] Step step() const;
-    /// Of the current step.
+    /// progress() and total() refer to the current step only.
     [[nodiscard]] qint64 progress() const override;
     [[nodiscard]] qint64 total() const override;
-    /// A job that is stopped while it checks has written its file.
+    /// If the job is stopped during Step::Checking, the written file stays.
     void stop() override;
 
-    /// After finished().
+    /// Valid after finished().
     [[nodiscard]] const Outcome &outcome() const { return m_outcome; }
 
 private:

@@ -26,7 +26,8 @@ using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
 
 constexpr qsizetype writtenPieceSize = qsizetype(1024) * 1024;
 
-/// QCryptographicHash of Qt 6.4 does not use the processor's instructions, and takes five times as long.
+/// Computes a SHA-256 with OpenSSL. QCryptographicHash in Qt 6.4 does not use the CPU's SHA instructions, and
+/// takes five times as long.
 class FileDigest final
 {
 public:
@@ -66,7 +67,7 @@ QByteArray revisionAsStored(qint64 main, qint64 sub)
     return bigEndianBytes(main) + '_' + bigEndianBytes(sub);
 }
 
-/// Appends the head of a protobuf field, unless its number or its length is 0.
+/// Appends a protobuf tag and `number`, which is the field's value or length. Appends nothing for 0.
 void appendFieldHead(QByteArray &message, char tag, qint64 number)
 {
     if (number == 0)
@@ -75,7 +76,7 @@ void appendFieldHead(QByteArray &message, char tag, qint64 number)
     wire::appendVarint(message, quint64(number));
 }
 
-/// An mvccpb.KeyValue. A deletion has only its key.
+/// Replaces `message` with a serialized mvccpb.KeyValue. For a deletion, only the key is set.
 void encodeKeyValue(QByteArray &message, const StoredVersion &version, QByteArrayView value)
 {
     message.resize(0);
@@ -91,7 +92,8 @@ void encodeKeyValue(QByteArray &message, const StoredVersion &version, QByteArra
     appendFieldHead(message, 0x30, version.lease);
 }
 
-/// A history with gaps would be false. And once the last change is compacted away, no history is left.
+/// Whether the snapshot gets all versions, not only the current ones. A damaged database does not, because a
+/// history with gaps would be wrong. If the newest change was compacted away, there is no history to keep.
 bool keepsHistory(const SnapshotContents &contents)
 {
     const VersionLog &log = contents.log;
@@ -99,7 +101,7 @@ bool keepsHistory(const SnapshotContents &contents)
     return !contents.facts.loss && lastRevision >= contents.facts.position.value;
 }
 
-/// For each version, whether it is the value of its key at the end.
+/// For each version, whether it is its key's current value at the newest revision.
 std::vector<bool> currentVersionsOf(const SnapshotContents &contents)
 {
     std::vector<bool> isCurrent(contents.log.size());
@@ -145,8 +147,8 @@ BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnap
     if (written.isAuthenticationTurnedOff)
         records["auth"]["authEnabled"] = QByteArray(1, '\0');
 
-    // etcd takes its revision from the last version or from the finished compaction. It carries out a
-    // compaction that is only scheduled when it starts.
+    // etcd takes its revision from the newest version or from finishedCompactRev. Without history, set both
+    // marks, so that the revision stays. At startup, etcd would run a compaction that is only scheduled.
     auto &meta = records["meta"];
     if (written.revision > 1 && !keepsHistory(contents)) {
         meta["scheduledCompactRev"] = revisionAsStored(written.revision, 0);
@@ -156,7 +158,7 @@ BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnap
     return records;
 }
 
-/// One pass over all that a snapshot has.
+/// Feeds all buckets of a new snapshot to a BoltWriter. Each call of run() is one full pass.
 class SnapshotLayout final
 {
 public:
@@ -169,8 +171,8 @@ public:
     {
     }
 
-    /// Returns the meta pages. Without `readsValues` the values are zeros, which gives the same meta pages.
-    /// Empty if a value cannot be read, `isFailed` was set, or it was cancelled.
+    /// Returns the meta pages. If `readsValues` is false, zeros replace the values, which gives the same meta
+    /// pages. Empty if a value cannot be read, `isFailed` becomes true, or the work is cancelled.
     [[nodiscard]] std::optional<QByteArray> run(bool readsValues, const BoltWriter::Sink &sink,
                                                 const bool &isFailed) const
     {
@@ -229,7 +231,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
                                       SnapshotProgress &progress)
 {
     const Error unreadable{.kind = ErrorKind::Unreadable};
-    // What an intact database has must not go missing without a word.
+    // Refuse an intact database whose buckets were not all kept. The snapshot would silently lack data.
     if (!contents.areRecordsComplete && !contents.facts.loss)
         return Error::local(QStringLiteral("the database has buckets that cannot be copied"));
 
@@ -237,7 +239,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
     WrittenSnapshot written = summaryOf(contents, isCurrent, usersWithoutPassword);
     const SnapshotLayout layout(contents, std::move(isCurrent), recordsToWrite(contents, written), progress);
 
-    // The checksum begins with the meta pages, and these name the last page. So a first pass only measures.
+    // The SHA-256 starts with the meta pages, which contain the page count. So a first pass only measures.
     bool isFailed = false;
     const std::optional<QByteArray> metaPages = layout.run(
         false, [&written](QByteArrayView pages) { written.bytes += pages.size(); }, isFailed);

@@ -14,7 +14,7 @@ namespace etcdscope {
 struct SnapshotContents;
 struct SnapshotProgress;
 
-/// What a new snapshot has, and where it differs from its source.
+/// A summary of a new snapshot: what it contains, and how it differs from its source.
 struct WrittenSnapshot
 {
     qint64 bytes = 0;
@@ -30,28 +30,28 @@ struct WrittenSnapshot
     /// The source has authentication on, but root could not sign in. So the snapshot has it off.
     bool isAuthenticationTurnedOff = false;
     QByteArrayList usersWithoutPassword = {};
-    qint64 keysWithoutLease = 0; ///< their lease is lost, so they never expire
+    qint64 keysWithoutLease = 0; ///< keys whose lease was lost; they never expire
     qint64 droppedAlarms = 0;
 };
 
-/// Writes `contents` as a file that `etcdutl snapshot restore` takes, with its SHA-256, for its owner alone.
-/// The file gets its name only when it is whole. Blocks. Errors are of kind Unreadable if the source fails,
-/// and else Local.
+/// Writes `contents` as a snapshot with a SHA-256, which `etcdutl snapshot restore` accepts. Only the owner
+/// can read the file, and it appears at `path` only when it is complete. Blocks. An error is of kind
+/// Unreadable if the source fails, and otherwise Local.
 ///
-/// Of a damaged database it writes only the newest version of each key, as compacted, because a history with
-/// gaps would be false. It leaves out alarms: they name former members, and would make the new cluster refuse
-/// requests.
+/// For a damaged database, only the newest version of each key is written, marked as compacted, because a
+/// history with gaps would be wrong. Alarms are left out: they refer to former members, and would make the
+/// new cluster reject requests.
 [[nodiscard]] Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
                                                     const QByteArrayList &usersWithoutPassword,
                                                     const QString &path, SnapshotProgress &progress);
 
-/// Writes and checks a snapshot under another name, and then renames it. So it never replaces a file, and
-/// after an error there is none. Blocks.
+/// Writes and checks a snapshot under a temporary name, and then renames it to `path`. It never replaces an
+/// existing file, and leaves no file after an error. Blocks.
 [[nodiscard]] Result<WrittenSnapshot> writeNewSnapshot(const SnapshotContents &contents,
                                                        const QByteArrayList &usersWithoutPassword,
                                                        const QString &path, SnapshotProgress &progress);
 
-/// Reads the file again, and compares it with its checksum and with what was written. Blocks.
+/// Reads the new file back, and compares it with its SHA-256 and with the counts in `written`. Blocks.
 [[nodiscard]] Result<void> checkWrittenSnapshot(const QString &path, const WrittenSnapshot &written,
                                                 SnapshotProgress &progress);
 

@@ -32,14 +32,14 @@ StoredFiles cancelledReading()
     return {.fault = SnapshotFault{SnapshotFault::Kind::Cancelled}};
 }
 
-/// Reads the files of one member. Workers do that, while the caller's thread adds up their progress and
-/// passes on a cancellation.
+/// Reads the files of one member on worker threads. Meanwhile, the calling thread adds up their progress and
+/// forwards a cancellation to them.
 class MemberReading final
 {
 public:
     using State = StoredDatabase::State;
 
-    /// `facts` are those of the folder or the archive.
+    /// `facts` describe the folder or the archive that was opened.
     MemberReading(FoundMember found, SnapshotFacts facts, SnapshotProgress &progress)
         : m_found(std::move(found))
         , m_facts(std::move(facts))
@@ -60,7 +60,7 @@ public:
     }
 
 private:
-    /// A step that counts in its own units, and has a share of the whole.
+    /// The progress of one step, in the step's own units. `bytes` is its weight in the total progress.
     struct Part
     {
         SnapshotProgress progress;
@@ -80,13 +80,13 @@ private:
             total += part->bytes;
         }
         m_progress.total = total;
-        m_progress.done = std::max(done, m_progress.done.load()); // salvage may start again
+        m_progress.done = std::max(done, m_progress.done.load()); // never decrease, even if salvage rereads
     }
 
     [[nodiscard]] StoredFiles read()
     {
         std::optional<SnapshotFault> fault = openDatabase(u"db"_s);
-        if (m_files->isInUse) // after the copy, so that the log has all that the database has
+        if (m_files->isInUse) // list the WAL again after copying the database, so that it is not older
             m_found.folder = MemberFolder::list(m_found.path);
         std::vector<LogSegment> segments = openSegments();
         m_ofDatabase.bytes = m_contents->file.size();
@@ -141,7 +141,8 @@ private:
         for (const auto &[name, stored] : m_found.folder.wal) {
             auto file = std::make_shared<RawFile>();
             if (const std::optional<SnapshotFault> fault = stored.openInto(*file)) {
-                if (m_files->isInUse && fault->kind == SnapshotFault::Kind::Missing) // purged meanwhile
+                // Etcd purged it meanwhile.
+                if (m_files->isInUse && fault->kind == SnapshotFault::Kind::Missing)
                     continue;
                 refusal = fault->detail;
                 file.reset();
@@ -161,7 +162,8 @@ private:
         return segments;
     }
 
-    /// Returns the fault if it ends the opening. Otherwise the log is opened beside an empty database.
+    /// Sets m_database from the result of reading the database. Returns the fault if opening must fail. After
+    /// any other fault, the WAL is opened with an empty database.
     [[nodiscard]] std::optional<SnapshotFault> judgeDatabase(const std::optional<SnapshotFault> &fault)
     {
         using enum SnapshotFault::Kind;
@@ -192,7 +194,7 @@ private:
                                           : SnapshotFault{Unreadable, refusal};
         }
         const qint64 modified = m_contents->facts.modified;
-        m_contents = SnapshotContents::create(); // lets go of the file, which may change
+        m_contents = SnapshotContents::create(); // closes the database file, which may change
         m_contents->facts = m_facts;
         m_contents->facts.modified = std::max(modified, m_facts.modified);
         m_contents->makeEmpty();
@@ -207,8 +209,9 @@ private:
         return !head || beginsLikeDatabase(*head);
     }
 
-    /// A follower stores the database from its leader as INDEX.snap.db, marks that in its log, and then
-    /// renames the file. If it dies before the last step, etcd takes that step when it starts.
+    /// Reads INDEX.snap.db instead of "db" if etcd would. A follower saves its leader's database under that
+    /// name, writes a snapshot record to its WAL, and then renames the file. If it crashed before the rename,
+    /// etcd renames the file at startup.
     [[nodiscard]] std::optional<SnapshotFault> takeLeadersDatabase()
     {
         const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files->log);
@@ -240,11 +243,11 @@ private:
             return false;
         const LogReplay::Reach all = replay->reachOf(RecoveryChoice::Apply::All);
         const SnapshotFacts &stored = m_contents->facts;
-        // The revision of a garbled database may be anything.
+        // A corrupted database may have any revision. Then the replay only has to reach the end of the WAL.
         return stored.loss->isGarbled ? !all.isCutShort : all.revision >= stored.position.value;
     }
 
-    /// False if it was cancelled.
+    /// Discards the database, and replays the WAL into empty contents. False if it was cancelled.
     [[nodiscard]] bool rebuild()
     {
         const qint64 modified = m_contents->facts.modified;
@@ -285,7 +288,7 @@ private:
         m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
         if (!m_files->replay)
             return cancelledReading();
-        // An empty store must not pass for a cluster without keys.
+        // Without a database, report a loss, so that the store does not look like a cluster without keys.
         if (m_files->databaseName.isEmpty() && facts.appliedRequests == 0)
             facts.loss =
                 DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
@@ -306,7 +309,7 @@ private:
     const std::shared_ptr<MemberFiles> m_files = std::make_shared<MemberFiles>();
     std::shared_ptr<SnapshotContents> m_contents;
     StoredDatabase m_database;
-    bool m_hasSegment = false; // that can be read
+    bool m_hasSegment = false; // at least one WAL segment could be opened
 };
 
 StoredFiles readFoundMember(FoundMember found, const SnapshotFacts &facts, SnapshotProgress &progress)

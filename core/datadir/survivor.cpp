@@ -73,7 +73,7 @@ Survivor Survivor::of(const Member &member, const MemberStatus &status)
             .term = qint64(status.term),
             .lastIndex = status.raftIndex,
             .appliedIndex = status.appliedIndex,
-            // The commit in memory may not be stored, but the database is when the member stops.
+            // Use the applied index: a stopping member saves its database, but maybe not its commit index.
             .keptIndex = status.appliedIndex > 0 ? status.appliedIndex : status.raftIndex,
             .revision = status.position.value};
 }
@@ -104,7 +104,8 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
         }
     }
     const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
-    // A commit that is stored behind damage does not bring back the entries before it.
+    // If the WAL is damaged, only the entries before the damage are kept, even if a later hard state has a
+    // higher commit index.
     if (survivor.flaw == Flaw::Damaged && agreed.stop == LogReplay::Stop::DamagedLog)
         survivor.keptIndex = std::min(survivor.keptIndex, agreed.lastIndex);
     if (files.facts().loss || files.has(MemberFault::Kind::NoDatabase))

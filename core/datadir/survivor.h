@@ -17,61 +17,61 @@ class RaftLog;
 struct MemberFiles;
 struct MemberStatus;
 
-/// A key that a survivor lacks a change of.
+/// A key whose latest change would be lost if the cluster were recovered from the chosen survivor.
 struct LostKey
 {
-    static constexpr size_t maxKeys = 10'000; ///< in one list
+    static constexpr size_t maxKeys = 10'000; ///< the limit for one list of lost keys
 
     QByteArray key = {};
-    QByteArray rangeEnd = {}; ///< of a deletion that is only known as a request
+    QByteArray rangeEnd = {}; ///< set for a range delete that is known only from the WAL
     bool isDelete = false;
-    bool isOnlyRequested = false; ///< it may have been refused, or stand in the other branch of a transaction
-    qint64 revision = 0;          ///< of the last change; 0 = not known
-    /// The survivor whose log has the request, if that is not the source of the loss.
+    bool isOnlyRequested = false; ///< from the WAL only: maybe rejected, or in a branch that was not taken
+    qint64 revision = 0;          ///< the revision of the key's last change; 0 = not known
+    /// The survivor in whose WAL the request was found. Empty if that is SurvivorLoss::source.
     std::optional<size_t> foundOn = {};
 };
 
-/// A member that is left of a cluster without a quorum: one that answers, or the files of one. It has only
-/// what a comparison needs, and is cheap to copy. Empty or 0 = not known.
+/// A remaining member of a cluster that lost its quorum: either a running member or a data directory. It has
+/// only what a comparison needs, and is cheap to copy. An empty or 0 field means "not known".
 struct Survivor
 {
-    /// Why the cluster should not go on from it.
+    /// Why the cluster should not be recovered from this survivor.
     enum class Flaw { None, Damaged, Removed, Learner, OtherCluster };
 
     [[nodiscard]] static Survivor of(const Member &member, const MemberStatus &status);
-    /// `files` were read with Apply::Agreed. The survivor keeps their log, but not their database. Blocks.
+    /// `files` must be read with Apply::Agreed. The survivor keeps the WAL, but not the database. Blocks.
     [[nodiscard]] static Survivor of(const MemberFiles &files, const std::atomic<bool> &isCancelled);
 
-    QString path = {}; ///< empty = it answers
+    QString path = {}; ///< the data directory or archive; empty for a running member that was queried
     QString name = {};
     quint64 memberId = 0;
     quint64 clusterId = 0;
     QByteArray version = {};
     std::vector<Member> members = {};
     Flaw flaw = Flaw::None;
-    bool isInUse = false;  ///< a member ran on the files while they were read
-    bool isForced = false; ///< see shouldForceNewCluster()
+    bool isInUse = false;  ///< a running member used the files while they were read
+    bool isForced = false; ///< the result of shouldForceNewCluster()
 
-    /// Of the last entry of the log. A member that answers tells only its present term, which grows with each
-    /// election that fails, and so says nothing about its data.
+    /// The term of the last WAL entry. A running member reports only its current term. That grows with each
+    /// failed election, so it says nothing about the member's data.
     qint64 term = 0;
-    qint64 lastIndex = 0; ///< for a member that answers, the last index that it knows to be agreed
+    qint64 lastIndex = 0; ///< the last WAL index; for a running member, its commit index
     qint64 appliedIndex = 0;
-    /// --force-new-cluster drops the entries after this one: the stored commit, or what the database has
-    /// applied if that is more.
+    /// The last entry that --force-new-cluster keeps: the stored commit index, or the applied index if
+    /// higher.
     qint64 keptIndex = 0;
-    qint64 revision = 0; ///< at `keptIndex`
-    qint64 commit = 0;   ///< as its log stores it; more than `keptIndex` if it stands behind damage
+    qint64 revision = 0; ///< the store's revision at `keptIndex`
+    qint64 commit = 0;   ///< the WAL's commit index; above `keptIndex` if it was stored after damage
 
     std::shared_ptr<const RaftLog> log = {};
-    /// The last change of each key that has changed after `changesSince` and up to `revision`, newest first.
-    /// Null if the database cannot tell.
+    /// For each key that changed after revision `changesSince` and up to `revision`: its last change, newest
+    /// first. Null if the database does not have that history.
     std::shared_ptr<const std::vector<LostKey>> changes = {};
     qint64 changesSince = 0;
 };
 
-/// Whether to recover with --force-new-cluster instead of a snapshot, because only that keeps v2 keys. False
-/// if the stored commit index may lag the database: etcd cuts the WAL there, so members that join would lack
+/// Whether to recover with --force-new-cluster, which keeps v2 keys, instead of a snapshot. False if the
+/// stored commit index may lag behind the database: etcd cuts the WAL there, so joining members would lack
 /// writes.
 [[nodiscard]] bool shouldForceNewCluster(const MemberFiles &files);
 

@@ -27,19 +27,19 @@ std::optional<qint64> forkOfLogs(const Survivor &one, const Survivor &other,
         const std::optional<qsizetype> otherRow = other.log->rowOf(entry.index);
         if (entry.isOverwritten || !otherRow)
             continue;
-        // Index and term are enough within one cluster, but two halves that went on alone count the same
-        // terms.
+        // Compare the data too. Index and term identify an entry within one cluster, but two halves that were
+        // forced into separate clusters use the same terms.
         const std::optional<QByteArray> data = one.log->dataOf(row);
         const std::optional<QByteArray> otherData = other.log->dataOf(*otherRow);
         if (entry.term != other.log->at(*otherRow).term || (data && otherData && data != otherData))
             fork = entry.index;
-        else if (data && otherData && !data->isEmpty()) // a request has an id of its own
-            break;
+        else if (data && otherData && !data->isEmpty())
+            break; // requests have unique IDs, so the earlier entries match too
     }
     return fork;
 }
 
-/// Collects what the requests of some entries ask for.
+/// Collects the keys that WAL requests ask to write, and counts those requests, for a SurvivorLoss.
 class RequestedKeys
 {
 public:
@@ -67,7 +67,7 @@ public:
     }
 
 private:
-    /// Returns whether the step may write.
+    /// Returns whether the step is or contains a put or a delete.
     bool add(const LoggedRequest::Step &step, std::optional<size_t> foundOn)
     {
         using enum LoggedRequest::Kind;
@@ -100,11 +100,12 @@ private:
 
 using SurvivorForks = std::vector<std::vector<std::optional<qint64>>>;
 
-/// Walks through the entries that one survivor's log has of a loss. By rows, because a damaged file can name
-/// any index.
+/// A cursor over the lost entries in one survivor's WAL. It counts rows, not indexes, because a damaged file
+/// can contain any index.
 struct LostEntries
 {
-    /// The index of the entry at `row`, after it has passed those up to `after`. Empty at the end.
+    /// Advances `row` to the next entry whose index is above `after`, and returns that index. Empty at the
+    /// end.
     std::optional<qint64> next(qint64 after)
     {
         for (; row < survivor->log->size(); ++row) {
@@ -115,7 +116,7 @@ struct LostEntries
         return std::nullopt;
     }
 
-    /// Whether the entry at `row` is the one that the cluster has agreed on.
+    /// Whether the entry at `row` is known to be committed.
     [[nodiscard]] bool isAgreed() const
     {
         const RaftLog::Entry entry = survivor->log->at(row);
@@ -123,12 +124,13 @@ struct LostEntries
     }
 
     const Survivor *survivor = nullptr;
-    std::optional<size_t> foundOn = {}; ///< empty for the source
+    std::optional<size_t> foundOn = {}; ///< the survivor's index; empty if it is SurvivorLoss::source
     qint64 last = 0;
     qsizetype row = 0;
 };
 
-/// Reads the entries after `after`. The first of `logs` that has one as it is needed tells its request.
+/// Fills `loss` from the requests of the entries after index `after`. Each entry is read from the first of
+/// `logs` that has it, preferring a copy that is known to be committed where that matters.
 void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
                   const std::atomic<bool> &isCancelled)
 {
@@ -136,7 +138,8 @@ void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 afte
     qint64 certain = 0;
     while (!isCancelled) {
         LostEntries *best = nullptr;
-        std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true}; // index, is in doubt
+        // The best cursor's entry index, and whether that entry is doubtful; the lowest pair wins.
+        std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true};
         for (LostEntries &log : logs) {
             const std::optional<qint64> index = log.next(after);
             if (!index)
@@ -160,7 +163,8 @@ void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 afte
     requested.fill(loss, certain == loss.entries);
 }
 
-/// The history knows outcomes, where the log has only requests.
+/// Adds the keys that changed after `revision` in the source's database. They replace keys from the WAL,
+/// because the database shows what happened, and the WAL only what was requested.
 void takeFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision)
 {
     if (revision <= 0 || source.revision < revision)
@@ -185,20 +189,20 @@ void takeFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision
         loss.keys.push_back(key);
 }
 
-/// `order` are the survivors of the cluster, those that keep the most first.
+/// `order` has the indexes of this cluster's survivors, sorted by keptIndex, highest first.
 std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Survivor> &survivors,
                                            const std::vector<size_t> &order, const SurvivorForks &forks,
                                            const std::atomic<bool> &isCancelled)
 {
     std::vector<SurvivorLoss> losses;
-    // For each survivor, up to which index its entries are kept or counted.
+    // For each survivor, the index up to which its entries are already kept or counted as lost.
     std::map<size_t, qint64> covered{{chosen, survivors[chosen].keptIndex}};
     enum class Part { Kept, BehindDamage, End };
     for (const Part part : {Part::Kept, Part::BehindDamage, Part::End}) {
         for (const size_t from : order) {
             const Survivor &source = survivors[from];
             qint64 after = 0;
-            qint64 revision = 0; // at `after`
+            qint64 revision = 0; // the store's revision at index `after`; 0 = not known
             for (const auto &[other, index] : covered) {
                 const qint64 shared = std::min(index, forks[from][other].value_or(index + 1) - 1);
                 if (shared > after || (shared == after && revision == 0)) {
@@ -220,7 +224,8 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
             std::vector<LostEntries> logs;
             if (source.log)
                 logs.push_back({.survivor = &source, .last = last});
-            // Agreed entries are the same on all members, up to a fork. A running member tells no others.
+            // Other survivors can supply committed entries, which are the same on all members up to a fork. A
+            // running member has no WAL here, and reports only committed entries.
             const Survivor *history = &source;
             for (const size_t other : order) {
                 const Survivor &witness = survivors[other];
@@ -280,7 +285,8 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
             order.push_back(i);
     }
 
-    // Agreed entries are the same on all members, so their index alone compares with a member that answers.
+    // Compare terms only if all survivors are files. A running member's term says nothing about its data, but
+    // its commit index is enough, because committed entries are the same on all members.
     const bool hasTerms = std::ranges::all_of(order, [&](size_t one) { return !all[one].path.isEmpty(); });
     const auto logOf = [&](size_t one) {
         return std::pair(hasTerms ? all[one].term : 0, all[one].lastIndex);
@@ -299,7 +305,7 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
             const std::optional<qint64> fork = forkOfLogs(all[one], all[other], isCancelled);
             forks[one][other] = forks[other][one] = fork;
             result.isSplit |= fork && *fork <= std::min(all[one].keptIndex, all[other].keptIndex);
-            // Within one history, revisions grow with the index.
+            // Revisions grow with the index. So a higher index with a lower revision proves a split.
             result.isSplit |=
                 all[one].revision > 0 && all[other].revision > 0 &&
                 all[one].keptIndex != all[other].keptIndex && all[one].revision != all[other].revision &&

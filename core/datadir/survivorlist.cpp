@@ -23,7 +23,7 @@ struct SurvivorReading
     std::optional<Survivor> survivor = {};
     SurvivorList::Refusal refusal = SurvivorList::Refusal::NoMember;
     QString detail = {};
-    QStringList inside = {}; ///< data directories to read in its place
+    QStringList inside = {}; ///< the data directories inside the path, which are read instead
 };
 
 SurvivorReading readSurvivor(const QString &path, SnapshotProgress &progress)

@@ -15,8 +15,8 @@ namespace etcdscope {
 
 struct SnapshotProgress;
 
-/// Collects the survivors of a lost quorum, and keeps their comparison up to date. Workers read the folders,
-/// one at a time, and compare. The caller owns the list, and destroying it cancels the work.
+/// Collects the survivors of a lost quorum, and keeps their comparison up to date. Reading, one folder at a
+/// time, and comparing run on workers. The caller owns the list, and destroying it cancels the work.
 class SurvivorList final : public QObject
 {
     Q_OBJECT
@@ -28,20 +28,20 @@ public:
     explicit SurvivorList(QObject *parent = nullptr);
     ~SurvivorList() override;
 
-    /// Adds a survivor, or replaces the one with the same path and id.
+    /// Adds a survivor, or replaces the one with the same path. Running members are matched by member ID.
     void add(const Survivor &survivor);
-    /// Reads a data directory or an archive of one, and adds it. Of a folder with up to five data
-    /// directories, adds all.
+    /// Reads a data directory or an archive of one, and adds it. If `path` contains up to five data
+    /// directories, adds all of them.
     void read(const QString &path);
     void remove(const Survivor &survivor);
-    /// Drops the folders that are not read yet.
+    /// Cancels the current read, and drops the folders that are waiting.
     void stopReading();
 
     /// The folder that is being read; empty = none.
     [[nodiscard]] QString reading() const { return m_waiting.value(0); }
-    /// How much of it is read, from 0 to 1.
+    /// The progress of reading the current folder, from 0 to 1.
     [[nodiscard]] double progress() const;
-    /// comparison() lacks a survivor or a change.
+    /// Whether comparison() is out of date, because a folder is being read or a comparison is running.
     [[nodiscard]] bool isBusy() const { return !m_waiting.isEmpty() || m_comparing.isActive(); }
     [[nodiscard]] const SurvivorComparison &comparison() const { return m_comparison; }
 
@@ -59,7 +59,7 @@ private:
     SurvivorComparison m_comparison;
     QStringList m_waiting;
     std::shared_ptr<SnapshotProgress> m_progress;
-    std::shared_ptr<std::atomic<bool>> m_isOutdated; // of the comparison that is being made
+    std::shared_ptr<std::atomic<bool>> m_isOutdated; // set to cancel the running comparison
     Call<void> m_reading;
     Call<void> m_comparing;
 };

@@ -6,7 +6,7 @@
 
 namespace etcdscope {
 
-/// Says what the writes of one row did to single keys. All that it is given is borrowed.
+/// Determines what the writes of one WAL row did to individual keys. It borrows `history` and `one`.
 class TouchFate final
 {
 public:
@@ -20,7 +20,7 @@ public:
     /// Whether etcd is known to have run this write. A deletion may still have found no key. `write` is null
     /// for the revocation of a lease.
     [[nodiscard]] bool wasRun(const RequestWrites::Write *write) const;
-    /// The touch has no value. For a revocation, Present means that the key had this lease.
+    /// Leaves KeyTouch::value empty. For a lease revocation, Present means that the key had that lease.
     [[nodiscard]] KeyTouch touchOf(const RequestWrites::Write *write, const QByteArray &key,
                                    Presence presence) const;
 

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Saves decoding most v3 requests. A v2 request starts with its ID, its method and its path.
+/// A quick test that avoids decoding most v3 requests. A v2 request starts with its ID, method and path.
 bool mayBeV2Request(QByteArrayView data)
 {
     const QByteArrayView head = data.first(std::min<qsizetype>(data.size(), 48));
@@ -47,7 +47,7 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
     ReplayedCluster cluster(records);
     const RaftLog &log = *files.log;
     RaftLog::Reader reader(log);
-    // Starting from the database, the requests that it has applied matter only for a missing name.
+    // If the members come from the database, its applied requests are needed only to find a missing name.
     bool readsAll = isComplete || std::ranges::any_of(cluster.members(), &QString::isEmpty, &Member::name);
     for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !isCancelled; ++row) {
         const RaftLog::Entry entry = log.at(row);
@@ -65,8 +65,7 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
             files.lastV2Entry = entry.index;
         if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown) {
             (void)cluster.applyToMembers(request);
-            readsAll =
-                readsAll || entry.isConfChange; // a replayed addition may reset the member's attributes
+            readsAll = readsAll || entry.isConfChange; // a replayed add may reset the member's name
         }
     }
     files.mayHaveV2Keys = files.hasV2Keys || !isComplete;

@@ -24,7 +24,7 @@ inline constexpr quint64 noFreeList = ~quint64(0);
 
 inline constexpr qint64 smallestPage = 1024;
 inline constexpr qint64 usualPage = 4096;
-/// A page with its overflow, which is read in one piece.
+/// The size limit for a page with its overflow pages, because they are read in one piece.
 inline constexpr qint64 largestExtent = qint64(256) * 1024 * 1024;
 inline constexpr quint64 mostPages = 1 << 28; ///< a terabyte with the usual page size
 
@@ -46,7 +46,7 @@ struct Meta
     quint64 transaction = 0;
 };
 
-/// The two meta pages. The first of the result is the newest intact one, or else that of page 0.
+/// Returns both meta pages, the newest intact one first. If neither is intact, page 0 comes first.
 [[nodiscard]] std::array<Meta, 2> metasOf(FileWindow &window);
 
 } // namespace etcdscope::bolt

@@ -16,7 +16,7 @@ using PageDamage = BoltSalvager::Damage;
 
 constexpr qint64 sectorSize = 512;
 
-/// Precondition: a sector at most.
+/// `bytes` must not be longer than one sector.
 bool areZeros(QByteArrayView bytes)
 {
     static constexpr std::array<char, sectorSize> zeros{};
@@ -24,14 +24,14 @@ bool areZeros(QByteArrayView bytes)
            (bytes.front() == '\0' && std::memcmp(bytes.data(), zeros.data(), size_t(bytes.size())) == 0);
 }
 
-/// The part of `bytes` that lies between these two places.
+/// The part of `bytes` from `begin` to `end`. Both offsets are clamped to `bytes`.
 QByteArrayView clipped(QByteArrayView bytes, qint64 begin, qint64 end)
 {
     begin = std::clamp<qint64>(begin, 0, bytes.size());
     return bytes.sliced(begin, std::clamp<qint64>(end, begin, bytes.size()) - begin);
 }
 
-/// Damage to a head or an element, of which `bytes` are left.
+/// Classifies a bad page header or element: Lost if `bytes` are cut off or all zeros, otherwise Changed.
 PageDamage damageOf(QByteArrayView bytes, const char *what, qint64 offset)
 {
     const bool isLost = bytes.size() < bolt::elementSize || areZeros(bytes);
@@ -51,7 +51,7 @@ qint64 extentOf(QByteArrayView head, qint64 pageSize)
     return (qint64(bolt::numberAt<quint32>(head, 12)) + 1) * pageSize;
 }
 
-/// `leaf.bytes` have a head at least, and are the first of `extent` bytes.
+/// Fills `leaf.items`. `extent` is the page's full size. `leaf.bytes` may be shorter, but has the header.
 void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
 {
     const QByteArrayView page = leaf.bytes;
@@ -99,7 +99,8 @@ void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
           "a page does not begin as its branch says", leaf.offset});
 }
 
-/// Where the write of an overflow page was lost, the page that was there before may still be.
+/// Truncates the leaf at an overflow page that has its own page header. The write of that overflow page was
+/// lost, and an older page is still there.
 void cutAtOlderPage(BoltSalvager::Leaf &leaf, qint64 pageSize)
 {
     for (qint64 at = pageSize; at + bolt::pageHeadSize <= leaf.bytes.size(); at += pageSize) {
@@ -114,16 +115,16 @@ struct WaitingPage
 {
     quint64 id = 0;
     QByteArray firstKey = {};
-    std::optional<PageDamage> damage = {}; ///< instead of the page
+    std::optional<PageDamage> damage = {}; ///< if set, this damage is reported, and no page is read
 };
 
-/// Adds the children of a branch, the first one last. `branch.bytes` have a head at least.
+/// Pushes a branch's children onto the stack `waiting`, the first on top. `branch.bytes` has the header.
 void addChildren(const BoltSalvager::Leaf &branch, qint64 extent, std::vector<WaitingPage> &waiting)
 {
     const QByteArrayView page = branch.bytes;
     const auto before = qsizetype(waiting.size());
     const qint64 elementsEnd = bolt::pageHeadSize + bolt::elementSize * bolt::numberAt<quint16>(page, 10);
-    std::optional<PageDamage> flaw; // of the keys; all children are reached in spite of it
+    std::optional<PageDamage> flaw; // damage to the branch's keys; all children are still visited
     qint64 formerEnd = elementsEnd;
     if (elementsEnd == bolt::pageHeadSize || elementsEnd > extent) {
         const PageDamage damage{.what = "a branch has no children, or more than room",
@@ -142,7 +143,7 @@ void addChildren(const BoltSalvager::Leaf &branch, qint64 extent, std::vector<Wa
         const qint64 end = begin + bolt::numberAt<quint32>(element, 4);
         const bool followsChild = qsizetype(waiting.size()) == before || !waiting.back().damage;
         WaitingPage &child = waiting.emplace_back(WaitingPage{.id = bolt::numberAt<quint64>(element, 8)});
-        if (begin == at && end == at) // it has no key to compare
+        if (begin == at && end == at) // the element has no key to check the child against
             continue;
         if (begin < formerEnd || end > extent || (followsChild && begin != formerEnd)) {
             flaw = {PageDamage::Kind::Changed, "a key of a branch lies outside of its place", branch.offset};
@@ -153,7 +154,7 @@ void addChildren(const BoltSalvager::Leaf &branch, qint64 extent, std::vector<Wa
         const qint64 zeroed = end - begin - key.size() + branch.zeroedBytesOf(key);
         if (zeroed == 0)
             child.firstKey = key.toByteArray();
-        else if (zeroed > 8 && !flaw) // a revision ends with eight zeros, which may begin a sector
+        else if (zeroed > 8 && !flaw) // up to 8 zeros may just be the end of a revision key
             flaw = {PageDamage::Kind::Lost, "keys of a branch are lost", branch.offset, false};
     }
     WaitingPage &first = waiting[size_t(before)];
@@ -184,8 +185,8 @@ qint64 BoltSalvager::Leaf::zeroedBytesOf(QByteArrayView part) const
 
 bool BoltSalvager::Leaf::hasAlignedZeros(QByteArrayView part) const
 {
-    constexpr qint64 slack = 3;     // the bytes beside a lost sector may be zeros by chance
-    constexpr qint64 shortest = 16; // many values end with a few zeros, though no text does
+    constexpr qint64 slack = 3;     // up to this many bytes next to a lost sector may be zeros by chance
+    constexpr qint64 shortest = 16; // fewer zeros count only after text; binary values often end with some
     const qint64 begin = part.data() - bytes.data();
     const auto isOfText = [](char byte) { return uchar(byte) >= '\t'; };
     const auto isZeroSector = [&](qint64 at) {
@@ -240,7 +241,7 @@ BoltSalvager::BoltSalvager(const RawFile &file, const bolt::Meta &meta, BoltRead
 
 std::optional<QByteArrayView> BoltSalvager::bytes(qint64 offset, qint64 size)
 {
-    // The second try does not read ahead, where a bad sector of another page may be.
+    // Retry once. The second read has no read-ahead, which may have hit a bad sector of another page.
     const std::optional<QByteArrayView> found = m_window.bytes(offset, size);
     return found ? found : m_window.bytes(offset, size);
 }
@@ -293,7 +294,7 @@ bool BoltSalvager::walk(const BoltReader::Bucket &bucket, const Visitor &visit)
         visit(leaf);
         return m_progress(m_bytesRead);
     }
-    std::vector<WaitingPage> waiting{{.id = bucket.rootPage}}; // the next is last
+    std::vector<WaitingPage> waiting{{.id = bucket.rootPage}}; // a stack; the last page is read next
     while (!waiting.empty()) {
         const WaitingPage next = std::move(waiting.back());
         waiting.pop_back();
@@ -361,8 +362,8 @@ bool BoltSalvager::walkLoose(const Visitor &visit)
         const auto head = isRead(id) ? std::nullopt : bytes(leaf.offset, bolt::pageHeadSize);
         if (!isPageHead(head, id) || bolt::numberAt<quint16>(*head, 8) != bolt::leafFlag)
             continue;
-        // The overflow of a freed page may have been used again. Then the page ends there. So it is read in
-        // growing pieces, whatever length it claims.
+        // bbolt may have reused the overflow pages of a freed page, and then the page ends early. So read it
+        // in growing pieces up to the next page header, whatever length it claims.
         const qint64 extent = extentOf(*head, m_pageSize);
         const qint64 most = std::min({extent, bolt::largestExtent, m_file.size() - leaf.offset});
         std::optional<QByteArrayView> page = bytes(leaf.offset, std::min(most, 16 * m_pageSize));

@@ -13,19 +13,19 @@
 
 namespace etcdscope {
 
-/// Reads the B+ trees of a bbolt file as BoltReader does, but goes on after damage, and looks harder for it.
-/// Pages have no checksums, so it holds them to all that bbolt does when it writes: items follow each other
-/// without holes, zeros follow the last, and a branch has the first key of each child.
+/// Reads the B+ trees of a bbolt file like BoltReader, but continues after damage and checks more. Pages have
+/// no checksums, so it checks bbolt's invariants instead: items are contiguous, zeros follow the last item,
+/// and a branch has the first key of each child.
 ///
-/// The file may be hostile. The work and the memory never exceed what its size explains. For one thread.
+/// The file may be malicious. Time and memory are bounded by its size. Not thread-safe.
 class BoltSalvager final
 {
 public:
     struct Damage
     {
         enum class Kind {
-            Lost,      ///< zeros, the end of the file, or a sector that the disk does not deliver
-            Misplaced, ///< a sound page that belongs elsewhere: a write was lost, or a pointer was changed
+            Lost,      ///< zeroed, beyond the end of the file, or unreadable on the disk
+            Misplaced, ///< a valid page in the wrong place: a write was lost, or a pointer was changed
             Changed,
         };
 
@@ -35,36 +35,38 @@ public:
         bool hidesItems = true;
     };
 
-    /// A leaf, or the place of pages that cannot be read. The views are valid while it is visited.
+    /// A leaf page, or a placeholder for unreadable pages. The views are valid only during the visit.
     struct Leaf
     {
         qint64 offset = 0;
         QByteArrayView bytes = {};
-        QByteArrayView firstKey = {};             ///< as its branch says; empty = not known
-        std::vector<BoltReader::Item> items = {}; ///< after damage, those that are left
-        std::optional<Damage> damage = {};        ///< the first
+        QByteArrayView firstKey = {};             ///< according to the parent branch; empty = not known
+        std::vector<BoltReader::Item> items = {}; ///< in a damaged leaf, only the readable items
+        std::optional<Damage> damage = {};        ///< the first damage found in this leaf
 
         /// How many bytes of `part`, which is inside `bytes`, lie in sectors that have only zeros.
         [[nodiscard]] qint64 zeroedBytesOf(QByteArrayView part) const;
-        /// Whether `part` has zeros that begin and end with sectors. Zeros that a user has stored rarely do.
+        /// Whether `part` has a run of zeros that begins and ends at sector boundaries. That suggests a lost
+        /// sector, because zeros that a user stored are rarely aligned.
         [[nodiscard]] bool hasAlignedZeros(QByteArrayView part) const;
     };
 
     using Visitor = std::function<void(const Leaf &)>;
 
-    /// The page size of a file without meta pages, from a sample of its pages. Empty if none looks like one.
+    /// Guesses the page size of a file without meta pages, by sampling. Empty if no page header is found.
     [[nodiscard]] static std::optional<qint64> guessPageSize(const RawFile &file);
 
-    /// `file` is borrowed and open. `meta` gives the size and the number of the pages.
+    /// `file` must be open. `meta` gives the page size and the page count.
     BoltSalvager(const RawFile &file, const bolt::Meta &meta, BoltReader::Progress progress);
 
     /// The size of the pages that all walks have read so far.
     [[nodiscard]] qint64 bytesRead() const { return m_bytesRead; }
-    /// Visits the leaves of a bucket, and its damage, in their order. False if it was cancelled.
+    /// Calls `visit` for each leaf and each damaged place of a bucket, in key order. False if cancelled.
     [[nodiscard]] bool walk(const BoltReader::Bucket &bucket, const Visitor &visit);
-    /// Visits the leaves that no walk has reached, of whatever bucket and age. False if it was cancelled.
+    /// Visits the unreferenced leaves, which walk() has not reached. They may be stale, and from any bucket.
+    /// False if it was cancelled.
     [[nodiscard]] bool walkLoose(const Visitor &visit);
-    /// Whether this page is a valid free list that names no page twice and none in use. Walk all buckets
+    /// Whether page `id` is a valid free list that has no page twice and no page in use. Walk all buckets
     /// first.
     [[nodiscard]] bool isFreeListValid(quint64 id);
 
@@ -77,8 +79,8 @@ private:
     FileWindow m_window;
     const BoltReader::Progress m_progress;
     const qint64 m_pageSize;
-    const quint64 m_pages;      // that the database should have
-    std::vector<bool> m_isRead; // for each of them that begins in the file
+    const quint64 m_pages;      // the page count according to the meta page
+    std::vector<bool> m_isRead; // by page ID, for the pages that begin inside the file
     qint64 m_bytesRead = 0;
 };
 

@@ -11,14 +11,15 @@ namespace etcdscope {
 
 namespace {
 
-/// For each version, the kind of store that has it. Neither has the uncertain past of a certain key.
+/// For each version, whether it belongs to the store of certain keys or to the store of uncertain keys. A
+/// certain key's versions up to its last uncertain one belong to neither.
 struct VersionKinds
 {
     std::vector<bool> isOfCertain;
     std::vector<bool> isOfUncertain;
 };
 
-/// Also counts the keys of both kinds in `loss`.
+/// Also sets `loss.certainKeys` and `loss.uncertainKeys`.
 VersionKinds kindsOfVersions(const VersionLog &log, const KeyOrder &order, DatabaseLoss &loss)
 {
     std::vector<bool> isCertain(log.size());
@@ -29,7 +30,7 @@ VersionKinds kindsOfVersions(const VersionLog &log, const KeyOrder &order, Datab
     loss.certainKeys = loss.uncertainKeys = 0;
     const std::span<const KeyOrder::Life> lives = order.within(KeyRange::all());
     bool isKeyCertain = false;
-    bool isCertainSince = false; // this version and all later ones
+    bool isCertainSince = false; // this version and all later versions of the key are certain
     for (size_t i = lives.size(); i-- > 0;) {
         const auto [number, end] = lives[i];
         const bool isDelete = log.isDelete(number);

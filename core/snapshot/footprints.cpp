@@ -16,9 +16,9 @@ namespace etcdscope {
 namespace {
 
 constexpr qint64 leafHeadBytes = 16;
-constexpr qint64 keyedElementBytes = 16 + 17; // bbolt's element, and the revision that is its key
+constexpr qint64 keyedElementBytes = 16 + 17; // bbolt's element header, and its key, which is a revision
 
-/// A field of a protobuf message, which is left out if it is 0.
+/// The encoded size of a protobuf varint field with its tag. A field that is 0 is left out.
 qint64 numberFieldBytes(qint64 number)
 {
     return number == 0 ? 0 : 1 + (qint64(std::bit_width(quint64(number))) + 6) / 7;
@@ -30,7 +30,7 @@ qint64 recordBytesOf(const StoredVersion &version)
 {
     const qint64 named = keyedElementBytes + numberFieldBytes(version.key.size()) + version.key.size();
     if (version.isDelete())
-        return named + 1; // its revision has a mark
+        return named + 1; // a deletion's revision key ends with the extra byte 't'
     return named + numberFieldBytes(version.createRevision) + numberFieldBytes(version.modRevision) +
            numberFieldBytes(version.version) + numberFieldBytes(version.lease) +
            numberFieldBytes(version.valueSize) + version.valueSize;
@@ -54,7 +54,7 @@ std::vector<quint32> footprintsOf(const SnapshotContents &contents)
             footprint += share;
             unfilled -= share;
         }
-        footprints[end - 1] += quint32(unfilled); // what the rounding has left
+        footprints[end - 1] += quint32(unfilled); // the remainder from rounding the shares down
     }
     return footprints;
 }

@@ -10,16 +10,16 @@ namespace etcdscope {
 struct SnapshotContents;
 struct StoredVersion;
 
-/// The bytes that a version needs in a leaf: its element, its revision, and the record with name and value.
+/// The bytes that a version needs in a leaf: the element header, the revision key, and the KeyValue message.
 [[nodiscard]] qint64 recordBytesOf(const StoredVersion &version);
 
-/// For each version, the bytes of the file that it takes: its record, and its share of the rest of its leaf.
+/// For each version, the file bytes that it occupies: its record, plus a share of its leaf's unused space.
 [[nodiscard]] std::vector<quint32> footprintsOf(const SnapshotContents &contents);
 
-/// The size of the tree that a defragmentation makes of some records.
+/// Estimates the size of the B+ tree that a defragmentation builds from the added records.
 ///
-/// etcd copies the records in their order, and has bbolt fill each leaf to 90 %. A leaf has two records at
-/// least, and takes whole pages. So records of 2,100 bytes take 4,096 each.
+/// etcd copies the records in order, and has bbolt fill each leaf to 90 %. A leaf has at least two records,
+/// and takes whole pages. So records of 2,100 bytes take 4,096 bytes each.
 class DefragmentedTree final
 {
 public:
@@ -35,9 +35,9 @@ private:
     [[nodiscard]] qint64 inWholePages(qint64 bytes) const;
 
     qint64 m_pageSize;
-    qint64 m_leaves = 0; // that are complete
+    qint64 m_leaves = 0; // the number of finished leaves
     qint64 m_leafBytes = 0;
-    qint64 m_openRecords = 0; // of the last leaf
+    qint64 m_openRecords = 0; // the records in the leaf that is being filled
     qint64 m_openBytes = 0;
 };
 

@@ -20,7 +20,7 @@ constexpr qsizetype entryPieceSize = 128 * 1024;
 QString nameOfEntry(archive_entry *entry)
 {
 #ifdef Q_OS_WIN
-    // The narrow names go through the C locale, which has no other scripts.
+    // libarchive converts narrow names through the C locale, which loses non-Latin characters.
     if (const wchar_t *const wide = archive_entry_pathname_w(entry))
         return QString::fromWCharArray(wide);
 #endif
@@ -59,10 +59,11 @@ QString PackedReader::packing() const
 
 std::optional<SnapshotFault> PackedReader::fault() const
 {
-    return m_stream.fault() ? m_stream.fault() : m_fault; // libarchive only sees that its input has ended
+    // The stream's fault is the real cause. libarchive sees it only as the end of its input.
+    return m_stream.fault() ? m_stream.fault() : m_fault;
 }
 
-/// libarchive gets one format and no filter. Only filters can start other programs.
+/// Enables exactly one format and no filter in libarchive, because filters can start other programs.
 void PackedReader::openArchive()
 {
     m_archive = archive_read_new();
@@ -101,7 +102,7 @@ void PackedReader::openArchive()
     }
     if (archive_read_open1(m_archive) == ARCHIVE_OK)
         return;
-    if (m_format == Format::Zip) // a zip is recognised by the list of files at its end
+    if (m_format == Format::Zip) // libarchive needs the central directory at the end of a zip
         m_fault = {SnapshotFault::Kind::Truncated, QStringLiteral("zip: the list of files is missing")};
     else
         noteArchiveFault();
@@ -112,7 +113,8 @@ void PackedReader::noteArchiveFault()
     using enum SnapshotFault::Kind;
     const QString words = QString::fromUtf8(archive_error_string(m_archive));
     const bool isCutOff = m_format == Format::Tar && m_stream.isExhausted();
-    const bool isUnknown = words.startsWith(u"Unsupported ZIP compression"); // it has no code of its own
+    // Libarchive has no error code for it.
+    const bool isUnknown = words.startsWith(u"Unsupported ZIP compression");
     m_fault = {isCutOff    ? Truncated
                : isUnknown ? UnknownPacking
                            : Damaged,
@@ -133,12 +135,12 @@ std::optional<PackedReader::Entry> PackedReader::next()
         archive_entry *entry = nullptr;
         const int status = archive_read_next_header(m_archive, &entry);
         if (status == ARCHIVE_EOF) {
-            // A tar ends before its compression does, and the checksum comes last.
+            // Read the compressed stream to its end. Its checksum comes after the end of the tar.
             while (!m_stream.compression().isEmpty() && !m_stream.read().isEmpty()) {
             }
             break;
         }
-        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) { // it warns of names in other character sets
+        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) { // names in other character sets give warnings
             noteArchiveFault();
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const qint64 size = std::max<qint64>(archive_entry_size(entry), 0);
@@ -157,7 +159,7 @@ QByteArrayView PackedReader::read()
         return {};
     m_piece.resize(entryPieceSize);
     qsizetype size = 0;
-    while (size < m_piece.size()) { // in small steps, because libarchive drops all of a read that fails
+    while (size < m_piece.size()) { // read in small steps, because libarchive drops all data of a failed read
         const qsizetype count = archive_read_data(m_archive, m_piece.data() + size,
                                                   size_t(std::min<qsizetype>(4'096, m_piece.size() - size)));
         if (count < 0) {
@@ -168,7 +170,7 @@ QByteArrayView PackedReader::read()
             break;
         size += count;
     }
-    if (m_sparseRest >= 0) { // libarchive stops short before a hole at the end, as `tar --sparse` leaves it
+    if (m_sparseRest >= 0) { // add the zeros of a trailing hole (`tar --sparse`), which libarchive omits
         std::fill(m_piece.begin() + size, m_piece.end(), '\0');
         size = std::min<qint64>(m_sparseRest, m_piece.size());
         m_sparseRest -= size;

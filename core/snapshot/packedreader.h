@@ -16,8 +16,8 @@ namespace etcdscope {
 
 class RawFile;
 
-/// The regular files in a zip or a tar, one after the other. Gzip or zstd of anything else has one file
-/// without a name. Nothing is written anywhere, and no other program is started.
+/// Reads the regular files in a zip or tar, one after the other. Any other gzip or zstd file counts as one
+/// file without a name. Nothing is written to disk, and no other program is started.
 class PackedReader final
 {
     Q_DISABLE_COPY_MOVE(PackedReader)
@@ -26,22 +26,21 @@ public:
     struct Entry
     {
         QString name = {};
-        qint64 size = 0; ///< at least; 0 = not known beforehand
+        qint64 size = 0; ///< the minimum unpacked size; 0 = not known in advance
         bool isEncrypted = false;
     };
 
-    /// `file` is borrowed.
     PackedReader(const RawFile &file, const PackedStream::Progress &progress);
     ~PackedReader();
 
-    /// Such as "zip", "gzip" or "tar.zst". Empty if the file is not packed: then it has no entries.
+    /// Such as "zip", "gzip" or "tar.zst". Empty for a plain file, for which next() finds no entries.
     [[nodiscard]] QString packing() const;
     [[nodiscard]] bool isArchive() const { return m_format != Format::Single; }
 
-    /// Goes to the next file. Nothing after a fault, and at the end, where the last checksum is compared.
+    /// Advances to the next file. Empty after a fault, or at the end, where the last checksum is verified.
     [[nodiscard]] std::optional<Entry> next();
-    /// The next 128 KiB or more of that file, valid until the next call. Fewer only at its end or before a
-    /// fault.
+    /// The next 128 KiB or more of the current file, valid until the next call. Shorter only at the file's
+    /// end or before a fault.
     [[nodiscard]] QByteArrayView read();
     [[nodiscard]] std::optional<SnapshotFault> fault() const;
 

@@ -31,7 +31,7 @@ std::optional<SnapshotFault> copyEntry(PackedReader &reader, QByteArrayView piec
                                        const SnapshotProgress &progress)
 {
     for (; !piece.isEmpty(); piece = reader.read()) {
-        if (progress.isCancelled) // a few bytes of an archive can stand for gigabytes
+        if (progress.isCancelled) // check for each piece: a few packed bytes can expand to gigabytes
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (auto fault = scratch.append(piece))
             return fault;
@@ -39,7 +39,8 @@ std::optional<SnapshotFault> copyEntry(PackedReader &reader, QByteArrayView piec
     return std::nullopt;
 }
 
-/// Whether the bytes that were unpacked before this fault are to be read. Then notes it as a loss.
+/// If salvage is on and the archive is truncated or damaged, records that in `facts.loss` and returns true.
+/// The caller then uses the bytes that were unpacked so far.
 bool salvagePacking(const SnapshotFault &fault, SnapshotFacts &facts)
 {
     const bool isGarbled = fault.kind == SnapshotFault::Kind::Damaged;
@@ -49,7 +50,7 @@ bool salvagePacking(const SnapshotFault &fault, SnapshotFacts &facts)
     return true;
 }
 
-/// Reads to the end of the archive, because a second database may follow the first.
+/// Unpacks the archive's database. Reads on to the end of the archive, because a second database is an error.
 std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &file, const ArchiveClaim &claim,
                                               SnapshotFacts &facts, const SnapshotProgress &progress)
 {
@@ -95,14 +96,14 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &fil
         facts.nameInArchive.clear();
     else if (databases != 1)
         return databases == 0 ? none : several;
-    else if (!file.hasChanged()) // which the caller asks next
+    else if (!file.hasChanged()) // keep a changed archive open, so that the caller sees the change
         scratch.moveTo(file);
     return std::nullopt;
 }
 
 } // namespace
 
-/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
+/// Tries page 0, and page 1 for each usual page size, because one of the two meta pages may be damaged.
 bool beginsLikeDatabase(QByteArrayView head)
 {
     return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536}, [head](int page) {
@@ -142,7 +143,7 @@ std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
     progress.total = file.size();
     progress.isUnpacking = true;
     std::optional<SnapshotFault> fault = copyOnlyDatabase(reader, file, claim, facts, progress);
-    if (file.hasChanged()) // which also explains any damage
+    if (file.hasChanged()) // check this first, because a changed file also looks damaged
         return SnapshotFault{SnapshotFault::Kind::Changed};
     if (fault)
         return fault;

@@ -19,20 +19,20 @@ struct SnapshotProgress;
 /// Whether these first bytes of a file have bbolt's magic number in one of its two meta pages.
 [[nodiscard]] bool beginsLikeDatabase(QByteArrayView head);
 
-/// Says where a file of an archive is to be unpacked, by its name. Null = not there.
+/// Given the name of a file in an archive, returns the ScratchFile to unpack it into, or null to decline it.
 using ArchiveClaim = std::function<ScratchFile *(const QString &name)>;
 
-/// Whether SnapshotOpening is the one to open this packed file: gzip or zstd of a database, or a zip or tar
-/// (also in gzip or zstd) with one or a segment of a write-ahead log in it. Also true for a zip or tar of
-/// which a quick look cannot tell, because it is large, encrypted or damaged. False for a plain snapshot.
-/// Goes by content, reads some megabytes at most, and blocks.
+/// Whether this is a packed file for SnapshotOpening: a gzip or zstd of a database, or a zip or tar (also
+/// compressed) that contains a database or a WAL segment. Also true for a zip or tar that is too large,
+/// encrypted or damaged for a quick check. False for a plain snapshot. Ignores the file's extension, reads
+/// about 16 MiB at most, and blocks.
 [[nodiscard]] bool holdsPackedSnapshot(const QString &path);
 
-/// If `file` is packed, unpacks the one database in it into a ScratchFile, which `file` reads from then on,
-/// and notes the packing in `facts`. Leaves any other file as it is. Blocks. If `facts.choice` salvages, a
-/// packing that ends early or is damaged after the database has begun is no fault, but `facts.loss`.
+/// If `file` is packed, unpacks its only database into a ScratchFile, makes `file` read from that, and
+/// records the format in `facts`. Leaves a plain file unchanged. Blocks. If `facts.choice.salvages` is set,
+/// truncation or damage after the start of the database sets `facts.loss` instead of failing.
 ///
-/// Once `claim` has taken a file, no database is looked for, and `file` stays the archive.
+/// Once `claim` has accepted a file, the search for a database ends, and `file` stays the archive.
 [[nodiscard]] std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
                                                           SnapshotProgress &progress,
                                                           const ArchiveClaim &claim = {});

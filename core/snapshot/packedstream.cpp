@@ -31,12 +31,13 @@ PackedStream::PackedStream(const RawFile &file, Progress progress)
 
 PackedStream::~PackedStream() = default;
 
-/// See RFC 8878, 3.1.1.1. libzstd refuses a window beyond 128 MiB, as `zstd --long=30` makes it.
+/// Reads the content size and window size from the frame header (RFC 8878, 3.1.1.1). libzstd refuses a window
+/// above 128 MiB, which `zstd --long=30` produces.
 void PackedStream::readZstdHead()
 {
     constexpr int maxWindowLog = 27;
     const quint64 size = ZSTD_getFrameContentSize(m_unused.data(), size_t(m_unused.size()));
-    if (size <= quint64(std::numeric_limits<qint64>::max())) // the codes for "unknown" are larger
+    if (size <= quint64(std::numeric_limits<qint64>::max())) // "unknown" and "error" are larger
         m_declaredSize = qint64(size);
     const bool isOneSegment = (uchar(m_unused[4]) & 0x20) != 0;
     if (isOneSegment ? m_declaredSize > 1 << maxWindowLog : 10 + (uchar(m_unused[5]) >> 3) > maxWindowLog)
@@ -72,7 +73,7 @@ qint64 PackedStream::seek(qint64 offset)
     return m_offset;
 }
 
-/// False if there is no input.
+/// Refills the input buffer if it is used up. False at the end of the file, or after a read error.
 bool PackedStream::fillInput()
 {
     if (!m_unused.isEmpty())

@@ -16,36 +16,35 @@ namespace etcdscope {
 class RawFile;
 class Unpacker;
 
-/// The bytes of a file piece by piece, with gzip or zstd undone. libarchive has filters for both, but its
-/// gzip filter does not compare the checksum, so a damaged file would give wrong values without a word.
+/// Reads a file in pieces, and decompresses gzip or zstd. libarchive's filters are not used, because its gzip
+/// filter does not verify the checksum. A damaged file would silently give wrong values.
 class PackedStream final
 {
     Q_DISABLE_COPY_MOVE(PackedStream)
 
 public:
-    /// Is told the offset in the file, and how many bytes were just handled. False cancels the reading.
+    /// Receives the offset in the file, and the number of bytes just processed. Return false to cancel.
     using Progress = std::function<bool(qint64 offset, qint64 bytes)>;
 
-    /// `file` is borrowed.
     PackedStream(const RawFile &file, Progress progress);
     ~PackedStream();
 
     /// "gzip", "zstd", or empty for a file that is neither.
     [[nodiscard]] const QString &compression() const { return m_compression; }
-    /// How many bytes the file promises at least; 0 if it does not say.
+    /// The minimum unpacked size according to the zstd header; 0 if there is none.
     [[nodiscard]] qint64 declaredSize() const { return m_declaredSize; }
 
-    /// The next 128 KiB or more, valid until the next call. Fewer only at the end or before a fault; then
-    /// nothing.
+    /// The next 128 KiB or more, valid until the next call. Shorter only at the end or before a fault, and
+    /// empty after that.
     [[nodiscard]] QByteArrayView read();
-    /// What read() gives next.
+    /// Returns the piece that the next read() will return, without consuming it.
     [[nodiscard]] QByteArrayView peek();
-    /// Only without compression. Returns the new offset, which lies inside the file or at its end.
+    /// Only for an uncompressed file. Returns the new offset, which is clamped to the file.
     qint64 seek(qint64 offset);
-    /// Only without compression: the offset of what read() gives next.
+    /// Only for an uncompressed file: the offset of the piece that the next read() returns.
     [[nodiscard]] qint64 offset() const;
 
-    /// Whether read() has given nothing, because there is no more.
+    /// Whether the last read() returned nothing because the data has ended, not because of a fault.
     [[nodiscard]] bool isExhausted() const { return m_isExhausted; }
     [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_fault; }
 
@@ -59,9 +58,9 @@ private:
     std::unique_ptr<Unpacker> m_unpacker;
     QString m_compression;
     qint64 m_declaredSize = 0;
-    qint64 m_offset = 0; // of the first byte that is not in m_input yet
+    qint64 m_offset = 0; // the file offset of the first byte that is not in m_input yet
     QByteArray m_input;
-    QByteArrayView m_unused; // of m_input
+    QByteArrayView m_unused; // the part of m_input that is not consumed yet
     QByteArray m_output;
     bool m_isPeeked = false;
     bool m_isEnded = false;

@@ -51,7 +51,7 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
     const std::wstring wide = widePath(path);
     HANDLE file = INVALID_HANDLE_VALUE;
     DWORD code = ERROR_SUCCESS;
-    // A saved snapshot is read again at once to check it, while a virus scanner may have it.
+    // Retry, because a virus scanner may still hold a snapshot that was just saved and is now being checked.
     (void)retryWhileInUse([&] {
         file =
             ::CreateFileW(wide.c_str(), GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
@@ -77,7 +77,7 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
     m_modified = modifiedOf(status);
     if (ifLocked == IfLocked::Ignore)
         return std::nullopt;
-    OVERLAPPED lastByte = {}; // bbolt locks the last byte that a file can have
+    OVERLAPPED lastByte = {}; // bbolt locks the byte at the highest possible offset
     lastByte.Offset = lastByte.OffsetHigh = MAXDWORD;
     if (::LockFileEx(file, LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &lastByte))
         ::UnlockFileEx(file, 0, 1, 0, &lastByte);
@@ -95,10 +95,10 @@ bool RawFile::hasOwnFileChanged() const
            modifiedOf(status) != m_modified;
 }
 
-/// Each call names its offset, so threads do not disturb each other. Windows serves them one at a time.
+/// Each ReadFile() gets its own offset, so threads can share the handle. Windows serializes the calls.
 bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
 {
-    if (size > 0 && (offset < 0 || m_descriptor < 0)) // to ReadFile(), -2 means the current position
+    if (size > 0 && (offset < 0 || m_descriptor < 0)) // ReadFile() would take -2 as "current position"
         return false;
     while (size > 0) {
         const HANDLE file = handleOf(m_descriptor);
@@ -107,8 +107,9 @@ bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
         place.OffsetHigh = DWORD(offset >> 32);
         DWORD count = 0;
         if (!::ReadFile(file, into, DWORD(std::min(size, maxBytesPerCall)), &count, &place)) {
-            // A running etcd locks the first byte of each segment of its log. A mapping could read it, but
-            // etcd would end if it cut the segment meanwhile.
+            // A running etcd locks the first byte of each WAL segment, so derive that byte from the next
+            // ones. A memory mapping could read it, but would make etcd exit if it truncated the segment
+            // meanwhile.
             std::array<char, bytesThatTellTheFirst> next = {};
             if (offset != 0 || ::GetLastError() != ERROR_LOCK_VIOLATION ||
                 !readOwnFile(1, next.data(), qint64(next.size())))

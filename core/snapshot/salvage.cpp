@@ -43,7 +43,7 @@ bool checksumFits(const RawFile &file, qint64 end, SnapshotProgress &progress)
            window.bytes(end, SnapshotStream::checksumSize) == QByteArrayView(found.data(), found.size());
 }
 
-/// Where the zeros begin with which the first `end` bytes of the file end.
+/// The offset at which the trailing zeros of the file's first `end` bytes begin. `end` if there are none.
 qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress &progress)
 {
     FileWindow window(file);
@@ -58,7 +58,7 @@ qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress 
     return end;
 }
 
-/// One reading of a file that may be damaged.
+/// Implements salvageDatabase() for one file.
 class Salvage final
 {
 public:
@@ -77,10 +77,11 @@ public:
             return fault;
         TreeSurvey::Findings &findings = m_survey->findings;
         const bool hasChecksum = m_loss.missingBytes == 0 && m_contents.hasChecksum();
-        m_loss.usesOlderMeta = m_loss.usesOlderMeta && !hasChecksum; // a snapshot's two name one tree
+        // In a snapshot, both meta pages point to the same tree, so losing one loses no commit.
+        m_loss.usesOlderMeta = m_loss.usesOlderMeta && !hasChecksum;
 
-        // Lost pages explain a checksum that differs. That of a file that looks whole is compared after the
-        // opening, unless somebody asks for one kind of keys.
+        // Verify the checksum now if the file looks damaged, or if the user chose certain or uncertain keys.
+        // Otherwise it is verified after opening. With lost pages it cannot match, so it is skipped.
         const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
         if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
             m_contents.isChecksumVerified = checksumFits(m_file, m_contents.checksumOffset, m_progress);
@@ -156,13 +157,13 @@ private:
         if (older.rootPage == newer.rootPage || (first.holes.empty() && !first.isMetaDamaged()))
             return std::nullopt;
 
-        // A commit that has not reached the disk as a whole leaves the tree before it. But the next commit
-        // may have used the pages of that tree again, which the survey shows as misplaced ones.
+        // Try the older meta page: if the last commit only partly reached the disk, the previous tree may be
+        // intact. If a later commit has reused that tree's pages, the survey reports them as misplaced.
         auto other = std::make_unique<TreeSurvey>(m_file, older, m_progress);
         if (other->read() || !(rankOf(other->findings) < rankOf(first)))
             return std::nullopt;
         TreeSurvey::Findings &second = other->findings;
-        second.hasLost = true; // at least the last commit
+        second.hasLost = true; // the older tree lacks at least the last commit
         second.hasChanged = second.hasChanged || first.hasChanged;
         second.badPages = std::max(second.badPages, first.badPages);
         second.detail = first.detail;
@@ -171,7 +172,7 @@ private:
         return std::nullopt;
     }
 
-    /// The tree with the smaller rank has more that is certain.
+    /// Orders two trees by their damage. The tree with the smaller result has more certain data.
     static std::tuple<qint64, bool, bool> rankOf(const TreeSurvey::Findings &findings)
     {
         const bool hasNoCertain = findings.isEndLost() || findings.hasChanged || findings.hasMisplaced;
@@ -179,7 +180,8 @@ private:
                 !findings.holes.empty()};
     }
 
-    /// Nothing tells whether a meta page that is lost was the newer one.
+    /// Records that one or both meta pages are invalid. `left` is the remaining one. If it is intact, it
+    /// counts as the older one, because the lost page may have been newer.
     void noteBadMetas(FileWindow &window, const bolt::Meta &left)
     {
         using enum BoltSalvager::Damage::Kind;
@@ -198,7 +200,7 @@ private:
         }
     }
 
-    /// Holds each version against the former one of its key, where no gap and no compaction lies between.
+    /// Checks that each version continues its key's previous one, unless a gap or compaction lies between.
     void checkHistories()
     {
         constexpr size_t ahead = 16;
@@ -211,18 +213,20 @@ private:
         const std::span<const KeyOrder::Life> lives = m_contents.order.within(KeyRange::all());
         StoredVersion former;
         for (size_t i = 0; i < lives.size() && !m_progress.isCancelled; ++i) {
-            if (i + 2 * ahead < lives.size()) { // by key, the versions lie scattered in memory
+            if (i + 2 * ahead < lives.size()) { // prefetch, because key order is not memory order
                 log.expectAddress(lives[i + 2 * ahead].number);
                 log.expectKey(lives[i + ahead].number);
             }
             const StoredVersion version = log.at(lives[i].number);
             if (former.key != version.key)
                 former = {};
-            // Another program may have written the mark of a compaction without removing anything.
+            // After a real compaction, a key has at most one version up to that revision. If it has two,
+            // distrust the mark: another program may have written it without removing anything.
             if (former.modRevision > 0 && version.modRevision <= findings.finishedCompaction &&
                 holes.isCertain(former.modRevision))
                 findings.finishedCompaction = 0;
-            // A deletion ends with the name of its key, so lost bytes can turn it into that of another.
+            // A deletion's record ends with its key, so zeroed bytes can change the key. Always check a
+            // deletion whose key ends with a zero byte.
             const bool mustFollow =
                 former.modRevision > lastLost || (version.isDelete() && version.key.endsWith('\0'));
             if (version.modRevision > m_contents.facts.compacted.value && mustFollow &&
@@ -234,7 +238,7 @@ private:
         }
     }
 
-    /// `former` counts as a deletion if the key had no version.
+    /// Whether `version` can directly follow `former`. For a key's first version, pass a default `former`.
     static bool follows(const StoredVersion &version, const StoredVersion &former)
     {
         if (version.isDelete())
@@ -243,7 +247,7 @@ private:
                version.createRevision == (former.isDelete() ? version.modRevision : former.createRevision);
     }
 
-    /// The revisions of these holes and these single ones, in order and apart.
+    /// Merges the revisions of `holes` and `singles` into sorted ranges that do not overlap.
     [[nodiscard]] std::vector<DatabaseLoss::Gap> rangesOf(const std::vector<TreeSurvey::Hole> &holes,
                                                           const std::vector<qint64> &singles) const
     {
@@ -268,7 +272,8 @@ private:
         return apart;
     }
 
-    /// A download into a file of the full size leaves zeros from any byte on, not only from a sector.
+    /// Marks the value in which the file's trailing zeros begin as uncertain. An interrupted download into a
+    /// preallocated file leaves zeros from any byte on, not only from a sector boundary.
     void doubtValueAtLastZeros()
     {
         const PageUse &pages = m_contents.pages;

@@ -10,11 +10,11 @@ namespace etcdscope {
 struct SnapshotContents;
 struct SnapshotProgress;
 
-/// Reads `contents.file` as far as it can be read, with both kinds of keys, and says in `contents.facts.loss`
-/// what is missing and what is certain. A loss that is there already, from unpacking, is added to. An intact
-/// database gives what readIntactDatabase() gives. Damage is a fault only where no page of bbolt is left.
+/// Reads as much of `contents.file` as possible, including uncertain keys. Records in `contents.facts.loss`
+/// what is missing and what is certain, in addition to any loss from unpacking. For an intact database, the
+/// result equals that of readIntactDatabase(). Damage is a fault only if no bbolt page is left.
 ///
-/// docs/design/datadir.md says what damage cannot be noticed.
+/// docs/design/datadir.md lists the damage that cannot be detected.
 [[nodiscard]] std::optional<SnapshotFault> salvageDatabase(SnapshotContents &contents,
                                                            SnapshotProgress &progress);
 

@@ -39,13 +39,13 @@ namespace {
 
 #ifdef Q_OS_WIN
 
-/// Returns a descriptor, or -1 with the reason in GetLastError(). The file has a name, but nobody can open
-/// it.
+/// Returns a descriptor, or -1 with the reason in GetLastError(). The file has a name, but is opened
+/// exclusively.
 int createNameless(const QString &folder)
 {
     const QString prefix = QStringLiteral("etcdscope-scratch-");
     const QDir place(folder);
-    // Only a power failure leaves such files behind. Windows refuses to remove those that are in use.
+    // Remove scratch files that a power failure left behind. Windows refuses to remove files that are in use.
     for (const QString &name : place.entryList({prefix + QString(32, u'?')}, QDir::Files, QDir::Unsorted))
         QFile::remove(place.filePath(name));
     const QString path = place.filePath(prefix + QUuid::createUuid().toString(QUuid::Id128));
@@ -62,7 +62,7 @@ int createNameless(const QString &folder)
     return descriptor;
 }
 
-/// MinGW's std::filesystem::space() asks about the parent folder, which may lie on another drive.
+/// Avoids std::filesystem::space(): MinGW's version queries the parent folder, which may be on another drive.
 qint64 freeBytesIn(const QString &folder)
 {
     ULARGE_INTEGER available = {};
@@ -70,7 +70,7 @@ qint64 freeBytesIn(const QString &folder)
     return qint64(std::min<quint64>(available.QuadPart, std::numeric_limits<qint64>::max() / 2));
 }
 
-/// The best comes first.
+/// The folders to try for a scratch file, in order of preference.
 QStringList scratchFolders()
 {
     QStringList folders{QDir::fromNativeSeparators(qEnvironmentVariable("TMPDIR")), QDir::tempPath()};
@@ -115,7 +115,7 @@ qint64 freeBytesIn(const QString &folder)
     return error ? 0 : qint64(std::min<quint64>(space.available, std::numeric_limits<qint64>::max() / 2));
 }
 
-/// The best comes first.
+/// The folders to try for a scratch file, in order of preference.
 QStringList scratchFolders()
 {
     std::vector<std::tuple<bool, bool, qint64, QString>> ranked;
@@ -172,7 +172,7 @@ std::optional<SnapshotFault> ScratchFile::append(QByteArrayView bytes)
 {
     if (bytes.size() > freeBytesIn(m_folder) - m_reserve)
         return noSpace();
-    if (m_writer.write(bytes.data(), bytes.size()) != bytes.size()) // a quota, for instance
+    if (m_writer.write(bytes.data(), bytes.size()) != bytes.size()) // such as a disk quota error
         return SnapshotFault{SnapshotFault::Kind::NotUnpacked, QDir::toNativeSeparators(m_folder) +
                                                                    QLatin1String(": ") +
                                                                    m_writer.errorString()};

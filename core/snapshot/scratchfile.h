@@ -13,14 +13,14 @@ namespace etcdscope {
 
 class RawFile;
 
-/// A file without a name, which only this process can reach. The system frees it when the process ends, in
-/// whatever way, so it may hold secrets.
+/// A temporary file without a name, which only this process can access. The system deletes it however the
+/// process ends, so it may hold secrets.
 ///
-/// It lies in TMPDIR if that is set. Otherwise it lies in the one with the most free space of /tmp, /var/tmp
-/// and the user's cache folder. A folder in memory (tmpfs) is taken only if none on a disk can be written.
+/// It is created in TMPDIR if that is set. Otherwise it is created in /tmp, /var/tmp or the user's cache
+/// folder, whichever has the most free space. A tmpfs folder is used only if no folder on a disk is writable.
 ///
-/// On Windows it lies in TMPDIR or else in the user's temporary folder. It has a name there, under which
-/// nobody can open it.
+/// On Windows it is created in TMPDIR, or else in the user's temporary folder. It has a name there, but
+/// nobody else can open it.
 class ScratchFile final
 {
     Q_DISABLE_COPY_MOVE(ScratchFile)
@@ -28,21 +28,21 @@ class ScratchFile final
 public:
     static constexpr qint64 usualReserve = qint64(64) * 1024 * 1024;
 
-    /// `reserve` is how many bytes of the disk are left free for others.
+    /// `reserve` is the number of bytes that must stay free on the disk.
     explicit ScratchFile(qint64 reserve = usualReserve);
     ~ScratchFile();
 
-    /// Call it once. `size` is how many bytes will come at least; 0 = not known.
+    /// Call it once. `size` is the minimum number of bytes that will be appended; 0 = not known.
     [[nodiscard]] std::optional<SnapshotFault> create(qint64 size);
-    /// Looks at the free space again and again, since others write to the disk too.
+    /// Checks the free space on every call, because other programs write to the disk too.
     [[nodiscard]] std::optional<SnapshotFault> append(QByteArrayView bytes);
-    /// `file` owns and reads these bytes from now on, instead of its own.
+    /// Hands this file over to `file`, which closes its own file and reads these bytes from now on.
     void moveTo(RawFile &file);
 
-    // After create().
+    // These three are valid only after create().
     [[nodiscard]] QString folder() const;
     [[nodiscard]] int descriptor() const { return m_descriptor; } ///< borrowed; -1 after moveTo()
-    [[nodiscard]] qint64 freeBytes() const;                       ///< in the folder, with the reserve
+    [[nodiscard]] qint64 freeBytes() const; ///< The free space in folder(), including the reserve.
 
 private:
     [[nodiscard]] SnapshotFault noSpace() const;

@@ -12,25 +12,25 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 recordOverhead = 128; // a node of the map, and the heads of two arrays
+constexpr qint64 recordOverhead = 128; // the memory of a map node and two QByteArray headers
 
 bool decodeMeta(SnapshotFacts &facts, QByteArrayView key, QByteArrayView value)
 {
     if (key == QByteArrayView("consistent_index") && value.size() == 8)
         facts.appliedIndex = qFromBigEndian<qint64>(value.data());
-    // A compaction that is only scheduled has removed a part of the history already.
+    // scheduledCompactRev counts too, because an unfinished compaction may have removed part of the history.
     if (key != QByteArrayView("scheduledCompactRev") && key != QByteArrayView("finishedCompactRev"))
         return true;
     const std::optional<stored::Revision> at = stored::revision(value);
     if (at) {
         facts.compacted = std::max(facts.compacted, Position{at->main});
-        // The newest changes may be deletions that the compaction has removed.
+        // The store's revision is at least the compaction's, which may have removed the newest deletions.
         facts.position.value = std::max(facts.position.value, at->main);
     }
     return at.has_value();
 }
 
-/// False for a damaged item.
+/// Adds what one item of a bucket says to `contents`. False if the item is damaged.
 bool decodeRecord(SnapshotContents &contents, const QByteArray &bucket, QByteArrayView key,
                   QByteArrayView value)
 {
@@ -90,7 +90,7 @@ void SnapshotContents::decodeRecords()
 {
     leases.clear();
     accounts = {};
-    accounts.roles.try_emplace(rootName); // it can be granted without having been added
+    accounts.roles.try_emplace(rootName); // the role root can be granted without being created
     members.clear();
     facts.alarms.clear();
     facts.clusterVersion.clear();

@@ -14,7 +14,7 @@ using DamageKind = BoltSalvager::Damage::Kind;
 
 constexpr qsizetype maxDamagedBuckets = 20;
 
-/// The key and the value of an item, which follow each other.
+/// One view of the item's key and value, which are adjacent in the page.
 QByteArrayView wholeOf(const BoltReader::Item &item)
 {
     return {item.key.data(), item.key.size() + item.value.size()};
@@ -32,7 +32,8 @@ QByteArrayView valueIn(const BoltSalvager::Leaf &leaf, const StoredVersion &vers
                                   : leaf.bytes.sliced(version.valueOffset - leaf.offset, version.valueSize);
 }
 
-/// Zeros end the decoding of a record, except in the key's name, in the value, and as the end of a number.
+/// Whether a zeroed sector has hit a record that still decodes. Zeros normally break the decoding, but not
+/// inside the key or the value, or as the last byte of a number. The value is checked separately.
 bool hasZeroedFields(const BoltSalvager::Leaf &leaf, const BoltReader::Item &item,
                      const StoredVersion &version)
 {
@@ -123,7 +124,7 @@ std::optional<SnapshotFault> TreeSurvey::read()
     return std::nullopt;
 }
 
-/// For the buckets other than "key". `lastKey` carries the order from one leaf of a bucket to the next.
+/// Checks the key order in a bucket other than "key". `lastKey` carries over from one leaf to the next.
 void TreeSurvey::checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &lastKey)
 {
     if (leaf.damage) {
@@ -143,7 +144,7 @@ void TreeSurvey::checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &last
 
 bool TreeSurvey::readRoot(Buckets &buckets)
 {
-    if (m_meta.rootPage == 0) { // which would stand for a root inside a value
+    if (m_meta.rootPage == 0) { // 0 would mean an inline bucket, which the root cannot be
         findings.note({DamageKind::Changed, "a pointer leads to no page"});
         return true;
     }
@@ -152,7 +153,7 @@ bool TreeSurvey::readRoot(Buckets &buckets)
         checkStructure(leaf, lastKey);
         std::optional<BoltSalvager::Damage> damage = leaf.damage;
         for (const BoltReader::Item &item : leaf.items) {
-            // The zeros that end the last pointer may begin a sector.
+            // Skip the last item's page pointer: its high bytes are zeros, and may begin an all-zero sector.
             const qint64 pointerSize = &item == &leaf.items.back() ? 0 : 8;
             if (!item.bucket)
                 damage = damage.value_or(
@@ -171,7 +172,7 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
 {
     m_read.records.try_emplace(name);
     bool isDamaged = false;
-    bool isInner = false; // such buckets are read only so that their pages count as used
+    bool isInner = false; // in a nested bucket, which is read only so that its pages count as used
     const auto take = [&](const BoltSalvager::Leaf &leaf, std::vector<BoltReader::Bucket> &waiting) {
         std::optional<BoltSalvager::Damage> damage = leaf.damage;
         const bool isOfOtherBucket = damage && damage->kind == DamageKind::Misplaced;
@@ -180,7 +181,7 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
                 waiting.push_back(*item.bucket);
             if (item.bucket || isInner || isOfOtherBucket)
                 m_read.areRecordsComplete = false;
-            else if (leaf.zeroedBytesOf(wholeOf(item)) > 8 || // a number or a revision may end with eight
+            else if (leaf.zeroedBytesOf(wholeOf(item)) > 8 || // a number or revision may end with 8 zeros
                      !m_read.addRecord(name, item.key, item.value))
                 damage = damage.value_or(malformedItem(leaf, item));
         }
@@ -212,7 +213,7 @@ void TreeSurvey::noteDamagedBucket(const QByteArray &name)
         findings.damagedBuckets += name;
 }
 
-/// Leaves the items that are sound by themselves in m_decoded.
+/// Decodes the leaf's well-formed items into m_decoded. Returns the first damage found.
 std::optional<BoltSalvager::Damage> TreeSurvey::decodeKeys(const BoltSalvager::Leaf &leaf)
 {
     std::optional<BoltSalvager::Damage> damage = leaf.damage;
@@ -221,7 +222,7 @@ std::optional<BoltSalvager::Damage> TreeSurvey::decodeKeys(const BoltSalvager::L
     for (const BoltReader::Item &item : leaf.items) {
         const std::optional<stored::Revision> at = item.bucket ? std::nullopt : stored::revision(item.key);
         const auto version = at ? stored::keyVersion(*at, item.value, item.valueOffset) : std::nullopt;
-        // `etcdutl snapshot restore --bump-revision` leaves a mark without a value.
+        // An item without a value is valid: `etcdutl snapshot restore --bump-revision` writes one.
         if (!at || (!version && !item.value.isEmpty()) || at->sub < 0 ||
             at->sub >= VersionLog::mostVersions || (version && hasZeroedFields(leaf, item, *version))) {
             damage = damage.value_or(malformedItem(leaf, item));
@@ -272,14 +273,15 @@ void TreeSurvey::takeKeys(const BoltSalvager::Leaf &leaf)
     }
 }
 
-/// Above the compaction, every revision has its changes, and those are numbered from 0.
+/// Checks that no item is missing before `place`. Above the compaction, every revision exists, and its sub
+/// revisions count up from 0.
 void TreeSurvey::checkSequence(Place place, qint64 offset)
 {
     const qint64 compacted = std::max<qint64>(m_read.facts.compacted.value, 1);
     if (findings.isEndLost() || place.first <= compacted || place == Place(m_last.first, m_last.second + 1) ||
         place == Place(std::max(m_last.first, compacted) + 1, 0))
         return;
-    if (m_isMetaDamaged) { // which has lost the mark of this compaction
+    if (m_isMetaDamaged) { // assume a compaction whose revision was lost with the bucket "meta"
         m_read.facts.compacted = {place.first};
         return;
     }
@@ -324,7 +326,7 @@ bool TreeSurvey::readLoosePages()
 
 void TreeSurvey::moveTo(SnapshotContents &contents)
 {
-    // Stale pages have many versions more than once. The best copy comes first.
+    // Stale pages often repeat a version. Prefer a copy without zeroed sectors, then one from the tree.
     std::ranges::sort(m_spares, {},
                       [](const Spare &one) { return std::tie(one.place, one.isZeroed, one.isLoose); });
     const auto isSame = [](const Spare &a, const Spare &b) { return a.place == b.place; };

@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// What can be read of the database that one meta page names, and what is wrong with it.
+/// Reads the tree of one meta page as far as possible, and collects the damage that it finds.
 class TreeSurvey final
 {
     Q_DISABLE_COPY_MOVE(TreeSurvey)
@@ -21,12 +21,12 @@ public:
     using Place = std::pair<qint64, qint64>; ///< main and sub revision
     static constexpr Place noEnd{std::numeric_limits<qint64>::max(), 0};
 
-    /// Where items of the bucket "key" may be missing.
+    /// A range of revisions in which items of the bucket "key" may be missing.
     struct Hole
     {
         Place begin;
-        Place end = noEnd;      ///< of the next item that was read
-        VersionNumber next = 0; ///< the place of that item in the log
+        Place end = noEnd;      ///< the revision of the first item that was read after the hole
+        VersionNumber next = 0; ///< that item's position in the VersionLog
 
         [[nodiscard]] qint64 lastRevision() const { return end.second > 0 ? end.first : end.first - 1; }
     };
@@ -36,47 +36,49 @@ public:
         bool hasLost = false;
         bool hasMisplaced = false;
         bool hasChanged = false;
-        /// A rule of bbolt is broken. A matching checksum does not excuse that, because etcd copies a damaged
-        /// database into a snapshot as it is.
+        /// The pages break an invariant of bbolt. That is damage even if the snapshot's checksum matches,
+        /// because etcd copies a damaged database into a snapshot as it is.
         bool hasBadStructure = false;
         qint64 badPages = 0;
         QString detail = {};
         QByteArrayList damagedBuckets = {};
         std::vector<Hole> holes = {};
-        std::vector<qint64> zeroed = {}; ///< for each value that reaches into a sector of zeros, its revision
-        bool hasAlignedZeros = false;    ///< in one of those values
+        std::vector<qint64> zeroed = {}; ///< the revision of each value that overlaps a zeroed sector
+        bool hasAlignedZeros = false;    ///< Leaf::hasAlignedZeros() is true for one of those values
         qint64 looseVersions = 0;
-        /// Up to here the database has only the last version of each key, and no deleted key. 0 = not known.
+        /// The revision of the last finished compaction; 0 = not known. Up to it, the database has only the
+        /// last version of each key, and no deleted keys.
         qint64 finishedCompaction = 0;
 
         void note(const BoltSalvager::Damage &damage);
         [[nodiscard]] bool hasDamage() const { return hasLost || hasMisplaced || hasChanged; }
         [[nodiscard]] bool isEndLost() const { return !holes.empty() && holes.back().end == noEnd; }
         [[nodiscard]] bool isMetaDamaged() const { return damagedBuckets.contains("meta"); }
-        /// The last revision of the holes that can hide a change of a key that was read; 0 = none can.
+        /// The last revision of the last hole. 0 if all holes are in compacted history, where they cannot
+        /// hide a change to a key that was read.
         [[nodiscard]] qint64 uncertainUpTo() const;
     };
 
-    /// `file` and `progress` are borrowed. A `meta` that is not intact gives only the size of the pages.
+    /// If `meta` is not intact, read() finds nothing, and only readLoosePages() can find versions.
     TreeSurvey(const RawFile &file, const bolt::Meta &meta, SnapshotProgress &progress);
 
     /// Reads all buckets. Call it first, and once.
     [[nodiscard]] std::optional<SnapshotFault> read();
-    /// Looks for the versions of the holes on pages that nothing points to. False if it was cancelled.
+    /// Searches unreferenced ("loose") pages for the versions that the holes lack. False if it was cancelled.
     [[nodiscard]] bool readLoosePages();
-    /// Gives `contents` all that was read, with the versions that were found for the holes. Builds no order.
+    /// Moves all that was read into `contents`, with the versions found for holes. Builds no KeyOrder.
     void moveTo(SnapshotContents &contents);
 
     Findings findings;
 
 private:
-    /// A version from a damaged or a loose leaf.
+    /// A version from a damaged or unreferenced leaf, which may fill part of a hole.
     struct Spare
     {
         Place place;
         bool isZeroed = false;
         bool isLoose = false;
-        VersionNumber number = 0; // in m_spareLog
+        VersionNumber number = 0; // the position in m_spareLog
     };
     using Buckets = std::map<QByteArray, BoltReader::Bucket>;
 
@@ -94,16 +96,16 @@ private:
     struct Decoded
     {
         Place place;
-        std::optional<StoredVersion> version; // empty = a mark without a key
+        std::optional<StoredVersion> version; // empty = an item without a value, from --bump-revision
     };
 
     const bolt::Meta m_meta;
     BoltSalvager m_salvager;
-    SnapshotContents m_read;        // without a file
-    std::vector<Decoded> m_decoded; // of the leaf at hand
+    SnapshotContents m_read;        // what was read so far; its `file` is not open
+    std::vector<Decoded> m_decoded; // the items of the current leaf
     Place m_last{1, 0};
     bool m_isMetaDamaged = false;
-    VersionLog m_spareLog; // in no order
+    VersionLog m_spareLog; // the versions of m_spares, unsorted
     std::vector<Spare> m_spares;
 };
 

@@ -18,9 +18,9 @@ struct ReplayedRow
     RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown;
 };
 
-/// What became of the entries from 1 to `lastIndex` of a log that began with an empty store. The list ends
-/// early at an entry whose outcome cannot be known, and after 250,000 entries, whose keys are all held in
-/// memory. Blocks.
+/// Replays entries 1 to `lastIndex` of a WAL that began with an empty store, and returns their outcomes.
+/// Stops at an entry whose outcome cannot be known. Also stops after 250,000 entries, because all keys are
+/// held in memory. Blocks.
 [[nodiscard]] std::vector<ReplayedRow> replayFirstRequests(const RaftLog &log, qint64 lastIndex,
                                                            const std::atomic<bool> &isCancelled);
 

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-// The fields of authpb.User, authpb.Role and authpb.Permission.
+// The field numbers of authpb.User, authpb.Role and authpb.Permission.
 namespace authpb {
 constexpr quint32 name = 1;
 constexpr quint32 password = 2;
@@ -25,7 +25,7 @@ constexpr quint32 key = 2;
 constexpr quint32 rangeEnd = 3;
 } // namespace authpb
 
-/// The key and the end of the range.
+/// Returns the key and the range end of a serialized authpb.Permission.
 std::pair<QByteArray, QByteArray> rangeOfPermission(const QByteArray &message)
 {
     const StoredMessage permission = StoredMessage::read(message).value_or(StoredMessage());
@@ -45,7 +45,7 @@ ReplayedAccounts::ReplayedAccounts(BucketRecords &records, const ReplayedCluster
         m_revision = std::max<quint64>(1, qFromBigEndian<quint64>(revision->constData()));
     for (const auto &[name, user] : records["authUsers"])
         m_accounts.users[name] = stored::rolesOfUser(user).value_or(QByteArrayList());
-    m_accounts.roles.try_emplace(rootName); // it can be granted without having been added
+    m_accounts.roles.try_emplace(rootName); // the role root can be granted without being created
     for (const auto &[name, role] : records["authRoles"])
         m_accounts.roles[name] = stored::permissionsOfRole(role).value_or(PermissionList());
 }
@@ -90,7 +90,7 @@ ReplayVerdict ReplayedAccounts::apply(const StoredMessage &entry)
         const std::optional<StoredMessage> request = StoredMessage::read(entry.bytes(field));
         return request ? (this->*change)(*request) : ReplayVerdict::DependsOnServer;
     }
-    return ReplayVerdict::Allowed; // it only reads
+    return ReplayVerdict::Allowed; // the other auth requests change nothing
 }
 
 std::optional<StoredMessage> ReplayedAccounts::storedAs(const QByteArray &bucket,
@@ -125,7 +125,7 @@ ReplayVerdict ReplayedAccounts::enable(const StoredMessage &)
         return ReplayVerdict::Refused;
     m_accounts.isEnabled = true;
     m_records["auth"]["authEnabled"] = QByteArray(1, '\1');
-    return ReplayVerdict::Allowed; // etcd does not count this change
+    return ReplayVerdict::Allowed; // etcd does not raise the auth revision here
 }
 
 ReplayVerdict ReplayedAccounts::disable(const StoredMessage &)
@@ -139,7 +139,7 @@ ReplayVerdict ReplayedAccounts::disable(const StoredMessage &)
 ReplayVerdict ReplayedAccounts::storeWithPassword(StoredMessage user, const QByteArray &clear,
                                                   const QByteArray &hashed)
 {
-    constexpr qsizetype longestForBcrypt = 72; // newer libraries refuse more, older ones cut it
+    constexpr qsizetype longestForBcrypt = 72; // newer bcrypt libraries reject more, older ones truncate
     const bool wantsPassword =
         StoredMessage::read(user.bytes(authpb::options)).value_or(StoredMessage()).number(1) == 0;
     const auto hash = QByteArray::fromBase64Encoding(hashed, QByteArray::AbortOnBase64DecodingErrors);
@@ -242,10 +242,10 @@ ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
     const QByteArray granted = permission->written();
     const std::pair<QByteArray, QByteArray> range = rangeOfPermission(granted);
     if (range.first.isEmpty() ||
-        requestedRange(range.first, range.second).isEmpty()) // older releases store it
+        requestedRange(range.first, range.second).isEmpty()) // older releases accept an empty range
         return m_cluster.isAtLeast(6) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
 
-    // etcd compares only with the first permission that has this key, so a range can be there twice.
+    // etcd checks only the first permission with this key for a duplicate, so a range can appear twice.
     QByteArrayList all = role->items(authpb::permissions);
     qsizetype at = 0;
     while (at < all.size() && rangeOfPermission(all[at]).first < range.first)

@@ -21,19 +21,18 @@ class ReplayedCluster;
 class ReplayedAccounts final
 {
 public:
-    /// Both are borrowed.
     ReplayedAccounts(BucketRecords &records, const ReplayedCluster &cluster);
 
     /// See LogReplay::usersWithoutPassword().
     [[nodiscard]] const QByteArrayList &usersWithoutPassword() const { return m_usersWithoutPassword; }
 
-    /// Whether the user of the request may change users and roles.
+    /// Whether the request's user has the role root, or authentication is off.
     [[nodiscard]] bool isFromRoot(const LoggedRequest &request) const;
-    /// What the request may do with keys. Nothing, if users or roles have changed since it was sent.
+    /// The key ranges that the request may read and write. None if users or roles changed after it was sent.
     [[nodiscard]] const AccessRights &rightsOf(const LoggedRequest &request);
 
-    /// `entry` is the whole InternalRaftRequest, because a LoggedRequest leaves secrets out. Does not look at
-    /// who asks. Changes nothing unless the request is allowed.
+    /// Applies a change of users or roles, without checking the sender's rights. Changes nothing unless it
+    /// returns Allowed. `entry` is the whole InternalRaftRequest, because a LoggedRequest has no passwords.
     [[nodiscard]] ReplayVerdict apply(const StoredMessage &entry);
 
 private:
@@ -56,7 +55,7 @@ private:
     ReplayVerdict storeWithPassword(StoredMessage user, const QByteArray &clear, const QByteArray &hashed);
     void storeUser(const StoredMessage &user);
     void storeRole(const StoredMessage &role);
-    /// Counts a change, and returns Allowed.
+    /// Increments the auth revision, and returns Allowed.
     ReplayVerdict nextRevision();
 
     BucketRecords &m_records;
@@ -64,7 +63,7 @@ private:
     Accounts m_accounts;
     quint64 m_revision = 1;
     QByteArrayList m_usersWithoutPassword;
-    std::map<QByteArray, AccessRights> m_rights; // by user; filled when asked
+    std::map<QByteArray, AccessRights> m_rights; // a cache for rightsOf(), by user name
 };
 
 } // namespace etcdscope

@@ -22,14 +22,14 @@ bool hasOwnPut(const LoggedRequest::Step &transaction)
     return std::ranges::any_of(transaction.success, isPut) || std::ranges::any_of(transaction.failure, isPut);
 }
 
-/// The quota itself undoes no request of the log: etcd applies the request, answers with an error and raises
-/// the alarm. Only the alarm refuses.
+/// The verdict while the NOSPACE alarm is active. Only the alarm rejects requests. A logged request that
+/// merely exceeds the quota is applied, although etcd returns an error and raises the alarm.
 ReplayVerdict verdictWhenFull(const LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;
     if (request.kind == Put || request.kind == GrantLease || (request.kind == Txn && hasOwnPut(request.step)))
         return ReplayVerdict::Refused;
-    // Only the newest patch releases look into nested transactions.
+    // Only the newest patch releases of etcd also reject a put inside a nested transaction.
     const bool hasNestedPut =
         request.kind == Txn && std::ranges::any_of(request.keySteps(), [](const LoggedRequest::Step *step) {
             return step->kind == Put;
@@ -90,7 +90,7 @@ void ReplayedCluster::store(const Member &member)
                            {QStringLiteral("isLearner"), member.isLearner},
                            {QStringLiteral("name"), member.name},
                            {QStringLiteral("clientURLs"), QJsonArray::fromStringList(member.clientUrls)}};
-    // A QJsonValue cannot hold every id.
+    // The ID is inserted as text, because QJsonValue cannot hold every unsigned 64-bit number.
     m_records["members"][QByteArray::number(member.id, 16)] =
         "{\"id\":" + QByteArray::number(member.id) + ',' +
         QJsonDocument(rest).toJson(QJsonDocument::Compact).mid(1);
@@ -113,7 +113,7 @@ ReplayVerdict ReplayedCluster::applyToMembers(const LoggedRequest &request)
         if (found != all.end() || isUrlTaken || recordIn(m_records, "members_removed", id))
             return Refused;
         if (isLearner && std::ranges::any_of(all, &Member::isLearner))
-            return isAtLeast(6) ? DependsOnServer : Refused; // --max-learners
+            return isAtLeast(6) ? DependsOnServer : Refused; // since 3.6, --max-learners may allow several
         store({.id = request.memberId,
                .name = name,
                .peerUrls = urls,
@@ -121,7 +121,7 @@ ReplayVerdict ReplayedCluster::applyToMembers(const LoggedRequest &request)
                .isLearner = isLearner});
         return Allowed;
     }
-    if (request.name == "member-change") // of several members at once, which etcd does not make
+    if (request.name == "member-change") // changes several members at once, which etcd never does
         return DependsOnServer;
     if (found == all.end())
         return Refused;
@@ -175,7 +175,7 @@ ReplayVerdict ReplayedCluster::alarmVerdict(const LoggedRequest &request) const
     const ReplayVerdict verdict = m_isCorrupt ? ReplayVerdict::Refused
                                   : m_isFull  ? verdictWhenFull(request)
                                               : ReplayVerdict::Allowed;
-    // Up to 3.5 only the alarm that changed last counts, until the member restarts.
+    // With both alarms active, etcd up to 3.5 enforces only the one that changed last, until it restarts.
     return m_hadBothAlarms && !isAtLeast(6) ? std::min(verdict, ReplayVerdict::DependsOnServer) : verdict;
 }
 

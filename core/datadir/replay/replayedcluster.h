@@ -17,19 +17,18 @@ struct LoggedRequest;
 class ReplayedCluster final
 {
 public:
-    /// `records` are borrowed.
     explicit ReplayedCluster(BucketRecords &records);
 
     /// Whether the cluster has version 3.`minor` or a newer one. False if the records do not say.
     [[nodiscard]] bool isAtLeast(int minor) const { return m_minorVersion >= minor; }
     [[nodiscard]] bool isOnlyVoter(quint64 memberId) const;
 
-    /// What the alarms do with a request.
+    /// Whether the active alarms (NOSPACE, CORRUPT) make etcd reject the request.
     [[nodiscard]] ReplayVerdict alarmVerdict(const LoggedRequest &request) const;
-    /// Up to 3.5 an alarm switches the check of permissions off, until the member restarts.
+    /// In etcd up to 3.5, an alarm turns off permission checks until the member restarts.
     [[nodiscard]] bool maySkipPermissions() const { return !isAtLeast(6) && (m_isFull || m_isCorrupt); }
 
-    // These change nothing unless the request is allowed.
+    // The applyTo…() functions change the records only if etcd would accept the request.
     [[nodiscard]] ReplayVerdict applyToMembers(const LoggedRequest &request);
     void applyToVersion(const LoggedRequest &request);
     void applyToAlarms(const LoggedRequest &request);
@@ -44,7 +43,7 @@ private:
     int m_minorVersion = 0;
     bool m_isFull = false;
     bool m_isCorrupt = false;
-    bool m_hadBothAlarms = false; // since there was none
+    bool m_hadBothAlarms = false; // both alarms were active together, and at least one still is
 };
 
 } // namespace etcdscope

@@ -45,7 +45,7 @@ bool ReplayedKeys::knows(const KeyRange &range) const
         return true;
     if (range.extent != KeyRange::Extent::Single)
         return false;
-    // A key that was changed here was known before, so the database decides for it too.
+    // The replay changes a key only if it was certain. So the database also decides for changed keys.
     const std::optional<StoredVersion> stored = storedVersion(range.begin);
     return stored ? m_database.facts.loss->isCertain(stored->modRevision) : !m_hasGaps;
 }
@@ -147,7 +147,8 @@ void ReplayedKeys::remove(QByteArrayView key)
 {
     --m_count;
     append({.key = key, .modRevision = m_revision + 1});
-    // Without this, each deletion of a range would pass all keys that the range ever had.
+    // Forget a deleted key that the database lacks. Otherwise every range delete would iterate over all keys
+    // that the range ever had.
     if (!storedVersion(key.toByteArray()))
         m_newest.erase(m_newest.find(key));
 }
@@ -165,7 +166,8 @@ void ReplayedKeys::moveInto(SnapshotContents &database, VersionNumber count)
     m_changesByLease.clear();
     for (const std::shared_ptr<const RawFile> &segment : m_segments)
         std::ignore = database.file.attach(segment);
-    database.pages.leaves.push_back({.first = database.log.size(), .bytes = 0}); // they are on no page
+    // A leaf of size 0 stands in for the replayed versions, which are on no page of the file.
+    database.pages.leaves.push_back({.first = database.log.size(), .bytes = 0});
     for (VersionNumber number = 0; number < count; ++number)
         database.append(m_changes.at(number));
     m_changes = VersionLog();

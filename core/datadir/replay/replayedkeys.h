@@ -18,41 +18,40 @@ namespace etcdscope {
 
 struct SnapshotContents;
 
-/// The keys of a database with further changes on top. The database stays as it is, and no value is copied.
+/// An overlay of replayed changes on a database's keys. The database stays unchanged, and no value is copied.
 class ReplayedKeys final
 {
     Q_DISABLE_COPY_MOVE(ReplayedKeys)
 
 public:
-    /// `database` is borrowed.
     explicit ReplayedKeys(const SnapshotContents &database);
 
     [[nodiscard]] qint64 revision() const { return m_revision; }
     [[nodiscard]] qint64 count() const { return m_count; }
     [[nodiscard]] VersionNumber changes() const { return m_changes.size(); }
 
-    /// False if a damaged database may have lost a change in the range. Ask before anything is concluded from
-    /// the functions below.
+    /// False if a damaged database may have lost a change in the range. The results of find() and within()
+    /// are reliable only if this is true.
     [[nodiscard]] bool knows(const KeyRange &range) const;
     [[nodiscard]] std::optional<StoredVersion> find(const QByteArray &key) const;
-    /// By key.
+    /// The existing keys in the range, sorted by key.
     [[nodiscard]] std::vector<StoredVersion> within(const KeyRange &range) const;
-    /// By key. Empty if they are not known.
+    /// The keys attached to the lease, sorted by key. Empty if a damaged database leaves them uncertain.
     [[nodiscard]] std::optional<std::vector<StoredVersion>> ofLease(qint64 lease) const;
-    /// At most `maxBytes` of it. Empty if it cannot be read.
+    /// Reads at most `maxBytes` of the version's value. Empty if it cannot be read.
     [[nodiscard]] std::optional<QByteArray> valueOf(const StoredVersion &version, qint64 maxBytes) const;
 
-    /// The offset by which a version names this place in a segment of the log.
+    /// Converts an offset in a WAL segment into a StoredVersion::valueOffset beyond the database's end.
     [[nodiscard]] qint64 valueOffsetOf(const std::shared_ptr<const RawFile> &segment, qint64 offset);
-    /// Takes the key, the lease and the place of the value from `version`.
+    /// Uses the key, the lease and the value's location from `version`, and computes the other fields.
     void put(StoredVersion version);
-    /// The key exists.
+    /// The key must exist.
     void remove(QByteArrayView key);
-    /// Gives the changes since the last call their revision. False if there were none.
+    /// Ends a request, and increments the revision if the request changed a key. Returns whether it did.
     bool finishRequest();
 
-    /// Appends the first `count` changes to the database that this object was made with. Its KeyOrder must
-    /// then be built again, and this object is of no further use.
+    /// Appends the first `count` changes to `database`, which must be the one passed to the constructor.
+    /// Rebuild its KeyOrder afterwards, and do not use this object again.
     void moveInto(SnapshotContents &database, VersionNumber count);
 
 private:
@@ -75,14 +74,14 @@ private:
         const VersionLog *log = nullptr;
     };
 
-    /// The newest version or deletion in the database.
+    /// The key's newest version or deletion in the database, without the replayed changes.
     [[nodiscard]] std::optional<StoredVersion> storedVersion(const QByteArray &key) const;
     void append(const StoredVersion &version);
 
     const SnapshotContents &m_database;
-    const qint64 m_storedEnd; // of its file, with the segments that are attached already
-    bool m_hasGaps = false;   // so any key may be lost
-    bool m_hasDoubts = false; // about some key
+    const qint64 m_storedEnd; // the end of the database file, including segments attached earlier
+    bool m_hasGaps = false;   // the database lost revisions, so any key may be missing
+    bool m_hasDoubts = false; // the database has gaps, or at least one uncertain version
     qint64 m_revision = 1;
     qint64 m_count = 0;
     VersionLog m_changes;
@@ -90,7 +89,8 @@ private:
     std::set<Newest, ByKey> m_newest{ByKey{&m_changes}};
     std::map<qint64, std::vector<VersionNumber>> m_changesByLease;
 
-    RawFile m_values; // empty itself; the segments are attached in the order in which the database gets them
+    // Reads values from the WAL. It has only attached segments, in the same order as moveInto() uses.
+    RawFile m_values;
     std::vector<std::shared_ptr<const RawFile>> m_segments;
     qint64 m_lastSegmentBegin = 0;
 };

@@ -7,14 +7,14 @@
 
 namespace etcdscope {
 
-/// Whether etcd lets a request pass. Of several checks, the greatest verdict counts.
+/// Whether etcd accepts a request. To combine several checks, take the maximum.
 enum class ReplayVerdict {
     Allowed,
-    DependsOnServer, ///< the files name only the minor version of etcd, and none of its flags
+    DependsOnServer, ///< depends on the patch release or a flag, which the files do not record
     Refused,
 };
 
-/// The keys that a request means with these two fields.
+/// Converts the fields key and range_end of an etcd request into a KeyRange.
 [[nodiscard]] inline KeyRange requestedRange(const QByteArray &key, const QByteArray &rangeEnd)
 {
     if (rangeEnd.isEmpty())

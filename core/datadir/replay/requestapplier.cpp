@@ -13,7 +13,7 @@ namespace {
 constexpr RequestApplier::Result refusedByEtcd{.effect = RequestOutcome::Effect::Refused};
 constexpr RequestApplier::Result needsLostData{.stop = LogReplay::Stop::DamagedDatabase};
 
-/// For a request that changes no keys.
+/// The Result of a request that changes no keys.
 RequestApplier::Result resultOfVerdict(ReplayVerdict verdict)
 {
     if (verdict == ReplayVerdict::DependsOnServer)
@@ -39,7 +39,7 @@ qint64 comparedNumber(const StoredVersion &version, LoggedRequest::Comparison::T
                                 : version.version;
 }
 
-/// Whether the revision is lost, or something that decides on every request.
+/// Whether the database has lost its current revision, or a bucket that any request's outcome may depend on.
 bool hasLostState(const SnapshotContents &database)
 {
     if (!database.facts.loss)
@@ -117,8 +117,8 @@ ReplayVerdict RequestApplier::denial() const
     return m_cluster.maySkipPermissions() ? ReplayVerdict::DependsOnServer : ReplayVerdict::Refused;
 }
 
-/// A member for which no client waits drops the transaction's own ranges unchecked, so members can disagree.
-/// The other checks came with patch releases.
+/// Before 3.7, only the member that answers the client checks a transaction's top-level ranges, so members
+/// can disagree. The stricter permission checks were added in patch releases.
 ReplayVerdict RequestApplier::refusalOfNewest() const
 {
     return m_cluster.isAtLeast(7) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
@@ -141,7 +141,7 @@ std::optional<bool> RequestApplier::permits(const LoggedRequest &request, const 
     using enum LoggedRequest::Kind;
     const AccessRights &rights = m_accounts.rightsOf(request);
     const auto covers = [](const KeyRanges &ranges, const QByteArray &key, const QByteArray &end) {
-        // For a range that ends before it begins, etcd wants a permission that reaches over both ends.
+        // If a range ends before it begins, etcd requires a permission for all keys between the two ends.
         const KeyRange range = requestedRange(key, end);
         return ranges.covers(range.isEmpty() ? KeyRange::span(end, successorOf(key)) : range);
     };
@@ -224,7 +224,7 @@ std::optional<bool> RequestApplier::chooseSteps(const Step &transaction,
     return succeeds;
 }
 
-/// False for a step that no etcd puts into its log.
+/// Applies one put or delete. False for an invalid step, which etcd would never have logged.
 bool RequestApplier::write(const Step &step)
 {
     if (step.kind == LoggedRequest::Kind::Delete) {
@@ -278,7 +278,7 @@ RequestApplier::Result RequestApplier::changeKeys(const LoggedRequest &request)
         } else if (step->lease != 0 && !hasLease(step->lease)) {
             verdict = ReplayVerdict::Refused;
         } else if (!m_keys.knows(requestedRange(step->key, step->rangeEnd))) {
-            return needsLostData; // a put too, because the key's version and creation follow from its past
+            return needsLostData; // even for a put, whose version and create revision depend on the old key
         } else if ((step->keepsValue || step->keepsLease) && !m_keys.find(step->key)) {
             return refusedByEtcd;
         }
@@ -302,7 +302,7 @@ RequestApplier::Result RequestApplier::compact(const LoggedRequest &request)
         return refusedByEtcd;
     const ReplayVerdict verdict = m_cluster.alarmVerdict(request);
     if (verdict == ReplayVerdict::Allowed) {
-        // The old versions stay, as they do in etcd until it has worked through them.
+        // Only schedule the compaction. The old versions stay, as in etcd until its compaction has run.
         m_compacted = request.number;
         m_records["meta"]["scheduledCompactRev"] = storedNumber(m_compacted) + '_' + storedNumber(0);
     }
@@ -315,7 +315,7 @@ RequestApplier::Result RequestApplier::grantLease(const LoggedRequest &request)
     if (request.lease == 0 || request.number > longest || hasLease(request.lease))
         return refusedByEtcd;
     const ReplayVerdict verdict = m_cluster.alarmVerdict(request);
-    // etcd's shortest time depends on a flag. It raises a shorter one when it loads the lease.
+    // etcd's minimum TTL depends on a flag and is ignored here. etcd applies it when it loads the lease.
     if (verdict == ReplayVerdict::Allowed)
         m_records["lease"][storedNumber(request.lease)] =
             StoredMessage()
@@ -333,7 +333,7 @@ RequestApplier::Result RequestApplier::revokeLease(const LoggedRequest &request)
     if (!keys)
         return needsLostData;
     ReplayVerdict verdict = m_cluster.alarmVerdict(request);
-    // Before 3.6, some patch releases refuse even root's request if users or roles have changed meanwhile.
+    // Before 3.6, some patch releases reject even root's request if users or roles changed after it was sent.
     const ReplayVerdict rootVerdict =
         m_cluster.isAtLeast(6) ? ReplayVerdict::Allowed : ReplayVerdict::DependsOnServer;
     if (permitsLease(request, request.lease) != true)

@@ -14,7 +14,7 @@
 
 namespace etcdscope {
 
-/// Does with the entries of a log what etcd's applier does, on top of a database that stays as it is.
+/// Applies WAL entries as etcd's applier does. The changes go into an overlay, not into the database.
 class RequestApplier final
 {
     Q_DISABLE_COPY_MOVE(RequestApplier)
@@ -24,17 +24,17 @@ public:
     {
         RequestOutcome::Effect effect = RequestOutcome::Effect::NoChange;
         RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown;
-        /// Unless it is None, keys() may have changes of this request, and no other request may follow.
+        /// If this is not None, the ReplayedKeys may have changes of this request. Do not call apply() again.
         LogReplay::Stop stop = LogReplay::Stop::None;
     };
-    /// All but the keys, after some request.
+    /// The replayed state apart from the keys: leases, users, roles, members and alarms.
     struct State
     {
         BucketRecords records = {};
         QByteArrayList usersWithoutPassword = {};
     };
 
-    /// All three are borrowed. `keys` are those of `database`.
+    /// `keys` must be an overlay on `database`.
     RequestApplier(const RaftLog &log, const SnapshotContents &database, ReplayedKeys &keys);
 
     [[nodiscard]] Result apply(qsizetype row);
@@ -42,10 +42,10 @@ public:
 
 private:
     using Step = LoggedRequest::Step;
-    /// Which checks of permissions are made inside a transaction.
+    /// Which permission checks apply inside a transaction. etcd releases differ in that.
     enum class Checks {
         OfAllServers,
-        OfStrictest, ///< also nested transactions, ranges, and the lease and the former value of a put
+        OfStrictest, ///< also checks nested transactions, ranges, and the lease and prev_kv of a put
     };
 
     [[nodiscard]] Result changeKeys(const LoggedRequest &request);
@@ -55,19 +55,20 @@ private:
     void checkpointLeases(const LoggedRequest &request);
     [[nodiscard]] Result changeAccounts(const LoggedRequest &request, QByteArrayView data);
 
-    // These are empty if a damaged database does not tell.
+    // These functions return nothing if the answer depends on data that a damaged database has lost.
     [[nodiscard]] std::optional<ReplayVerdict> permissionVerdict(const LoggedRequest &request);
     [[nodiscard]] std::optional<bool> permits(const LoggedRequest &request, const Step &step, Checks checks);
     [[nodiscard]] std::optional<bool> permitsLease(const LoggedRequest &request, qint64 lease);
     [[nodiscard]] std::optional<bool> holds(const LoggedRequest::Comparison &comparison) const;
-    /// Adds the ranges, puts and deletes of the branches that are taken, and says whether it succeeds.
+    /// Appends the ranges, puts and deletes of the branches taken to `chosen`. Returns whether the
+    /// comparisons hold.
     [[nodiscard]] std::optional<bool> chooseSteps(const Step &transaction,
                                                   std::vector<const Step *> &chosen) const;
 
     [[nodiscard]] bool hasLease(qint64 id) const;
     /// The verdict for a request that lacks a permission.
     [[nodiscard]] ReplayVerdict denial() const;
-    /// The verdict for a transaction that, before 3.7, only some servers refuse.
+    /// The verdict for a transaction that 3.7 rejects, but that only some older servers reject.
     [[nodiscard]] ReplayVerdict refusalOfNewest() const;
     [[nodiscard]] bool write(const Step &step);
 
@@ -77,7 +78,7 @@ private:
     BucketRecords m_records;
     ReplayedCluster m_cluster{m_records};
     ReplayedAccounts m_accounts{m_records, m_cluster};
-    qint64 m_compacted = -1; // as in etcd
+    qint64 m_compacted = -1; // the compaction revision; -1 = none, as in etcd
     bool m_isStateLost = false;
 };
 

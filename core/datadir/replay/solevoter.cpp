@@ -17,8 +17,8 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
 {
     const qint64 applied = database.facts.appliedIndex;
     std::vector<qsizetype> changes;
-    bool isWhole = true; // from the first entry of the cluster
-    // etcd drops what follows a torn tail, and has never acknowledged it.
+    bool isWhole = true; // the WAL has every entry since the cluster's first
+    // Ignore the rows after a torn tail. etcd drops them, and has never acknowledged them.
     const std::vector<RaftLogFault> &faults = log.facts().faults;
     const auto torn = std::ranges::find(faults, RaftLogFault::Kind::TornTail, &RaftLogFault::kind);
     const qsizetype rows = torn == faults.end() ? log.size() : torn->row;
@@ -34,8 +34,9 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
             changes.push_back(row);
     }
 
-    // The log is the better witness: after a restore, etcd 3.4 keeps the former members in its database.
-    // Applying a change that the database already has does no harm, because an id is never used twice.
+    // If the WAL is complete, take the members from it alone: after a restore, etcd 3.4 keeps the former
+    // members in its database. Otherwise start from the database. Applying a change twice is harmless,
+    // because member IDs are never reused.
     BucketRecords records;
     for (const auto &[bucket, items] : database.records) {
         if (bucket == "cluster" || (!isWhole && bucket.startsWith("members")))

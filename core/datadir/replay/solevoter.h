@@ -10,20 +10,21 @@ namespace etcdscope {
 class RaftLog;
 struct SnapshotContents;
 
-/// For which entries a member was the only voter of its cluster. Such an entry is agreed as soon as it is in
-/// the member's log.
+/// Determines at which WAL entries this member was the cluster's only voter. Such an entry is committed as
+/// soon as it is in the member's WAL.
 class SoleVoter final
 {
 public:
     SoleVoter(const RaftLog &log, const SnapshotContents &database);
 
-    /// For an index that the database has not applied. False if it is not known.
+    /// Whether the member was the only voter at this unapplied index. False if that is not known.
     [[nodiscard]] bool wasAt(qint64 index) const;
-    /// The last entry that is agreed, given that those up to `agreed` are.
+    /// Extends the commit index `agreed` over the following entries at which the member was the only voter.
     [[nodiscard]] qint64 lastAgreedAfter(qint64 agreed) const;
 
 private:
-    std::map<qint64, bool> m_after; // by the index of the entry that changed the members
+    // Index of a membership change -> whether it left this member as the only voter.
+    std::map<qint64, bool> m_after;
     qint64 m_lastIndex = 0;
 };
 

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-/// As SnapshotContents::records.
+/// The items of a database by bucket and key, as in SnapshotContents::records.
 using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
 
 /// Null if the bucket has no such item.
@@ -85,7 +85,7 @@ public:
         return setItems(field, bytes.isEmpty() ? QByteArrayList() : QByteArrayList{bytes});
     }
 
-    /// In the order of the fields and without zeros, as etcd writes it.
+    /// Serializes the message as etcd does: sorted by field number, and without numbers that are 0.
     [[nodiscard]] QByteArray written() const
     {
         QByteArray bytes;
