@@ -166,21 +166,17 @@ void Timeline::addFigure(TimelineChart::Kind kind, const QString &member, TimeSp
     points.insert(place, {span, value});
     if (points.size() >= maxPoints)
         coarsenFigures(points, span.end);
-    emit figuresChanged();
 }
 
 void Timeline::addSeen(TimeSpan span)
 {
-    if (span.end < span.begin)
-        return;
-    d->addSeen(span);
-    emit figuresChanged();
+    if (span.end >= span.begin)
+        d->addSeen(span);
 }
 
 void Timeline::setQuota(double bytes)
 {
-    if (std::exchange(d->contents.quota, bytes) != bytes)
-        emit figuresChanged();
+    d->contents.quota = bytes;
 }
 
 void Timeline::changeEvents(const std::function<void(TimelineEvent &)> &change)
@@ -215,7 +211,6 @@ quint64 Timeline::takeEarlier(TimelineContents earlier)
     if (own.quota > 0)
         d->contents.quota = own.quota;
     emit eventsChanged();
-    emit figuresChanged();
     return firstId;
 }
 

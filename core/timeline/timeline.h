@@ -112,7 +112,6 @@ public:
 
 signals:
     void eventsChanged();
-    void figuresChanged();
 
 private:
     class Private;
