@@ -22,7 +22,7 @@ struct KnownCharset
 {
     Charset charset;
     const char *name;
-    const char *iconvName; // that of the code page, because iconv libraries differ more under the other names
+    const char *iconvName; // the code page's name; iconv libraries differ more under the usual names
 };
 
 constexpr std::array<KnownCharset, 12> knownCharsets{{
@@ -81,7 +81,7 @@ struct CloseConverter
     void operator()(void *converter) const { iconv_close(static_cast<iconv_t>(converter)); }
 };
 
-/// Null where the system lacks the character set. It is kept, because opening one loads a module.
+/// Returns null if the system lacks the charset. Converters are cached, because opening one loads a module.
 iconv_t converterFor(Charset charset, bool isToUtf8)
 {
     thread_local std::array<std::unique_ptr<void, CloseConverter>, 2 * knownCharsets.size()> converters;
@@ -149,8 +149,8 @@ Recoded recodeFromUtf8(QByteArrayView utf8, Charset to)
     if (to == Charset::Utf8)
         return checkedUtf8(utf8);
     Recoded result = converted(utf8, to, false);
-    // iconv writes some characters as others that look alike, such as the yen sign as a backslash in
-    // Shift-JIS, and drops Unicode's tags. Only the way back shows that.
+    // iconv silently replaces some characters with look-alikes, such as the yen sign with a backslash in
+    // Shift-JIS, and drops Unicode tag characters. Only converting the result back reveals that.
     const QByteArray back = converted(result.bytes, to, true).bytes;
     const QByteArrayView taken = result.ok() ? utf8 : utf8.first(result.failedAt);
     qsizetype same = std::ranges::mismatch(taken, QByteArrayView(back)).in1 - taken.begin();

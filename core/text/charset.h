@@ -9,7 +9,6 @@
 
 namespace etcdscope {
 
-/// The character sets that can be chosen for a file or a value.
 enum class Charset {
     Utf8,
     Utf16Le,
@@ -30,27 +29,26 @@ enum class Charset {
 [[nodiscard]] QString charsetName(Charset charset);
 [[nodiscard]] std::optional<Charset> charsetNamed(QStringView name);
 
-/// Text in another character set. After a failure, `bytes` is what stands before it.
+/// The result of converting text to another character set. After a failure, `bytes` has the part before it.
 struct Recoded
 {
     QByteArray bytes = {};
-    qsizetype failedAt = -1; ///< offset in the input of the first character that has no counterpart
-    bool isCutOff = false;   ///< that character is only begun: the input ends inside of it
+    qsizetype failedAt = -1; ///< input offset of the first character that cannot be converted; -1 = none
+    bool isCutOff = false;   ///< the failure is an incomplete character at the end of the input
 
     [[nodiscard]] bool ok() const { return failedAt < 0; }
 };
 
-// Neither replaces a character, and neither adds or removes a byte order mark. GBK, Shift-JIS and Big5 have a
-// few characters with two codes, so the way there and back can change bytes.
+// These two never substitute a character, and never add or remove a byte order mark. GBK, Shift-JIS and Big5
+// have two codes for a few characters, so a round trip can change bytes.
 [[nodiscard]] Recoded recodeToUtf8(QByteArrayView bytes, Charset from);
 [[nodiscard]] Recoded recodeFromUtf8(QByteArrayView utf8, Charset to);
 
 /// The character set that a byte order mark at the start names.
 [[nodiscard]] std::optional<Charset> markedCharset(QByteArrayView bytes);
 
-/// The character set in which `bytes` read most like text; nothing if they read like text in none. Except for
-/// UTF-8 and a byte order mark this is a guess, which the user has to see. Looks at 64 KiB, which may end
-/// inside a character.
+/// Guesses the character set in which `bytes` look most like text; std::nullopt if there is none. Show the
+/// guess to the user, unless it is UTF-8 or comes from a byte order mark. Only the first 64 KiB are examined.
 [[nodiscard]] std::optional<Charset> proposedCharset(QByteArrayView bytes);
 
 } // namespace etcdscope

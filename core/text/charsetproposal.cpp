@@ -19,7 +19,7 @@ bool isAsciiLetter(QChar c)
     return c.unicode() < 0x80 && c.isLetter();
 }
 
-/// Nothing unless it is text without control characters. Only a sample may end inside a character.
+/// Decodes `bytes`. Fails for invalid bytes and control characters. A sample may end inside a character.
 std::optional<QString> plainText(QByteArrayView bytes, Charset charset, bool isSample)
 {
     const Recoded recoded = recodeToUtf8(bytes, charset);
@@ -32,7 +32,7 @@ std::optional<QString> plainText(QByteArrayView bytes, Charset charset, bool isS
                                                                            : std::nullopt;
 }
 
-/// For a set with one byte for each character. A run is the characters beyond ASCII that stand together.
+/// Scores how much `run`, a sequence of non-ASCII characters, looks like text in a single-byte charset.
 int pointsOfRun(Charset charset, QStringView run, bool touchesAsciiLetter)
 {
     int points = 0;
@@ -65,7 +65,7 @@ int pointsOfAlphabet(Charset charset, QStringView text)
     return points;
 }
 
-/// Each of these sets keeps its punctuation and its frequent characters in rows of their own.
+/// Scores a two-byte character. Punctuation and frequent characters have their own ranges of lead bytes.
 int pointsOfPair(Charset charset, int lead, int trail)
 {
     switch (charset) {
@@ -91,17 +91,18 @@ int pointsOfPairs(Charset charset, QByteArrayView bytes)
         const int lead = uchar(bytes[at]);
         if (lead <= 0x80 || (charset == Charset::ShiftJis && isWithin(lead, 0xa1, 0xdf)))
             continue;
-        // A letter with an accent and the letter after it can look like one such character, but not like two.
+        // An isolated pair scores low: it may just be an accented Latin letter and the letter after it.
         const bool isAlone = at != formerEnd && (at + 2 == bytes.size() || uchar(bytes[at + 2]) < 0x80);
         points += std::min(pointsOfPair(charset, lead, uchar(bytes[++at])), isAlone ? 1 : 4);
         formerEnd = at + 1;
         ++pairs;
     }
-    // Hangul has half of the rows of frequent Chinese. So much Chinese rarely keeps to them.
+    // Hangul uses about half of the lead bytes of frequent Chinese characters. Eight Chinese characters
+    // rarely all fall into that half, so Korean then wins a tie.
     return points + (charset == Charset::EucKr && pairs >= 8 ? 1 : 0);
 }
 
-/// Without a byte order mark, UTF-16 shows by the zero beside each character of ASCII.
+/// Detects UTF-16 without a byte order mark by the zero byte in each ASCII character.
 std::optional<Charset> unmarkedUtf16(QByteArrayView bytes)
 {
     qsizetype first = 0;

@@ -49,7 +49,7 @@ char16_t unitAt(const char *bytes, Charset charset)
     return charset == Charset::Utf16Le ? qFromLittleEndian<quint16>(bytes) : qFromBigEndian<quint16>(bytes);
 }
 
-/// How many bytes the first character has. `bytes` may have fewer.
+/// Returns how many bytes the first character needs. That may be more than `bytes` has.
 qsizetype codeSize(QByteArrayView bytes, Charset charset)
 {
     const auto lead = uchar(bytes[0]);
@@ -71,8 +71,8 @@ qsizetype codeSize(QByteArrayView bytes, Charset charset)
     }
 }
 
-/// Whether Windows only fills a gap of the set with this character. The private ones that remain are those
-/// of the GNU C library, so that a value reads alike on both systems.
+/// Whether Windows returns this character only as a placeholder for an unassigned code. The private-use
+/// ranges that glibc also decodes are accepted, so that a value reads the same on Windows and Linux.
 bool fillsGap(char32_t character, Charset charset)
 {
     if (charset == Charset::Gb18030 ||
@@ -132,7 +132,7 @@ bool appendCode(QByteArray &bytes, char32_t character, Charset charset)
             bytes += char(character);
         return character <= 0xff;
     }
-    // GB 18030 has every character, and takes neither the flag nor the question.
+    // GB 18030 has every character, and Windows refuses WC_NO_BEST_FIT_CHARS and `isReplaced` for it.
     const bool isComplete = charset == Charset::Gb18030;
     std::array<char, 4> code{};
     BOOL isReplaced = FALSE;

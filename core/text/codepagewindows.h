@@ -3,11 +3,11 @@
 
 #include "core/text/charset.h"
 
-// Windows has no iconv, so charset.cpp converts with these. They exist only there, and are not for UTF-8.
+// Windows has no iconv, so charset.cpp uses these functions there. Their `Charset` must not be Utf8.
 
 namespace etcdscope {
 
-/// Refuses the codes that have no character, although Windows gives them controls or private characters.
+/// Fails at an unassigned code, although Windows would decode it as a control or private-use character.
 [[nodiscard]] Recoded decodeCodePage(QByteArrayView bytes, Charset from);
 /// `utf8` is valid. The caller checks the result by decoding it.
 [[nodiscard]] Recoded encodeCodePage(QByteArrayView utf8, Charset to);

@@ -16,7 +16,7 @@ struct DurationUnit
     std::chrono::nanoseconds length;
 };
 
-/// Logs mostly have "ms", so it comes first. The next five are in the order of `translatedUnits`.
+/// "ms" comes first, because logs use it most. Seconds to weeks must keep the order of `translatedUnits`.
 constexpr std::array<DurationUnit, 8> durationUnits{{
     {u"ms msec millisecond milliseconds", std::chrono::milliseconds(1)},
     {u"s sec secs second seconds", std::chrono::seconds(1)},
@@ -67,7 +67,7 @@ std::vector<DurationPart> splitDuration(QStringView text, const QStringList &tra
         while (end < text.size() && text[end].isLetter())
             ++end;
         const QStringView unit = text.sliced(begin, end - begin);
-        // "1 h 30" is hardly 1 h and 30 s.
+        // Only a number that stands alone means seconds. "1 h 30" is refused rather than read as 1 h 30 s.
         const auto length = lengthOfUnit(unit.isEmpty() && parts.empty() ? u"s" : unit, translatedUnits);
         if (begin == 0 || !length)
             return {};
@@ -93,7 +93,7 @@ std::optional<double> readGoDuration(QStringView text, std::chrono::nanoseconds 
             return std::nullopt;
         sum += number * (double(part.unitLength.count()) / double(resultUnit.count()));
     }
-    // Go has the same limit, which is 292 years.
+    // Like Go, refuse a duration that overflows 64-bit nanoseconds, which is 292 years.
     return sum <= double(std::chrono::nanoseconds::max().count()) / double(resultUnit.count())
                ? std::optional(sum)
                : std::nullopt;

@@ -48,7 +48,7 @@ bool openForText(QFile &file, bool isStandardInput)
     return isStandardInput ? file.open(0, mode) : file.open(mode);
 }
 
-/// Removes "```json" from the first line that has text. Returns the character of the fence, or 0.
+/// Removes an opening Markdown fence such as "```json". Returns the fence's character, or 0 if there is none.
 char removeOpeningFence(QByteArray &text)
 {
     const auto begin = std::ranges::find_if_not(std::as_const(text), isBlank);
@@ -65,7 +65,7 @@ char removeOpeningFence(QByteArray &text)
     return fence;
 }
 
-/// Where the blanks and characters of a fence at the end of `text` begin.
+/// Returns where the trailing run of whitespace and `fence` characters begins. It may be the closing fence.
 qsizetype fenceTail(const QByteArray &text, char fence)
 {
     qsizetype at = text.size();
@@ -89,12 +89,12 @@ void removeClosingFence(QByteArray &tail, char fence)
 
 } // namespace
 
-/// The bytes pass `packed`, `unpacked`, `held` and `ready`.
+/// The bytes flow through four buffers: `packed` (as read), `unpacked`, `held` and `ready` (finished UTF-8).
 struct TextInput::State
 {
     using enum TextFault::Cause;
 
-    /// Adds to `ready`. False when there is no more.
+    /// Appends more text to `ready`. Returns false at the end of the input and after a fault.
     bool fill()
     {
         const qsizetype before = ready.size() - taken;
@@ -192,7 +192,7 @@ struct TextInput::State
         if (facts.charset == Charset::Utf16Le || facts.charset == Charset::Utf16Be)
             return std::nullopt;
         unpackPiece();
-        // No second byte of a character is this low.
+        // Start the sample at a character boundary. A byte below '0' is never a character's second byte.
         while (offset > 0 && uchar(unpacked[offset - 1]) >= '0')
             --offset;
         const std::optional<Charset> proposed =
@@ -235,23 +235,23 @@ struct TextInput::State
     TextOptions options;
     std::unique_ptr<QIODevice> device;
     std::unique_ptr<Unpacker> unpacker;
-    std::optional<QStringDecoder> decoder; // for UTF-16 that is not checked
+    std::optional<QStringDecoder> decoder; // decodes UTF-16 leniently, for TextOptions::acceptsAnyBytes
     QByteArray packed;
     QByteArrayView packedLeft;
     QByteArray unpacked;
-    QByteArray held; // may be the first half of a CRLF, or the closing fence
+    QByteArray held; // text held back, because it may be the first half of a CRLF or the closing fence
     QByteArray ready;
-    qsizetype taken = 0; // of `ready`
+    qsizetype taken = 0; // how many bytes of `ready` the caller has already read
     char fence = 0;
     bool hasBegun = false;
-    bool isDry = false; // all bytes have come into `unpacked`
+    bool isDry = false; // the input is exhausted: all of it has gone into `unpacked`
     bool hasEnded = false;
     qint64 size = 0;
     qint64 bytesRead = 0;
     qint64 unpackedBytes = 0;
-    qint64 lineEnds = 0; // that have come into `ready`, for the place of a wrong character
+    qint64 lineEnds = 0; // counts the line ends appended to `ready`, to report an invalid byte's line
     qint64 line = 0;
-    std::optional<TextFault> stop; // becomes `fault` when the text before it has been asked for
+    std::optional<TextFault> stop; // a pending fault; reported once the caller has read the text before it
     std::optional<TextFault> fault;
     TextFacts facts;
 };
@@ -263,7 +263,7 @@ TextInput::TextInput(const QString &path, TextOptions options)
     State &state = *m_state;
     state.options = std::move(options);
     state.device = std::make_unique<QFile>(path);
-    state.device->moveToThread(nullptr); // any worker may be the last to hold it
+    state.device->moveToThread(nullptr); // no thread affinity, because any worker may destroy the device
     const QFileInfo file(path);
     // A pipe or a device could block for ever, and cannot be read twice.
     if (file.exists() && !file.isFile() && (file.isDir() || !state.options.acceptsPipes))
@@ -328,7 +328,7 @@ bool TextInput::readLine(QByteArray &line, qsizetype longest)
         state.taken = 0;
         return false;
     }
-    // What stands before a fault is not a whole line.
+    // The unterminated text just before a fault is an incomplete line, so it is not returned.
     if (!hasEnd && (length == 0 || state.fault))
         return false;
     line = QByteArray(state.ready.constData() + state.taken, length);
@@ -388,7 +388,7 @@ WholeText wholeTextOf(QByteArray bytes, TextOptions options)
 
 QString pastedText(const QString &text)
 {
-    // With the mark before it, the text looks like no packing.
+    // The byte order mark in front keeps the text from being mistaken for compressed data or an archive.
     const WholeText whole = wholeTextOf(utf8Mark.toByteArray() + text.toUtf8());
     return whole.fault ? text : QString::fromUtf8(whole.utf8);
 }

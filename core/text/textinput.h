@@ -12,18 +12,18 @@
 
 namespace etcdscope {
 
-/// Why a file gives no text. textFaultSentence() in ui/widgets says it.
+/// Why a file cannot be read as text. textFaultSentence() in ui/text turns it into a message.
 struct TextFault
 {
     enum class Cause {
         Missing,
         NotAFile,     ///< a folder, a pipe or a device
         Unreadable,   ///< `detail` is the system's reason
-        TooLarge,     ///< `size` bytes, beyond `limit`; -1 = packed, and larger than that when unpacked
+        TooLarge,     ///< `size` exceeds `limit`; `size` is -1 if only the decompressed data is too large
         LongLine,     ///< `line` has more than `limit` bytes
-        Damaged,      ///< the packing, which `detail` names, is damaged or cut off
-        Archive,      ///< zip, tar or another packing that is not read here, which `detail` names
-        NotInCharset, ///< `line` is not in `charset`; see `proposed`
+        Damaged,      ///< the compressed data is damaged or truncated; `detail` names its format
+        Archive,      ///< an unsupported archive or compression, such as zip or tar; `detail` names it
+        NotInCharset, ///< `line` is not valid in `charset`; `proposed` may have a charset that fits
         Cancelled,
     };
 
@@ -38,22 +38,22 @@ struct TextFault
 
 struct TextOptions
 {
-    /// Nothing = UTF-16 where the file begins like it, else UTF-8. No other is guessed: see
-    /// TextFault::proposed. A byte order mark counts for more than this choice.
+    /// A byte order mark overrides this choice. Without either, the file is read as UTF-16 if it begins like
+    /// that, and otherwise as UTF-8. Other character sets are only suggested, in TextFault::proposed.
     std::optional<Charset> charset = {};
-    qint64 limit = -1;          ///< of the file, and of what it unpacks to; -1 = none
+    qint64 limit = -1;          ///< maximum bytes of the file, also after decompression; -1 = no limit
     bool keepsLineEnds = false; ///< false: CRLF and CR become LF
     std::shared_ptr<std::atomic<bool>> isCancelled = {};
-    /// For UTF-8 and UTF-16: bytes outside the character set are no fault. UTF-8 comes unchecked, and may be
-    /// cut inside a character. In UTF-16, they become U+FFFD.
+    /// Tolerates invalid bytes in UTF-8 and UTF-16. UTF-8 is passed on unchecked, so a piece may end inside a
+    /// character. Invalid UTF-16 becomes U+FFFD.
     bool acceptsAnyBytes = false;
     /// The path may be a pipe, a device or `standardInput`. Opening and reading may then block for ever.
     bool acceptsPipes = false;
 
-    static constexpr QStringView standardInput = u"/dev/stdin"; ///< also on Windows
+    static constexpr QStringView standardInput = u"/dev/stdin"; ///< means standard input on Windows too
 };
 
-/// What was undone on the way in.
+/// The character set, compression and Markdown code fence that TextInput found in its input and removed.
 struct TextFacts
 {
     Charset charset = Charset::Utf8;
@@ -61,17 +61,16 @@ struct TextFacts
     bool isFenced = false;
 };
 
-/// The one way in for people's text. It unpacks gzip and zstd, drops byte order marks at the start, and gives
-/// valid UTF-8. A code fence of Markdown around the whole text becomes empty lines, so that every line keeps
-/// its number. Memory does not grow with the file. All functions block; one thread at a time may use it.
+/// Reads any text that the user supplies, piece by piece, as valid UTF-8. It decompresses gzip and zstd, and
+/// drops leading byte order marks. A Markdown code fence around the whole text becomes empty lines, so line
+/// numbers stay. Memory use does not grow with the file. All functions block; use it on one thread at a time.
 class TextInput final
 {
     Q_DISABLE_COPY_MOVE(TextInput)
 
 public:
-    /// Only opens the file; see fault().
+    /// Opens the file without reading it. fault() says whether that has failed.
     explicit TextInput(const QString &path, TextOptions options = {});
-    /// For bytes in memory.
     explicit TextInput(QByteArray bytes, TextOptions options = {});
     ~TextInput();
 
@@ -80,24 +79,23 @@ public:
     [[nodiscard]] QByteArray read();
     /// The next `size` bytes, or fewer at the end, without taking them. May end inside a character.
     [[nodiscard]] QByteArray peek(qsizetype size);
-    /// The next line without its end, which is LF, CRLF or CR. False at the end and after a fault, which a
-    /// line beyond `longest` bytes is.
+    /// Reads the next line, without its LF, CRLF or CR. Returns false at the end and after a fault. A line of
+    /// more than `longest` bytes is a fault.
     [[nodiscard]] bool readLine(QByteArray &line, qsizetype longest);
-    /// How many lines readLine() has given: the number of the last.
+    /// The number of the line that readLine() has returned last, counted from 1.
     [[nodiscard]] qint64 line() const;
 
-    /// Ask when read() or readLine() gives nothing more.
+    /// Check this when read() or readLine() returns nothing, to tell a failure from the end of the text.
     [[nodiscard]] const std::optional<TextFault> &fault() const;
     [[nodiscard]] const TextFacts &facts() const; ///< valid after the first reading
-    [[nodiscard]] qint64 bytesRead() const;       ///< of the file as it is stored, for progress
-    [[nodiscard]] qint64 size() const;            ///< of the file as it is stored
+    [[nodiscard]] qint64 bytesRead() const;       ///< counts stored (compressed) bytes, for progress
+    [[nodiscard]] qint64 size() const;            ///< the stored (compressed) size of the file
 
 private:
     struct State;
     const std::unique_ptr<State> m_state;
 };
 
-/// All text of a TextInput.
 struct WholeText
 {
     QByteArray utf8 = {}; ///< empty after a fault
@@ -105,10 +103,10 @@ struct WholeText
     std::optional<TextFault> fault = {};
 };
 
-/// Give `options` a limit.
+/// These read all text into memory, so set TextOptions::limit for a file.
 [[nodiscard]] WholeText readWholeText(const QString &path, TextOptions options);
 [[nodiscard]] WholeText wholeTextOf(QByteArray bytes, TextOptions options = {});
-/// The same care for what was pasted: no byte order mark, no code fence, and LF for every line end.
+/// Cleans pasted text as TextInput cleans a file: no byte order mark, no code fence, and LF as the line end.
 [[nodiscard]] QString pastedText(const QString &text);
 
 } // namespace etcdscope

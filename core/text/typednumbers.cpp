@@ -8,7 +8,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Also makes plain digits and blanks of those in full width, and of no-break spaces.
+/// Trims the text, and converts full-width digits, no-break spaces and the Unicode minus sign to ASCII.
 QString plainDigits(const QString &text)
 {
     return text.normalized(QString::NormalizationForm_KC).trimmed().replace(u'\u2212', u'-');
@@ -26,7 +26,7 @@ std::optional<qint64> readWholeNumber(const QString &text)
     bool isNumber = false;
     if (const qint64 number = digits.toLongLong(&isNumber); isNumber)
         return number;
-    // Some languages have other digits or other groups. Qt takes a separator at almost any place.
+    // Try the locale's digits and grouping. Qt accepts misplaced separators, so the number must round-trip.
     const qint64 number = QLocale().toLongLong(text, &isNumber);
     return isNumber && QLocale().toString(number) == text.trimmed() ? std::optional(number) : std::nullopt;
 }

@@ -11,8 +11,8 @@ namespace etcdscope {
 /// "1,5" is no number.
 [[nodiscard]] std::optional<qint64> readWholeNumber(const QString &text);
 
-/// The id of a lease, with or without a sign: hexadecimal as etcdctl prints it, or with "0x". With more than
-/// 16 digits it is decimal, as in JSON. Fewer decimal digits are hexadecimal, as for etcdctl.
+/// Parses a lease ID, with an optional minus sign. Up to 16 digits are hexadecimal, as etcdctl prints them,
+/// with or without "0x". 17 to 20 digits are decimal, as in JSON.
 [[nodiscard]] std::optional<qint64> readLeaseId(const QString &text);
 
 } // namespace etcdscope

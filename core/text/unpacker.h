@@ -8,10 +8,10 @@
 
 namespace etcdscope {
 
-/// The packing or archive that begins with these bytes, such as "gzip" or "zip"; empty if none does.
+/// Names the compression or archive format that begins with `start`, such as "gzip" or "zip"; empty if none.
 [[nodiscard]] QString packingOf(QByteArrayView start);
 
-/// Unpacks gzip or zstd piece by piece, also several files that were joined.
+/// Decompresses gzip or zstd piece by piece. The input may be several compressed files, concatenated.
 class Unpacker
 {
     Q_DISABLE_COPY_MOVE(Unpacker)
@@ -19,13 +19,13 @@ class Unpacker
 public:
     virtual ~Unpacker() = default;
 
-    /// Null for any other packing.
+    /// Returns null unless `packing` is "gzip" or "zstd".
     [[nodiscard]] static std::unique_ptr<Unpacker> of(const QString &packing);
 
-    /// Takes bytes from the front of `input`, and appends at most 64 KiB to `output`. More may follow without
-    /// further input. False if the bytes are damaged.
+    /// Consumes bytes from the front of `input`, and appends at most 64 KiB to `output`. Another call may
+    /// give more output even if `input` is empty. Returns false if the data is damaged.
     [[nodiscard]] virtual bool unpack(QByteArrayView &input, QByteArray &output) = 0;
-    /// Whether the input may end here.
+    /// Whether a compressed stream has just ended, so that the input may end here without being truncated.
     [[nodiscard]] bool isWhole() const { return m_isWhole; }
 
 protected:

@@ -88,7 +88,7 @@ std::optional<YamlParser::Event> YamlParser::next()
     return event;
 }
 
-/// libyaml counts characters, and has more kinds of line ends than an editor.
+/// Converts libyaml's character index to a byte offset. Counts lines too, since libyaml also breaks at NEL.
 qsizetype YamlParser::advanceTo(size_t characters)
 {
     for (; m_characters < characters && m_offset < m_text.size(); ++m_characters) {

@@ -25,23 +25,23 @@ public:
         Type type = Type::Scalar;
         bool isPlain = false;    ///< a scalar without quotes and tag, or a collection in brackets
         bool isImplicit = false; ///< a scalar whose type follows from its text
-        QByteArray text = {};    ///< of a scalar; the name of an alias
+        QByteArray text = {};    ///< the value of a scalar, or the anchor name that an alias refers to
         QByteArray tag = {};
         QByteArray anchor = {};
-        qsizetype begin = 0; ///< includes the anchor and the tag
+        qsizetype begin = 0; ///< where the node begins, including its anchor and tag
         qsizetype end = 0;
         qint64 line = 0;
     };
 
     struct Problem
     {
-        /// The `words` for a tab in the indentation, which libyaml describes in three ways.
+        /// Replaces the three different messages that libyaml has for a tab in the indentation.
         static constexpr char tabIndentation[] = "the line is indented with a tab, but YAML needs spaces";
 
-        QByteArray words = {}; ///< a constant, which quotes nothing from the text
+        QByteArray words = {}; ///< the error message; a fixed string that never quotes the YAML text
         qsizetype offset = 0;  ///< where libyaml has noticed the problem
-        qint64 line = 0;       ///< the same, as libyaml counts lines
-        qint64 causeLine = 0;  ///< earlier than `line` for a missing colon or quote
+        qint64 line = 0;       ///< the line of `offset`, as libyaml counts lines
+        qint64 causeLine = 0;  ///< where the mistake is; before `line` for a missing colon or quote
     };
 
     /// `utf8` is borrowed. It may begin with a byte order mark.
@@ -62,11 +62,11 @@ private:
     [[nodiscard]] Problem locateProblem();
 
     const QByteArrayView m_text;
-    const qsizetype m_start; // after the byte order mark
+    const qsizetype m_start; // the offset of the first byte after the byte order mark
     const std::unique_ptr<State> m_state;
     std::optional<Problem> m_problem;
     qsizetype m_offset = m_start;
-    size_t m_characters = 0; // before m_offset
+    size_t m_characters = 0; // the number of characters before m_offset
     qint64 m_line = 1;
 };
 

@@ -22,7 +22,7 @@ bool isInvisible(char32_t c)
            (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x2069) || c == 0xfeff;
 }
 
-/// The straight quote that the smart quote at `at` stands for; 0 if there is none.
+/// Returns the ASCII quote that corresponds to the smart quote at `at`, or 0 if there is no smart quote.
 char straightQuoteAt(QByteArrayView text, qsizetype at)
 {
     if (at < 0 || at + smartQuoteSize > text.size() || !text.sliced(at).startsWith("\xe2\x80"))
@@ -43,8 +43,8 @@ Problem invisibleAt(const Document &document, qsizetype at, char32_t character, 
     return problem;
 }
 
-/// Other scripts, emoji and typeset prose need such characters, so only a text that is otherwise ASCII
-/// counts.
+/// Reports the first invisible character, but only if the rest of `token` is ASCII. Other scripts, emoji and
+/// typeset prose use such characters on purpose.
 void findInvisible(const Document &document, QByteArrayView token, Problems &problems)
 {
     std::optional<std::pair<qsizetype, char32_t>> first;
@@ -65,7 +65,7 @@ void findInvisible(const Document &document, QByteArrayView token, Problems &pro
     }
 }
 
-/// Returns the problem of the smart quotes in `range`, a part of the text, with a fix for all of them.
+/// Returns one problem for all smart quotes in `range`, a view into `document.text`, with a fix for them.
 std::optional<Problem> smartQuotesIn(const Document &document, QByteArrayView range, bool takesSingle)
 {
     ProblemFix fix{ProblemFix::Action::StraightenQuotes, -1};
@@ -86,7 +86,7 @@ std::optional<Problem> smartQuotesIn(const Document &document, QByteArrayView ra
     return problem;
 }
 
-/// Smart quotes stand in place of quotes if they enclose the whole token, or follow "(" or "=".
+/// Reports smart quotes that are used as string delimiters: around the whole token, or after "(" or "=".
 void findSmartQuotes(const Document &document, QByteArrayView token, Problems &problems)
 {
     if (!token.contains('\xe2') || token.contains('\n'))
@@ -103,7 +103,7 @@ void findSmartQuotes(const Document &document, QByteArrayView token, Problems &p
         problems += smartQuotesIn(document, token, quote == '\'').value_or(Problem());
 }
 
-/// `content` is a part of the text.
+/// Reports whitespace around a one-line `content`, which must be a view into `document.text`.
 void findWhitespace(const Document &document, QByteArrayView content, Problems &problems)
 {
     const QByteArrayView word = content.trimmed();
@@ -130,7 +130,7 @@ Problems checkPlainText(const Document &document)
     Problems problems;
     QByteArrayView text = document.text;
     const bool isOneLine = !text.trimmed().contains('\n');
-    if (!isOneLine && text.startsWith("\xef\xbb\xbf")) // usual in a file
+    if (!isOneLine && text.startsWith("\xef\xbb\xbf")) // a byte order mark is normal in a file
         text = text.sliced(3);
     findWhitespace(document, text, problems);
     findInvisible(document, text, problems);
@@ -150,7 +150,7 @@ Problems checkString(const Document &document, const Datum &string)
     const bool hasQuoting = document.syntax != TextSyntax::Properties && document.syntax != TextSyntax::Xml;
     if (!isQuoted && hasQuoting)
         findSmartQuotes(document, token, problems);
-    // A prompt or a separator ends with a space on purpose; an address or a name does not.
+    // Only a single word, such as an address, is checked. A prompt or separator ends with a space on purpose.
     const QByteArrayView content = isQuoted ? token.sliced(1, token.size() - 2) : token;
     const QByteArrayView word = content.trimmed();
     const auto isAlphanumeric = [](char c) { return std::isalnum(uchar(c)) != 0; };

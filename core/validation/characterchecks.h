@@ -7,11 +7,10 @@
 
 namespace etcdscope {
 
-/// Checks a value that is plain text.
 [[nodiscard]] Problems checkPlainText(const Document &document);
 /// Checks a name or a string of `document.tree`.
 [[nodiscard]] Problems checkString(const Document &document, const Datum &string);
-/// Returns the syntax error of `document` as smart quotes or an invisible character, if they are its cause.
+/// If smart quotes or an invisible character cause the syntax error of `document`, returns that problem.
 [[nodiscard]] std::optional<Problem> characterBehindError(const Document &document);
 
 } // namespace etcdscope

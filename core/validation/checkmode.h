@@ -3,11 +3,11 @@
 
 namespace etcdscope {
 
-/// How a value is judged that nobody is editing.
+/// Options for validating a value outside an editor, as in an import or in `etcdscope check`.
 struct CheckMode
 {
-    /// It is about to be imported, so it gets the verdict of the import's preview, without the excuses of
-    /// stored values.
+    /// The value is a file to import or check. It is validated like a new value, more strictly than a stored
+    /// one.
     bool isFile = false;
     bool isStrict = false; ///< comments and trailing commas in .json are errors
 };

@@ -10,7 +10,6 @@ struct Document;
 /// Returns a Syntax problem at the first line that begins or ends a merge conflict of git. Such a line is
 /// wrong in any text, even where the syntax allows it, as in properties or in a string of several lines.
 [[nodiscard]] std::optional<Problem> findConflictMarker(const Document &document);
-/// Whether findConflictMarker() has made this problem.
 [[nodiscard]] bool isConflictMarker(const Problem &problem);
 
 } // namespace etcdscope

@@ -31,7 +31,7 @@ std::optional<Charset> charsetOfXmlName(const QString &name)
 
 std::optional<DeclaredCharset> DeclaredCharset::ofXml(const QByteArray &bytes)
 {
-    // Without a byte order mark, UTF-16 shows in the first two characters of the declaration.
+    // UTF-16 without a byte order mark is recognized by the zero bytes in the leading "<?".
     if (bytes.startsWith(QByteArrayView("<\0?\0", 4)))
         return DeclaredCharset{Charset::Utf16Le};
     if (bytes.startsWith(QByteArrayView("\0<\0?", 4)))

@@ -13,7 +13,7 @@ namespace etcdscope {
 /// The character set other than UTF-8 that an XML document says it has.
 struct DeclaredCharset
 {
-    std::optional<Charset> known = {}; ///< empty if we cannot convert it
+    std::optional<Charset> known = {}; ///< empty if the declared character set is not one that we support
 
     /// Returns nothing if the document has to be UTF-8.
     [[nodiscard]] static std::optional<DeclaredCharset> ofXml(const QByteArray &bytes);

@@ -36,7 +36,7 @@ Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<Decoding
     return {};
 }
 
-/// Whether the programs that read a file of this name are known to take comments and trailing commas.
+/// Whether the key names a file such as tsconfig.json, whose readers accept comments and trailing commas.
 bool isNamedAsTolerantJson(const QByteArray &key)
 {
     static const QRegularExpression names(QStringLiteral(
@@ -75,14 +75,14 @@ qsizetype countControlBytes(const QByteArray &bytes)
     return std::ranges::count_if(bytes, [](uchar c) { return c < ' ' && std::isspace(c) == 0; });
 }
 
-/// Compressed or encrypted bytes have three times as many.
+/// Whether over 1 in 32 bytes is a control character. In compressed or encrypted data, about 1 in 10 is.
 bool hasManyControlBytes(const QByteArray &bytes)
 {
     return bytes.size() < 32 * countControlBytes(bytes);
 }
 
-/// Whether bytes that were not detected as text are a text with some bad bytes. They may fit protobuf by
-/// chance.
+/// Whether a value that was detected as binary is really a text with a few invalid bytes. Such a text may
+/// also have been detected as protobuf by chance.
 bool isDamagedText(const Document &document, const DecodedValue &decoded)
 {
     if (decoded.encoding.format != "binary" && decoded.encoding.format != "protobuf")
@@ -112,7 +112,7 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
         document.error = DecodingError{.problem = DecodingProblem::TooLarge, .mostBytes = maxBytes};
         return document;
     }
-    // An edit keeps the wrappers and the binary format of the previous value.
+    // Without a format rule, expect the compression and format of the previous value, which an edit keeps.
     Encoding used = encoding;
     const Document *const previous = expected.previous;
     if (encoding.format.isEmpty() && previous && previous->isStructured())
@@ -142,7 +142,7 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
     return document;
 }
 
-/// Also sets `tree` if the text had to be parsed for the choice.
+/// Sets `syntax`. Also sets `tree` if the text had to be parsed to find the syntax.
 void Document::chooseSyntax(const Expectation &expected, TextSyntax detected)
 {
     const Document *const previous = expected.previous;
@@ -156,7 +156,7 @@ void Document::chooseSyntax(const Expectation &expected, TextSyntax detected)
         syntax = decoderOf(config.encoding.format).syntax;
         tree = std::move(config.datum);
     }
-    // A guess gives way to the siblings: broken TOML is often valid INI.
+    // The siblings' syntax overrides one that was guessed from the content: broken TOML is often valid INI.
     const bool isGuess =
         syntax == TextSyntax::Plain || (isConfigSyntax(syntax) && isConfigSyntax(expected.ofSiblings));
     if (isGuess && followsSiblings && expected.ofSiblings != TextSyntax::Plain &&
@@ -189,8 +189,8 @@ void Document::parseTolerantJson(const Expectation &expected)
     const bool isTolerant = wasValid ? previous->hasComments : expected.isStored || previous;
     const bool isFile = mode.isFile && !wasValid;
     if (isJsonc || ((isTolerant || isFile) && !mode.isStrict)) {
-        // A trailing comma alone is the most common slip, and no sign of a tolerant reader. In a file, it is
-        // often left when the last member becomes a comment.
+        // Only comments show that the JSON is meant for a tolerant parser. A trailing comma alone is the most
+        // common typo. In a checked file, a comma before a commented-out last member stays an error.
         const QByteArray bare = withoutJsonComments(text, isJsonc || isTolerant);
         hasComments = bare.count('/') != text.count('/') || wasValid || isJsonc;
         if (hasComments)
@@ -209,17 +209,17 @@ bool Document::failsOnBadByte(const Expectation &expected)
     if (at < 0 || (invalid < 0 && syntax == TextSyntax::Plain))
         return false;
     std::optional<DeclaredCharset> declared;
-    if (syntax == TextSyntax::Xml && (invalid >= 0 || at < 2)) // UTF-16 begins with a NUL
+    if (syntax == TextSyntax::Xml && (invalid >= 0 || at < 2)) // UTF-16 has a NUL in its first two bytes
         declared = DeclaredCharset::ofXml(text);
     else if (syntax == TextSyntax::Properties && invalid >= 0)
-        declared = DeclaredCharset{Charset::Latin1}; // as Java reads them
+        declared = DeclaredCharset{Charset::Latin1}; // Java reads properties files as Latin-1
     const bool isOtherBytes = invalid >= 0 || declared;
     error = errorInText(isOtherBytes ? DecodingProblem::InvalidUtf8 : DecodingProblem::ControlCharacter, at,
                         text);
     error->step = QString::fromLatin1(decoderOfSyntax(syntax).name);
     const bool isSyntaxGuessed = !std::exchange(tree, {}).isScalar();
     const bool needsUtf8 = !isSyntaxGuessed && syntax != TextSyntax::Plain && syntax != TextSyntax::Ini;
-    // A program may store its file encrypted, or compressed in a way that we do not know.
+    // A stored value with many control bytes is no error: it may be encrypted, or in an unknown compression.
     const bool isStoredBinary = expected.isStored && invalid >= 0 && hasManyControlBytes(text);
     isUnsupported = declared || isStoredBinary || (invalid >= 0 && !needsUtf8);
     if (declared && declared->known && !isSyntaxGuessed && !isStoredBinary)
@@ -227,7 +227,7 @@ bool Document::failsOnBadByte(const Expectation &expected)
     return true;
 }
 
-/// Replaces `error` if the text has a syntax error in its own character set.
+/// Parses the text again after converting it from `charset`. A syntax error found that way replaces `error`.
 void Document::findErrorInCharset(Charset charset)
 {
     const Recoded utf8 = recodeToUtf8(text, charset);
@@ -242,7 +242,8 @@ void Document::findErrorInCharset(Charset charset)
     isUnsupported = false;
 }
 
-/// If an excuse only explains the first error, `error` becomes the next one.
+/// Sets `isUnsupported` or `isTemplate` if `error` comes from syntax that our parser lacks, or from a
+/// placeholder. If a real error follows later in the text, that one replaces `error`.
 void Document::findExcuse(bool mayBeTemplate)
 {
     QByteArray tried = text;
@@ -301,7 +302,8 @@ Problem::Type Document::typeOf(const Datum &part) const
     const QByteArray word = part.bytes().toLower();
     if (word == "true" || word == "false")
         return Type::Boolean;
-    if (syntax == TextSyntax::Plain) // Go reads no "yes" as a boolean, but "1.2.3" may follow "1.2"
+    // In plain text, "yes" is a string, as in Go. "1.2.3" has no type, because it may replace the number 1.2.
+    if (syntax == TextSyntax::Plain)
         return word.count('.') > 1 && looksTyped(word) ? Type::Unknown : Type::String;
     return word.startsWith('$') || looksTyped(word) ? Type::Unknown : Type::String;
 }

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// A value as the validator reads it: inside its wrappers, and parsed in the format that is expected of it.
+/// A value prepared for validation: decrypted, decompressed, and parsed in its expected format.
 struct Document
 {
     /// Larger values are not checked.
@@ -20,7 +20,7 @@ struct Document
     {
         const Document *previous = nullptr;
         TextSyntax ofSiblings = TextSyntax::Plain;
-        bool isStored = false; ///< nobody is writing it, so what some programs accept is no problem
+        bool isStored = false; ///< the value is not being written, so lenient dialects are accepted
         std::optional<QByteArray> shownText = {};
         CheckMode mode = {};
     };
@@ -33,7 +33,7 @@ struct Document
     bool isTemplate = false;     ///< `error` may come from a placeholder
     bool isUnsupported = false;  ///< `error` comes from a valid form that our parser cannot read
     bool hasComments = false;    ///< JSON with comments or trailing commas
-    bool isFromSiblings = false; ///< `syntax` is
+    bool isFromSiblings = false; ///< `syntax` was inferred from other keys in the same folder
 
     [[nodiscard]] static Document read(const QByteArray &value, const Encoding &encoding,
                                        const Expectation &expected);
@@ -46,9 +46,9 @@ struct Document
     [[nodiscard]] bool isNamedAsFile() const;
     /// The text of a part of `tree`; empty in a binary format.
     [[nodiscard]] QByteArrayView tokenOf(const Datum &part) const;
-    /// Unknown for null, for a placeholder, and where readers disagree, as on YAML's `0644`.
+    /// Returns Unknown for null, for a placeholder, and where parsers disagree, as on YAML's `0644`.
     [[nodiscard]] Problem::Type typeOf(const Datum &part) const;
-    /// Returns the error that `other` has in this syntax.
+    /// Parses the text `other` in this document's syntax, and returns its error, if any.
     [[nodiscard]] std::optional<DecodingError> errorOf(const QByteArray &other) const;
     /// Returns a problem at these bytes of `text`, with its line and column.
     [[nodiscard]] Problem problemAt(Problem::Kind kind, qsizetype begin, qsizetype end) const;

@@ -5,14 +5,14 @@
 
 #include <algorithm>
 
-// All texts are matched as Latin-1, so that the positions count bytes.
+// The patterns here run on text that is read as Latin-1, so that match positions are byte offsets.
 
 namespace etcdscope {
 
 namespace {
 
-/// Matches `wanted` outside of what `skipped` matches. Lines with an odd number of double quotes are skipped
-/// too: `a: {{ x }}"` is a string that has lost a quote.
+/// Builds a pattern that finds `wanted`, except inside a match of `skipped`. It also skips lines with an odd
+/// number of double quotes: `a: {{ x }}"` is a string that has lost a quote, not a template.
 QRegularExpression patternOutside(const QByteArrayList &skipped, const char *wanted)
 {
     const QByteArray oddLine = R"(^(?!.*""")(?:[^"\n]*+"[^"\n]*+")*+[^"\n]*+"[^"\n]*+$)";
@@ -27,11 +27,11 @@ QByteArray withMatchesOverwritten(QByteArray text, const QRegularExpression &pat
     return text;
 }
 
-/// Matches the start of a placeholder outside of strings and comments. No parser can tell where these are,
-/// because the text is broken.
+/// Matches the start of a template placeholder outside of strings and comments. The text does not parse, so
+/// patterns have to find the strings and comments.
 const QRegularExpression &barePlaceholder(TextSyntax syntax)
 {
-    // Two braces that are not closed in their line may be a slip: `a = {{ b = 1 }`.
+    // "{{" only counts if "}}" follows in its line, because `a = {{ b = 1 }` is probably a typo.
     constexpr const char *start = R"(\{\{(?:-|/\*|(?:\h*+[\w.$(/#^]|\h++").{0,500}?\}\})|\{%|<%)";
     constexpr const char *doubleQuoted = R"("(?:[^"\\\n]++|\\.)*+"?)";
     constexpr const char *singleQuoted = R"('[^'\n]*+'?)";
@@ -67,7 +67,7 @@ QByteArray withoutNewerYaml(const QByteArray &text)
 
 QByteArray withoutShellSyntax(const QByteArray &text)
 {
-    // The quotes inside of a substitution must be paired, so that a lost one is still found.
+    // A substitution only matches if its quotes are paired, so that a missing quote is still reported.
     static const QRegularExpression partsOfValues(
         QStringLiteral(R"(^\h*+#.*(*SKIP)(*FAIL))"
                        R"(|\\\\(*SKIP)(*FAIL)|(?:(?<=["'])\h++)?\\\r?\n\h*+)"        // a continued line
@@ -101,7 +101,7 @@ bool mayFailAsTemplate(const QByteArray &text, TextSyntax syntax, qsizetype offs
     const QByteArray read = feed < 0 ? text : text.first(feed);
     const QByteArray atError = read.mid(std::max<qsizetype>(0, offset - 1), 80);
     const bool hasPairedQuotes = read.mid(read.lastIndexOf('\n') + 1).count('"') % 2 == 0;
-    // YAML takes "$ref" for a word, so only a brace can be the cause.
+    // In YAML, "$ref" is a valid plain string, so only "${" can cause the error there.
     const bool isWord =
         syntax == TextSyntax::Yaml && atError.left(2).contains('$') && !atError.startsWith("${");
     if (hasPairedQuotes && !isWord && variable.match(QString::fromLatin1(atError)).hasMatch())

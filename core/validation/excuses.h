@@ -3,8 +3,8 @@
 
 #include "core/values/encoding.h"
 
-// Tells the mistakes in a text from the other reasons why a parser may refuse it. The functions that
-// overwrite parts keep all offsets, so an error that remains has its place in the original text.
+// These functions separate real syntax errors from dialects and templates that our parsers refuse. They
+// overwrite text with filler of the same length, so a remaining error has its offset in the original text.
 
 namespace etcdscope {
 
@@ -15,8 +15,8 @@ namespace etcdscope {
 /// continued lines, arrays, quotes inside of `$(…)`, and several statements in one line.
 [[nodiscard]] QByteArray withoutShellSyntax(const QByteArray &text);
 
-/// Overwrites the placeholders of Go, Jinja and ERB, wherever they are. One with quotes of its own breaks the
-/// string around it: `"{{ getv "/port" }}"`.
+/// Overwrites the template placeholders of Go, Jinja and ERB, also inside strings. A placeholder that
+/// contains quotes breaks the string around it: `"{{ getv "/port" }}"`.
 [[nodiscard]] QByteArray withoutPlaceholders(const QByteArray &text);
 
 /// Whether a placeholder outside of strings and comments may have caused the error at `offset`. A statement

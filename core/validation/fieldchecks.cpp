@@ -63,7 +63,7 @@ public:
         }
     }
 
-    /// Checks the file as a whole. Without any problem, it adds the reason why there is no verdict, if any.
+    /// Runs the checks that need the whole file. Adds NotChecked for a template or an ambiguous INI section.
     void finish()
     {
         if (const Datum *const name = m_isCommonIni ? findLoneSwitch(m_document) : nullptr)
@@ -120,7 +120,7 @@ private:
         }
     }
 
-    /// Spring separates the documents of a properties file with a comment.
+    /// Whether Spring's document separator, a line `#---` or `!---`, is between these two properties.
     [[nodiscard]] bool beginsDocument(const Datum &before, const Datum &name) const
     {
         static const QRegularExpression separator(QStringLiteral(R"(\n[#!]---\h*\r?\n)"));
@@ -136,7 +136,7 @@ private:
                (m_document.syntax == TextSyntax::Env && mayRepeatInShell(name, value));
     }
 
-    /// A shell script extends a variable, and takes a continued line for a part of the value above it.
+    /// Whether the name repeats on purpose, as in `PATH=$PATH:x`, or its line continues the one above.
     [[nodiscard]] bool mayRepeatInShell(const Datum &name, const Datum &value) const
     {
         return value.text.find('$' + name.text) != std::string::npos ||
@@ -144,7 +144,8 @@ private:
                QByteArrayView(m_document.text).first(name.begin).trimmed().endsWith(" \\");
     }
 
-    /// Returns the shape that a new member is compared with: in a map of records, that of another record.
+    /// Reports `name` if it is a typo of a known name. Otherwise, if the previous `map` holds records with
+    /// the same fields, returns their shape, so that the new member is compared with it.
     const Shape *checkNewName(const Datum &name, const Datum &map, const KnownShapes &known)
     {
         for (const Shape *const shape : {known.previous, known.siblings}) {
@@ -167,7 +168,7 @@ private:
         return known.previous ? commonRecord(*known.previous) : nullptr;
     }
 
-    /// The first of at least two members that all have the same fields.
+    /// Returns the first member of `map` if it has the same field names as the last member. Otherwise null.
     [[nodiscard]] static const Shape *commonRecord(const Shape &map)
     {
         if (map.members.size() < 2)
@@ -180,7 +181,7 @@ private:
                    : nullptr;
     }
 
-    /// A # after a quote may be part of a string, so it does not count: a false error is worse than none.
+    /// A # after a quote may be inside a string, so it is not taken as a comment. That avoids false errors.
     static bool isInYamlComment(const QByteArray &text, qsizetype place)
     {
         const qsizetype start = text.lastIndexOf('\n', place) + 1;
@@ -223,7 +224,7 @@ private:
     const Document &m_document;
     const bool m_allowsRepeats;
     const bool m_isCommonIni;
-    bool m_hasPlaceholder = false; // YAML reads "{{ x }}" as a map whose name is a map
+    bool m_hasPlaceholder = false; // a "{{ x }}" was found, which YAML parses as a map with a map as its key
     QSet<QByteArray> m_anchors;
 };
 
@@ -256,12 +257,13 @@ std::optional<Problem> checkType(const Document &document, const Datum &part, Pr
     const Datum inner = isQuoted ? inferredScalar(token.sliced(1, token.size() - 2)) : Datum();
     const bool isOnlyQuoted = inner.kind != Datum::Kind::Text && document.typeOf(inner) == expected;
     if (document.isUntyped()) {
-        // Any text is a string here, 0 and 1 are booleans too, and the quotes of INI and .env are no content.
+        // In a format without types, any text is a valid string, and 0 and 1 are valid booleans. The quotes
+        // of INI and .env are not part of the value, so "80" in quotes is a valid number.
         const bool isSwitch = expected == Type::Boolean && (part.text == "0" || part.text == "1");
         if (expected == Type::String || isSwitch || (isOnlyQuoted && QByteArrayView(part.text) != token))
             return std::nullopt;
     }
-    // YAML reads a placeholder in braces as an object.
+    // YAML parses a placeholder such as {{ x }} as an object, which is no change of type.
     if (token.startsWith("{{"))
         return std::nullopt;
     Problem problem = document.problemAt(Problem::Kind::ChangedType, part.begin,

@@ -6,11 +6,11 @@
 
 namespace etcdscope {
 
-/// What the fields of a value are compared with. Null = nothing.
+/// The names and types expected from the previous value and from other keys of the folder. Null = unknown.
 struct KnownShapes
 {
     const Shape *previous = nullptr;
-    const Shape *siblings = nullptr; ///< counts where `previous` has no such field
+    const Shape *siblings = nullptr; ///< only used for fields that `previous` lacks
 };
 
 /// Checks every name and value in the tree of a valid document. Stops after 100 problems.
@@ -20,7 +20,7 @@ struct KnownShapes
 [[nodiscard]] std::optional<Problem> checkType(const Document &document, const Datum &part,
                                                Problem::Type expected);
 
-/// Returns a name for Problem::field. Empty if it may be a token or a password.
+/// Returns `name`, shortened for Problem::field. Returns an empty text if it looks like a token or password.
 [[nodiscard]] QString shownFieldName(std::string_view name);
 
 } // namespace etcdscope

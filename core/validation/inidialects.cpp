@@ -49,10 +49,10 @@ const Datum *findLoneSwitch(const Document &document)
         for (size_t i = 0; i + 1 < items.size(); i += 2) {
             const Datum &name = items[i];
             const Datum::Kind kind = items[i + 1].kind;
-            // An inventory of Ansible lists hosts, and has "[web:vars]" or "web1 port=80".
+            // Skip an Ansible inventory, which lists bare hosts. It has "[web:vars]" or "web1 port=80".
             if (kind == Datum::Kind::Map ? name.text.ends_with(":vars") : name.bytes().contains(' '))
                 return nullptr;
-            // The lines that are indented below a switch were its value. A brace ends a block of krb5.ini.
+            // A word indented below a lone name is that name's value. A lone "}" ends a block in krb5.ini.
             const bool isContinuation =
                 !switches.empty() && columnOfPart(document, name) > columnOfPart(document, *switches.back());
             if (kind == Datum::Kind::Map)

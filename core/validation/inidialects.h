@@ -7,16 +7,16 @@
 
 namespace etcdscope {
 
-/// Whether this is an `.ini` file, but not of MySQL or WireGuard, which have switches and repeat sections.
+/// Whether this is an `.ini` file, except of MySQL or WireGuard, which have bare names or repeated sections.
 [[nodiscard]] bool isCommonIni(const Document &document);
 /// Whether this is a file of systemd or uWSGI, which make a list of any setting that is repeated.
 [[nodiscard]] bool repeatsAnySetting(const Document &document);
 /// Whether MySQL, PHP, git or Jetty make a list of this setting when it is repeated.
 [[nodiscard]] bool isListSetting(const std::string &name);
 
-/// Returns the name that has probably lost its "=": the only word alone in a file of assignments. Or null.
+/// Returns the only name without a value in a file of assignments, which has probably lost its "=". Or null.
 [[nodiscard]] const Datum *findLoneSwitch(const Document &document);
-/// Returns a section that is indented below a value, which Python takes for a part of that value. Or null.
+/// Returns a section header that is indented below a value, or null. Python reads it as part of that value.
 [[nodiscard]] const Datum *findIndentedSection(const Document &document);
 
 } // namespace etcdscope

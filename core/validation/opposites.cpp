@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Words that differ by more than three letters need no entry, because nothing takes them for a typo.
+/// Word parts with opposite meanings. Pairs that differ by over three letters are never mistaken for typos.
 constexpr std::pair<QByteArrayView, QByteArrayView> oppositeParts[] = {{"includ", "exclud"},
                                                                        {"inter", "exter"},
                                                                        {"import", "export"},

@@ -123,7 +123,7 @@ QString problemSummary(const Problem &problem)
         problem.kind == Problem::Kind::AppReference || problem.app.cause == AppFinding::Cause::Rule;
     if (!problem.field.isEmpty() && !isSentence)
         summary += u' ' + problem.field;
-    if (summary.endsWith(QLatin1String(" for"))) // the whole value
+    if (summary.endsWith(QLatin1String(" for"))) // there is no field name to follow "for"
         summary.chop(4);
     return problem.line > 0 && !isSentence ? summary + QStringLiteral(" in line %1").arg(problem.line)
                                            : summary;

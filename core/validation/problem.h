@@ -29,9 +29,9 @@ struct ProblemFix
     };
 
     Action action = Action::Remove;
-    qsizetype begin = 0; ///< counts as Problem::begin does
+    qsizetype begin = 0; ///< `begin` and `end` are byte offsets in the same text as Problem::begin
     qsizetype end = 0;
-    QByteArray text = {}; ///< may hold a secret; never show it
+    QByteArray text = {}; ///< replaces the bytes from `begin` to `end`; may hold a secret, so never show it
 
     [[nodiscard]] QByteArray appliedTo(QByteArray whole) const
     {
@@ -40,36 +40,36 @@ struct ProblemFix
     bool operator==(const ProblemFix &) const = default;
 };
 
-/// What an app definition says about a problem. Its texts are as the definition has them, not translated.
+/// The details of a problem that an app definition has found. The definition's texts are not translated.
 struct AppFinding
 {
     enum class Cause {
         None, ///< Problem::kind says what is wrong
-        // Of AppRule.
+        // The causes of a Problem::Kind::AppRule.
         WrongType,    ///< `detail` has the names of the allowed types, joined by commas
-        MissingField, ///< Problem::field
-        UnknownField, ///< Problem::field; it may be a typo of Problem::expectedName
+        MissingField, ///< the required Problem::field is missing
+        UnknownField, ///< Problem::field is not defined; it may be a typo of Problem::expectedName
         NotAllowed,   ///< `detail` has the allowed values
         TooSmall,     ///< `detail` is the minimum
         TooLarge,     ///< `detail` is the maximum
         BadForm,      ///< the value does not match the field's pattern; `detail` may say why
-        Rule,         ///< `detail` is the message
-        Warning,      ///< the same for a write that is risky, whatever the value is
-        // Of AppReference. `noun` and `name` are those of the target.
-        MissingTarget, ///< the name may be a typo of Problem::expectedName
+        Rule,         ///< a rule of the definition is broken; `detail` is its message
+        Warning,      ///< the write is risky whatever the value is; `detail` is the message
+        // The causes of a Problem::Kind::AppReference. `noun` and `name` describe what is referred to.
+        MissingTarget, ///< `name` does not exist; it may be a typo of Problem::expectedName
         InUse,         ///< a write removes the target, which `users` refer to
-        // Of NotChecked.
+        // The cause of a Problem::Kind::NotChecked.
         Unread, ///< some of the app's keys were not read
     };
     static constexpr qsizetype maxUsers = 5;
 
     Cause cause = Cause::None;
-    QString app = {};    ///< empty = the problem does not come from a definition
-    QString effect = {}; ///< a sentence, such as "This router returns 404."
+    QString app = {};    ///< the app's name; empty if no app definition has found the problem
+    QString effect = {}; ///< the consequence, such as "This router returns 404."
     QString detail = {};
-    QString noun = {}; ///< "Service"
+    QString noun = {}; ///< the kind of thing that is referred to, such as "Service"
     QString name = {};
-    QStringList users = {}; ///< the first ones, by their keys below the app's folder
+    QStringList users = {}; ///< the first keys that refer to the target, relative to the app's folder
     qint64 userCount = 0;
 
     bool operator==(const AppFinding &) const = default;
@@ -80,25 +80,24 @@ struct Problem
 {
     enum class Kind {
         Syntax,             ///< `error` says what is wrong, and its `step` names the format
-        DuplicateKey,       ///< `firstLine` has the same name; 0 = unknown
-        ChangedType,        ///< from `expectedType` to `type`
-        NearMissName,       ///< `field` is unknown, and `expectedName` is missing
+        DuplicateKey,       ///< the same name is already in line `firstLine`, which is 0 if unknown
+        ChangedType,        ///< the field has `type`, but `expectedType` was expected
+        NearMissName,       ///< `field` is probably a typo of the missing `expectedName`
         Whitespace,         ///< `character` is at the start or the end of a string
-        InvisibleCharacter, ///< `character`
+        InvisibleCharacter, ///< `character` is its code point
         SmartQuotes,
-        AppRule,      ///< see `app`
-        AppReference, ///< see `app`
-        NotChecked,   ///< no problem, but no verdict either: `error` is a limit or Encrypted, unless
-                      ///< `isTemplate` or `app` says why
+        AppRule,      ///< the value breaks an app definition; `app` has the details
+        AppReference, ///< a reference between an app's keys is broken; `app` has the details
+        NotChecked,   ///< the value could not be checked; `isTemplate`, `app` or else `error` says why
         LostLease,    ///< the key had a lease or a time to live, and the write makes it permanent
     };
     enum class Type { Unknown, String, Number, Boolean, List, Object };
 
     Kind kind = Kind::Syntax;
-    QString field = {};  ///< the last name of its path; empty = the whole value, or a name that looks secret
-    qsizetype begin = 0; ///< bytes of the text inside all wrappers, or of Validation::shownText
+    QString field = {};  ///< the last name in the field's path; empty for the whole value or a secret name
+    qsizetype begin = 0; ///< a byte offset in the decompressed text, or in Validation::shownText if set
     qsizetype end = 0;
-    qsizetype line = 0; ///< of `begin`, as in DecodingError; 0 in a binary format
+    qsizetype line = 0; ///< the line of `begin`, counted from 1; 0 in a binary format
     qsizetype column = 0;
     DecodingError error = {};
     qsizetype firstLine = 0;
@@ -106,11 +105,11 @@ struct Problem
     Type expectedType = Type::Unknown;
     QString expectedName = {};
     char32_t character = 0;
-    bool isLeading = false;      ///< of Whitespace
-    bool blocksWrite = false;    ///< of Syntax: an editor cannot encode its text
-    bool isTemplate = false;     ///< of NotChecked
+    bool isLeading = false;      ///< for Whitespace: it is at the start of the string, not at the end
+    bool blocksWrite = false;    ///< for Syntax: the editor cannot encode its text, so it cannot be saved
+    bool isTemplate = false;     ///< for NotChecked: the reason is that the value looks like a template
     bool isFromSiblings = false; ///< the expectation comes from other keys, not from the previous value
-    bool isNew = true;           ///< the previous value does not have it
+    bool isNew = true;           ///< false if the previous value has the same problem
     std::optional<ProblemFix> fix = {};
     AppFinding app = {};
 
@@ -120,20 +119,18 @@ struct Problem
 
 using Problems = QList<Problem>;
 
-/// The problems that app definitions find, by key. A key with an empty list is one that a definition
-/// describes.
+/// The problems that app definitions find, by key. An empty list means that the key was checked and is fine.
 using AppProblems = std::map<QByteArray, Problems>;
 
-/// Returns the problems of a key that a definition describes: those of `app`, and the `general` ones that do
-/// not repeat them. What siblings suggest is left out, because the definition knows better.
+/// Merges the problems that an app definition has found in a key with the validator's `general` ones. Drops
+/// general problems that repeat one of `app`, and those that are only inferred from other keys.
 [[nodiscard]] Problems withAppProblems(const Problems &general, Problems app);
 
 /// The kinds that the user can turn off.
 [[nodiscard]] std::span<const Problem::Kind> allChecks();
 /// The name under which a check is saved and printed, such as "duplicate-key".
 [[nodiscard]] QByteArray checkId(Problem::Kind kind);
-/// For queries: the id of the check and the facts, in English whatever the language is: "syntax: invalid JSON
-/// in line 3".
+/// Returns the text that queries match, such as "syntax: invalid JSON in line 3". It is always in English.
 [[nodiscard]] QString problemSummary(const Problem &problem);
 
 /// The new problems of a write to several keys. A plain value that a worker can own.
@@ -146,13 +143,13 @@ struct ProblemReport
     };
     static constexpr qsizetype maxRows = 100;
 
-    QList<Row> rows = {};   ///< the first problems, and after them the first values that were not checked
-    qint64 problemKeys = 0; ///< keys with a problem that interrupts
+    QList<Row> rows = {};   ///< at most maxRows: the problems first, then the values that were not checked
+    qint64 problemKeys = 0; ///< the number of keys with a problem that needs confirmation
     qint64 uncheckedKeys = 0;
-    qint64 omittedRows = 0;    ///< beyond maxRows
-    qint64 changedSecrets = 0; ///< they do not interrupt, but a mask hides them
+    qint64 omittedRows = 0;    ///< the number of rows that did not fit into `rows`
+    qint64 changedSecrets = 0; ///< secrets that the write changes; counted because masks hide the change
 
-    /// Takes the problems that interrupt, and NotChecked.
+    /// Adds the problems that need confirmation and those of the kind NotChecked. Ignores the rest.
     void add(const QByteArray &key, const Problems &problems);
     void add(const ProblemReport &other);
     [[nodiscard]] bool interrupts() const { return problemKeys > 0; }

@@ -11,7 +11,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxNameSize = 48;
-constexpr size_t maxComparedNames = 500; // more names in one map are data, not fields
+constexpr size_t maxComparedNames = 500; // a larger map holds data, whose names are not checked for typos
 
 char lowerAscii(char c)
 {
@@ -38,7 +38,7 @@ int editDistance(std::string_view a, std::string_view b)
     return d[a.size()][b.size()];
 }
 
-/// Drops the digits, and parts of one or two letters such as in "zone_a" and "name[de]".
+/// Drops what numbers a name: digits, and parts of one or two letters, as in "zone_a" and "name[de]".
 std::string withoutCounters(std::string_view name)
 {
     std::string kept;
@@ -67,10 +67,10 @@ bool isNearMiss(std::string_view typed, std::string_view known)
     const int distance = editDistance(typed, known);
     if (distance == 0 || distance > allowed)
         return distance == 0;
-    // In a short name, another first letter makes another word: "host" and "cost".
+    // In a short name, a different first letter is a different word, not a typo: "host" and "cost".
     const bool isOtherWord =
         typed.size() == known.size() && known.size() < 6 && typed.substr(1) == known.substr(1);
-    // So do two wrong letters side by side: "memBodyBytes" and "maxBodyBytes".
+    // Two adjacent different letters are no typo either: "memBodyBytes" and "maxBodyBytes".
     const auto isSame = [](char a, char b) { return lowerAscii(a) == lowerAscii(b); };
     const auto head = std::ranges::mismatch(typed, known, isSame).in1 - typed.begin();
     const auto tail =

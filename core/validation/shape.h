@@ -10,12 +10,12 @@ namespace etcdscope {
 
 struct Document;
 
-/// The names and types that some values have, without their content. The elements of a list share one shape.
+/// The field names and types seen in one or more values, like a schema. A list's elements share one shape.
 struct Shape
 {
     std::map<std::string, Shape> members = {};
-    std::vector<Shape> element = {}; ///< at most one
-    unsigned types = 0;              ///< a bit for each Problem::Type
+    std::vector<Shape> element = {}; ///< the shape of a list's elements; holds at most one
+    unsigned types = 0;              ///< a bit for each Problem::Type that was seen here
 
     void add(const Document &document, const Datum &part);
     /// The only type that was seen, or Unknown.
@@ -25,11 +25,11 @@ struct Shape
     [[nodiscard]] const std::string *nearMiss(const std::string &name, const Datum &map) const;
 };
 
-/// Whether the items of `part` stand in its place: YAML documents, or XML elements with one name.
+/// Whether `part` only groups items that are checked one by one: YAML documents, or same-named XML elements.
 [[nodiscard]] bool isRepetition(const Document &document, const Datum &part);
 
-/// Whether `typed` is probably meant as `known`: another case, or one wrong, missing, extra or swapped
-/// letter. Two in a long name. "node1" and "zone_a" are no typos of "node2" and "zone_b".
+/// Whether `typed` is probably a typo of `known`: it differs in case, or by one wrong, missing, extra or
+/// swapped letter (two in a long name). "node1" and "zone_a" are no typos of "node2" and "zone_b".
 [[nodiscard]] bool isNearMiss(std::string_view typed, std::string_view known);
 
 } // namespace etcdscope

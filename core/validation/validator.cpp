@@ -16,13 +16,13 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether this is a JSON object that surely has no problem by itself. It builds no tree.
+/// The fast path: whether this is a JSON object that certainly passes all checks. It builds no tree.
 bool isCleanJson(const QByteArray &value)
 {
     constexpr qsizetype maxOpenNames = 64;
     if (!value.startsWith('{') || value.size() > Document::maxBytes)
         return false;
-    QVarLengthArray<QByteArrayView, maxOpenNames> names; // of the open objects, each after an empty view
+    QVarLengthArray<QByteArrayView, maxOpenNames> names; // a stack; an empty view starts each open object
     JsonScanner scanner(value);
     qsizetype budget = std::numeric_limits<qsizetype>::max();
     JsonScanner::Event event{};
@@ -102,7 +102,7 @@ Problem problemOfError(const Document &document)
     return cause && !document.encoding.ignoredChecks.contains(checkId(cause->kind)) ? *cause : problem;
 }
 
-/// Siblings only count for a value that shares at least half of its names with them.
+/// Returns the siblings' shape if it has at least half of the document's top-level names. Otherwise null.
 const Shape *shapeIfAlike(const Siblings &siblings, const Document &document)
 {
     const Shape *const shape = siblings.shape();
@@ -128,7 +128,7 @@ Problems problemsOf(const Document &document, const Document *previous, const Si
         return {*conflict};
     if (document.error)
         return {problemOfError(document)};
-    if (document.encoding.format == "kubernetes") // its decoder knows every field
+    if (document.encoding.format == "kubernetes") // the Kubernetes decoder has checked all fields
         return {};
     if (document.syntax != TextSyntax::Plain) {
         Shape shape;
@@ -160,8 +160,8 @@ Problems withoutIgnored(Problems problems, const Encoding &encoding)
     return problems;
 }
 
-/// A file with another extension may only resemble one of our formats. If it has a name three times, it makes
-/// lists that way.
+/// Drops all duplicate-key problems if the key has an unknown extension and some name appears three times.
+/// Such a file only resembles one of our formats, and repeats names to build lists.
 void removeIntendedRepeats(Problems &problems, const Encoding &encoding)
 {
     const auto isRepeat = [](const Problem &one) { return one.kind == Problem::Kind::DuplicateKey; };
@@ -176,8 +176,8 @@ void removeIntendedRepeats(Problems &problems, const Encoding &encoding)
         problems.removeIf(isRepeat);
 }
 
-/// Each problem of the previous value excuses one of the same kind and field. Lines do not count, since they
-/// move.
+/// Clears `isNew` of the problems that the previous value has too. Each of its `known` problems matches one
+/// problem of the same kind and field. Line numbers are not compared, because an edit moves lines.
 void markKnownProblems(Problems &problems, Problems known)
 {
     const auto identity = [](const Problem &one) {

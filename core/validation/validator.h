@@ -11,14 +11,14 @@
 
 namespace etcdscope {
 
-/// What some other keys of a folder have in common. It holds no values. A copy is cheap.
+/// The syntax and fields that a few other keys in the same folder have. It holds no values. A copy is cheap.
 class Siblings final
 {
 public:
-    /// More keys are ignored.
+    /// add() ignores any further siblings.
     static constexpr int maxKeys = 6;
 
-    /// `encoding` is that of FormatRules::ruleOf(), with the sibling's key.
+    /// `encoding` comes from FormatRules::ruleOf() for the sibling's key.
     void add(const QByteArray &value, const Encoding &encoding);
     [[nodiscard]] bool isFull() const { return m_count >= maxKeys; }
 
@@ -27,9 +27,9 @@ public:
     {
         return m_count > 1 && !m_isMixed ? m_syntax : TextSyntax::Plain;
     }
-    /// Whether there are several, and all end with a line feed.
+    /// Whether there are at least two siblings, and all their values end with a line feed.
     [[nodiscard]] bool endWithLineFeed() const { return m_count > 1 && m_lineFeeds == m_count; }
-    /// Their fields; null if none has any.
+    /// The names and types of the siblings' fields; null if no sibling has fields.
     [[nodiscard]] const Shape *shape() const { return m_shape.get(); }
 
 private:
@@ -44,11 +44,11 @@ private:
 struct Validation
 {
     QByteArray value = {};
-    /// That of FormatRules::ruleOf(): the key, the user's format, and the checks that are turned off.
+    /// Comes from FormatRules::ruleOf(). It has the key, the user's chosen format, and the disabled checks.
     Encoding encoding = {};
     std::optional<QByteArray> previous = {}; ///< empty = the key is new
     Siblings siblings = {};
-    /// The text of `value` as an editor has laid it out. The places of problems then refer to it.
+    /// The text of `value` as the editor shows it. If it is set, the offsets of problems refer to this text.
     std::optional<QByteArray> shownText = {};
     CheckMode mode = {};
 };
@@ -68,8 +68,8 @@ struct ValidationResult
 /// characters and smart quotes. Valid JSON without any of them takes about a microsecond per 100 bytes.
 [[nodiscard]] Problems storedProblems(const QByteArray &value, const Encoding &encoding);
 
-/// The same for `etcdscope check`. A value without a verdict, such as a template, has one Problem of the kind
-/// NotChecked. A file gets what validate() finds for a new key.
+/// Like storedProblems(), with the options of `etcdscope check`. A value that cannot be checked, such as a
+/// template, gets one NotChecked problem. With CheckMode::isFile, it is validated as the value of a new key.
 [[nodiscard]] Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode);
 
 } // namespace etcdscope

@@ -56,7 +56,7 @@ QString distinguishedName(const X509_NAME *name)
         std::array<char, 80> digits{};
         OBJ_obj2txt(digits.data(), int(digits.size()), type, 1);
         const int known = OBJ_obj2nid(type);
-        // With its commas escaped, one part cannot pose as two.
+        // Escape commas, so that one attribute of a forged name cannot look like two.
         parts += QString::fromLatin1(known == NID_undef ? digits.data() : OBJ_nid2sn(known)) + u'=' +
                  textOfAsn1(X509_NAME_ENTRY_get_data(entry)).replace(u',', QStringLiteral("\\,"));
     }
@@ -99,7 +99,7 @@ QDateTime timeOfAsn1(const ASN1_TIME *time)
             QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), QTimeZone::utc()};
 }
 
-/// Returns the content of the DER sequence that the bytes begin with, and all that follows it.
+/// Skips the tag and length of the DER sequence at the start. Returns an empty view if there is none.
 QByteArrayView insideSequence(QByteArrayView bytes)
 {
     if (bytes.size() < 6 || bytes.front() != '\x30')
@@ -108,8 +108,8 @@ QByteArrayView insideSequence(QByteArrayView bytes)
     return length > 0x83 ? QByteArrayView() : bytes.sliced(length < 0x80 ? 2 : 2 + length - 0x80);
 }
 
-/// Only comments and the explanations of `openssl` may stand before the first block. A configuration with a
-/// certificate in one of its fields is no PEM.
+/// Whether the text begins with a PEM block, apart from comments and the text that `openssl` prints. A
+/// configuration file with a certificate in one of its fields does not count.
 bool isPemText(QByteArrayView bytes)
 {
     bytes = bytes.trimmed();
@@ -122,7 +122,7 @@ bool isPemText(QByteArrayView bytes)
 bool isDerCertificate(QByteArrayView bytes)
 {
     const QByteArrayView fields = insideSequence(insideSequence(bytes));
-    // Version 1 has no field for its version, and begins like a signing request or a revocation list.
+    // X.509 v1 has no version field and begins like a signing request or a CRL, so it has to be parsed.
     return fields.startsWith("\xa0\x03\x02\x01") ||
            (fields.startsWith('\x02') && Certificate::fromDer(bytes.toByteArray()));
 }
@@ -131,7 +131,7 @@ bool isDerCertificate(QByteArrayView bytes)
 
 std::optional<Certificate> Certificate::fromDer(const QByteArray &der)
 {
-    // An error that stayed in the thread's queue would be taken for one of a TLS connection.
+    // Clear OpenSSL's error queue, or a TLS connection on this thread would take our error for its own.
     const auto clearErrors = qScopeGuard([] { ERR_clear_error(); });
     const auto *const begin = reinterpret_cast<const unsigned char *>(der.constData());
     const unsigned char *end = begin;
@@ -179,7 +179,7 @@ QList<CertificateBlock> certificateBlocks(QByteArrayView bytes)
     for (qsizetype at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at)) {
         at += opening.size();
         const qsizetype labelEnd = bytes.indexOf(dashes, at);
-        if (labelEnd < 0 || labelEnd - at > maxLabel) // then the content of a key could pass for a label
+        if (labelEnd < 0 || labelEnd - at > maxLabel) // so long a "label" may be a private key's data
             continue;
         CertificateBlock block{bytes.sliced(at, labelEnd - at).toByteArray()};
         const QByteArrayView rest = bytes.sliced(labelEnd + dashes.size());

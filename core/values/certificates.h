@@ -18,14 +18,13 @@ struct Certificate
     QString subject = {}; ///< "O=Example, CN=etcd"
     QString commonName = {};
     QString issuer = {};
-    QStringList names =
-        {}; ///< the alternative names of the subject: hosts, addresses, URIs, e-mail addresses
+    QStringList names = {}; ///< subject alternative names: hosts, IP addresses, URIs, e-mail addresses
     QDateTime notBefore = {};
     QDateTime notAfter = {};
     QString keyType = {}; ///< "RSA", "EC"; empty if OpenSSL does not know it
     int keyBits = 0;
     bool isAuthority = false;
-    bool isForServers = false; ///< named in the extended key usage
+    bool isForServers = false; ///< the extended key usage includes TLS server authentication
     bool isForClients = false;
     QByteArray serialNumber = {};
     QByteArray sha256 = {}; ///< the fingerprint
@@ -38,7 +37,7 @@ struct Certificate
 struct CertificateBlock
 {
     QByteArray label = {};
-    QByteArray der = {}; ///< only of a certificate, so that no private key is copied
+    QByteArray der = {}; ///< empty unless the block is a certificate, so that no private key is copied
 
     [[nodiscard]] bool isCertificate() const { return label == "CERTIFICATE"; }
     [[nodiscard]] bool isPrivateKey() const { return label.contains("PRIVATE KEY"); }

@@ -46,7 +46,7 @@ void maskSecrets(Datum &datum, const std::set<std::string> &secrets)
         maskSecrets(item, secrets);
 }
 
-/// Both sides are masked, and differ behind their masks.
+/// Classifies how a field's secret has changed. Both sides are masked, and their real values differ.
 SecretChange secretChangeOf(const std::optional<Datum> &before, const std::optional<Datum> &after)
 {
     const bool hadSecret = before && containsMask(*before);
@@ -61,8 +61,8 @@ bool isConfigFormat(const DecodedValue &value)
     return isConfigSyntax(decoderOf(value.encoding.format).syntax);
 }
 
-/// The secrets in the text of a configuration file. The name of a field does not always reveal them, as in
-/// `<entry key="password">x</entry>`.
+/// Finds the secrets of a configuration file in its text. The parsed field names do not always identify them,
+/// as in `<entry key="password">x</entry>`.
 class ConfigSecrets
 {
 public:
@@ -80,7 +80,7 @@ public:
             mask(item);
     }
 
-    /// The lines of a private key can pass for the names of properties.
+    /// Whether a field name is part of a secret, as when a private key's lines are parsed as properties.
     [[nodiscard]] bool includeName(const Datum &datum) const
     {
         for (size_t i = 0; i < datum.items.size() && !m_spans.empty(); ++i) {
@@ -140,8 +140,8 @@ private:
         std::string secretPath;
     };
 
-    /// A renamed field is one removed and one added field. If it has a secret under one of its names, the
-    /// other name must not show that secret.
+    /// A renamed field appears as one removed and one added field. Collects the secrets of such fields, so
+    /// that a secret stays masked under the name that no rule knows.
     void collectRenamedSecrets(const std::vector<Found> &fields)
     {
         std::set<std::string> secrets;
@@ -183,7 +183,7 @@ private:
         constexpr size_t shortText = 40;
         if (!field)
             return std::nullopt;
-        // Quotation marks tell an empty text from nothing.
+        // An empty string is shown in quotes, so that it does not look like a missing field.
         if (field->kind != Datum::Kind::Text || field->text.empty())
             return ValueLine{.text = textLine(notationLine(*field, 2 * ValueLine::maxBytes))};
         const bool isLong = other && std::max(field->text.size(), other->text.size()) > shortText;
@@ -255,7 +255,7 @@ private:
         m_secretPath = outer;
     }
 
-    /// Equal items at the end are left out, so that one inserted item is one change.
+    /// Compares by index. If the lengths differ, an equal tail is skipped, so an insertion is one change.
     void compareItems(const std::vector<Datum> &before, const std::vector<Datum> &after,
                       const std::string &above)
     {
@@ -274,14 +274,15 @@ private:
     ChangedFields &m_result;
     Encoding m_encoding;
     std::array<ConfigSecrets, 2> m_secrets;
-    std::string m_secretPath; // of the field that is being compared
+    std::string m_secretPath; // the secretPathOf() the field that is being compared
     std::set<std::string> m_renamedSecrets;
     bool m_isKubernetes;
     std::vector<Found> m_fields;
     std::vector<Found> m_bookkeeping;
 };
 
-/// One edit can make a TOML text pass for properties. Read in different formats, all fields would differ.
+/// Decodes both sides in the same configuration format if it can. One edit can make a TOML text be detected
+/// as properties, and then all fields would seem to differ.
 void decodeInOneFormat(std::array<DecodedValue, 2> &sides, const DecodingLimits &limits)
 {
     for (const size_t side : {0, 1}) {

@@ -28,17 +28,17 @@ struct CommonToken
 {
     std::array<qsizetype, 2> begin = {};
     std::array<qsizetype, 2> end = {};
-    bool isEqual = true; ///< in meaning
+    bool isEqual = true; ///< the parsed values are equal, even if they are spelled differently
 };
 
 /// How the fields of two values differ.
 struct ChangedFields
 {
     std::array<DecodedValue, 2> sides = {}; ///< the old and the new value, not masked
-    bool isSecretObject = false;            ///< a Kubernetes Secret: `sides` have only their masked datum
-    bool hasFields = false;                 ///< false for plain text, and if a side cannot be decoded
-    QList<FieldChange> first = {};          ///< in the order of the new value
-    int count = 0;                          ///< including those that `first` has no room for
+    bool isSecretObject = false;   ///< the value is a Kubernetes Secret; `sides` hold only the masked datum
+    bool hasFields = false;        ///< false for plain text, and if a side cannot be decoded
+    QList<FieldChange> first = {}; ///< the first changes, in the order of the new value
+    int count = 0;                 ///< the number of all changed fields, also those not listed in `first`
     bool isReordered = false;
     bool omitsBookkeeping = false;
     std::vector<CommonToken> common = {};

@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// A change of a value as every list shows it: the first field that differs, with both of its values. Without
-/// such a field, the sides are the lines of the whole values, from shortly before their first difference.
+/// The one-line summary of a change for lists: the first field that differs, with its old and new value. If
+/// no field differs, the sides show the whole values, beginning shortly before their first difference.
 struct ChangeLine
 {
     QString field = {};                   ///< "spec.ports[0].port"; empty = the whole value
@@ -23,11 +23,11 @@ struct ChangeLine
     bool operator==(const ChangeLine &) const = default;
 };
 
-/// A side is empty if the key does not exist there. The field is the first of changedFields(). Secrets are
-/// masked, see secret.h. Call it on a worker.
+/// `before` or `after` is std::nullopt if the key does not exist on that side. Secrets are masked; see
+/// secret.h. Call it on a worker.
 [[nodiscard]] ChangeLine changeLine(const std::optional<QByteArray> &before,
                                     const std::optional<QByteArray> &after, const Encoding &encoding = {});
-/// Returns the same line if the values are small, and otherwise std::nullopt.
+/// Like changeLine(), but quick enough for the GUI thread. Returns std::nullopt unless the values are small.
 [[nodiscard]] std::optional<ChangeLine> quickChangeLine(const std::optional<QByteArray> &before,
                                                         const std::optional<QByteArray> &after,
                                                         const Encoding &encoding = {});

@@ -46,13 +46,13 @@ QList<LineSpan> utf8Characters(QByteArrayView text)
     return characters;
 }
 
-/// A valid text in a set that extends ASCII, split into its characters.
+/// Splits a valid text in an ASCII-compatible character set into the byte sequences of its characters.
 class StoredCharacters
 {
 public:
     StoredCharacters(QByteArrayView stored, Charset charset)
     {
-        std::map<QByteArrayView, qsizetype> textSizes; // by code; 0 = only the beginning of one
+        std::map<QByteArrayView, qsizetype> textSizes; // UTF-8 size of each code; 0 = an incomplete code
         qsizetype textAt = 0;
         for (qsizetype at = 0, size = 1; at + size <= stored.size();) {
             const QByteArrayView code = stored.sliced(at, size);
@@ -71,11 +71,11 @@ public:
     }
 
     std::vector<QByteArrayView> codes;
-    QList<LineSpan> spans; ///< of the same characters in the text as UTF-8
+    QList<LineSpan> spans; ///< where each of `codes` is in the UTF-8 form of the text
 };
 
-/// For a value in which a character has another code than the converter would give it. Stops before a
-/// character that the set does not have.
+/// Encodes `edited` with the codes that `stored` uses, which may differ from those that the converter
+/// chooses. `text` is `stored` as UTF-8. Stops before the first character that the character set lacks.
 QByteArray withFormerCodes(QByteArrayView stored, const QByteArray &text, const QByteArray &edited,
                            Charset charset)
 {
@@ -87,7 +87,7 @@ QByteArray withFormerCodes(QByteArrayView stored, const QByteArray &text, const 
 
     std::vector<QByteArrayView> codes(wanted.size());
     std::map<QByteArrayView, QByteArray> usual;
-    // What is gone at one place may have moved to another, or be too far away for the comparison.
+    // The codes of characters that the diff did not match. They may have moved, so new characters reuse them.
     std::map<QByteArrayView, std::deque<QByteArrayView>> unmatched;
     qsizetype at = 0;
     for (const LineRun &run : std::as_const(runs)) {

@@ -20,9 +20,9 @@ namespace etcdscope {
 /// not be read back as it is.
 [[nodiscard]] Recoded recodeEdit(const QByteArray &former, const QByteArray &edited, Charset charset);
 
-/// CannotStore for the character at `offset` of `text`: its line, its column, and its name, "€ (U+20AC)".
+/// Returns a CannotStore error for the character at `offset`, with its line, column and name: "€ (U+20AC)".
 [[nodiscard]] DecodingError unstorableAt(const QByteArray &text, qsizetype offset, Charset charset);
-/// The same for the first character of `text` that the set does not have.
+/// Returns unstorableAt() for the first character of `text` that `charset` lacks, if there is one.
 [[nodiscard]] std::optional<DecodingError> firstUnstorable(const QByteArray &text, Charset charset);
 
 } // namespace etcdscope

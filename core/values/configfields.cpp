@@ -18,7 +18,7 @@ const ValueDecoder &decoderOfSyntax(TextSyntax syntax)
 
 DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits)
 {
-    const bool isYaml = value.encoding.format == yamlDecoder.id; // "name: value" is also a property
+    const bool isYaml = value.encoding.format == yamlDecoder.id; // "a: b" in properties is detected as YAML
     if (value.error || (!isYaml && value.encoding.format != textDecoder.id))
         return value;
     const QByteArray text = value.layers.last();
@@ -32,7 +32,7 @@ DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits)
 DecodedValue withFieldsOfSyntax(DecodedValue value, TextSyntax likely, bool isNamed,
                                 const DecodingLimits &limits)
 {
-    // An INI file may begin like TOML.
+    // A text that only looks like TOML may be INI, so try that if TOML fails.
     const bool mayBeIni = !isNamed && likely == TextSyntax::Toml;
     for (const TextSyntax syntax : {likely, mayBeIni ? TextSyntax::Ini : TextSyntax::Plain}) {
         if (syntax == TextSyntax::Plain || syntax == TextSyntax::Json)

@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// The decoder whose bytes are a text of this syntax; that of plain text if there is none.
+/// Returns the decoder of the text format with this syntax, or the plain text decoder if there is none.
 [[nodiscard]] const ValueDecoder &decoderOfSyntax(TextSyntax syntax);
 
 /// Gives fields to a value that decodeValue() has detected as plain text: it is read as TOML, XML, INI,
@@ -15,12 +15,12 @@ namespace etcdscope {
 /// decodeValue() does not detect these formats, because lists and scripts show such values as text.
 [[nodiscard]] DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits = {});
 
-/// The same, if the caller has already found the syntax with syntaxOfKey() or syntaxOfContent(). `isNamed` is
-/// true if the key names it.
+/// Like withConfigFields(), for a caller that knows the syntax from syntaxOfKey() or syntaxOfContent().
+/// `isNamed` is true if the syntax comes from the key's extension.
 [[nodiscard]] DecodedValue withFieldsOfSyntax(DecodedValue value, TextSyntax likely, bool isNamed,
                                               const DecodingLimits &limits);
 
-/// decodeValue(), and withConfigFields() unless `encoding` has a format.
+/// Calls decodeValue(), and then withConfigFields() unless `encoding` specifies a format.
 [[nodiscard]] DecodedValue decodeFields(const QByteArray &value, const Encoding &encoding = {},
                                         const DecodingLimits &limits = {});
 

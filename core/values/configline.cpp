@@ -103,7 +103,7 @@ private:
         return isNumber ? Type::Number : Type::String;
     }
 
-    /// Takes a string or a comment up to its closing mark, or leaves it open for the next line.
+    /// Adds a token for a string or comment. If it continues in the next line, m_state records that.
     void scanSpan(Open open, qsizetype openingLength)
     {
         static constexpr QStringView closings[] = {u"", u"-->", u"]]>", u"\"", u"'", u"\"\"\"", u"'''"};
@@ -158,7 +158,7 @@ private:
     void scanValue()
     {
         qsizetype end = m_at;
-        if (m_syntax == TextSyntax::Properties) { // it has continuation lines, and no comments after a value
+        if (m_syntax == TextSyntax::Properties) { // a value may continue below, and has no trailing comment
             const auto other =
                 std::find_if(m_text.rbegin(), m_text.rend(), [](QChar c) { return c != u'\\'; });
             m_state.open = (other - m_text.rbegin()) % 2 == 1 ? Open::Value : Open::Nothing;
@@ -186,7 +186,7 @@ private:
                 token->type = Type::Name;
         } else if (!sees(u",")) {
             const qsizetype end = findAny(u" \t=,[]{}#\"'", m_at + 1);
-            const bool isNumber = rest().front().isDigit() || sees(u"+") || sees(u"-"); // or a date
+            const bool isNumber = rest().front().isDigit() || sees(u"+") || sees(u"-"); // dates count too
             return take(isNumber ? Type::Number : typeOfWord(rest().first(end - m_at)), end);
         }
         take(Type::Colon, m_at + 1);
@@ -214,7 +214,7 @@ private:
 
     void scanInTag()
     {
-        if (sees(u"<")) { // inside a DOCTYPE, or after a tag that is half typed
+        if (sees(u"<")) { // the previous tag is unfinished: a DOCTYPE, or a tag that is being typed
             m_state.isInTag = false;
         } else if (sees(u">") || sees(u"/>") || sees(u"?>")) {
             m_state.depth = std::max(0, m_state.depth - int(sees(u"/")));

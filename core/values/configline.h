@@ -15,14 +15,14 @@ namespace etcdscope {
     return syntax >= TextSyntax::Toml;
 }
 
-/// What is still open at the end of a line.
+/// The scanner's state between two lines: the string, comment, tag or brackets that are still open.
 struct ConfigState
 {
     enum class Open : quint8 { Nothing, Comment, CData, Double, Single, TripleDouble, TripleSingle, Value };
 
     Open open = Open::Nothing;
     bool isInTag = false;
-    int depth = 0; ///< of XML elements, or of TOML arrays and inline tables
+    int depth = 0; ///< the nesting depth of XML elements, or of TOML arrays and inline tables
 
     [[nodiscard]] int nesting() const { return depth + (open == Open::Nothing ? 0 : 1); }
     bool operator==(const ConfigState &) const = default;
@@ -33,7 +33,7 @@ struct ConfigLine
     enum class Kind { Blank, Comment, Section, Other };
 
     Kind kind = Kind::Other;
-    /// Ascending, in UTF-16 units. A comment is a Comma, as in YAML. A section header is one Literal.
+    /// In order, with UTF-16 offsets. JSON's token types are reused: a comment is Comma, a section Literal.
     QList<JsonToken> tokens = {};
     ConfigState after = {};
 };

@@ -18,7 +18,7 @@ using ThreeVersions = std::array<QByteArray, 3>; // base, mine, theirs
 
 std::optional<QByteArray> resolvableText(const QByteArray &value, const Encoding &encoding, bool isFormatted)
 {
-    // The result holds parts of three texts, and must still fit into an editor.
+    // The merge result has parts of all three versions, and must still fit into an editor.
     constexpr qsizetype maxBytes = 5 * 1024 * 1024;
     constexpr qsizetype maxLines = 160'000;
     if (value.isEmpty())
@@ -34,7 +34,7 @@ std::optional<QByteArray> resolvableText(const QByteArray &value, const Encoding
     return text;
 }
 
-/// Returns three values that all have the members that merge, so that they differ only in the conflicts.
+/// Applies the members that merge cleanly to all three versions, so that these differ only in the conflicts.
 std::optional<ThreeVersions> withMembersMerged(const ThreeVersions &values, const Encoding &encoding)
 {
     const std::array sides{decodeValue(values[0], encoding), decodeValue(values[1], encoding),
@@ -108,7 +108,7 @@ Conflicts findConflicts(const QByteArray &base, const QByteArray &mine, const QB
             ++found.merge.conflicts;
         }
     }
-    if (!automatic.isWhole && found.merge.conflicts == 0) // the texts do not show what conflicts
+    if (!automatic.isWhole && found.merge.conflicts == 0) // the values conflict, but their texts do not
         return opaqueConflicts(values);
     found.mergedChanges = int(std::ranges::count_if(automatic.shown.chunks, [](const MergeChunk &chunk) {
         return chunk.kind != MergeKind::Unchanged && chunk.kind != MergeKind::Conflict;

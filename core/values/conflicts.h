@@ -6,17 +6,17 @@
 
 namespace etcdscope {
 
-/// Two changes of a value as texts, ready to be resolved by the user. See Resolution.
+/// A three-way merge of a value as texts, for the user to resolve its conflicts. See Resolution.
 struct Conflicts
 {
     Merge merge = {};
-    int mergedChanges = 0; ///< changes that do not conflict
+    int mergedChanges = 0; ///< the number of changes that were merged without a conflict
     /// The values have no editable text. `merge` has the stored bytes, and one side must be taken whole.
     bool isOpaque = false;
-    ValueText model = {};     ///< the result is stored like this value
+    ValueText model = {};     ///< the version whose format, compression and encryption the result gets
     bool isFormatted = false; ///< the texts are laid out by textOfValue(), and are not the stored text
 
-    /// Returns the value for a result, in the format, compression and encryption of their value.
+    /// Encodes the resolved `text` in the format, compression and encryption of `model`.
     [[nodiscard]] EncodedValue encode(const QByteArray &text) const;
 };
 

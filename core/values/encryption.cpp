@@ -14,8 +14,8 @@ namespace etcdscope {
 
 namespace {
 
-/// The keys that an API server has for a resource; empty if the file does not name it. The entries that name
-/// the resource itself add up. Only without any do those of its group count, and then those of "*.*".
+/// Returns the encryption keys of all entries that name `resource`, as an API server does. Without such an
+/// entry it uses those for the group's wildcard, and then those for "*.*". Empty if nothing matches.
 std::vector<const EncryptionKey *> keysOfResource(const std::vector<EncryptionEntry> &entries,
                                                   const QByteArray &resource)
 {
@@ -36,7 +36,7 @@ std::vector<const EncryptionKey *> keysOfResource(const std::vector<EncryptionEn
 struct KeyTrial
 {
     Decrypted result = {.problem = DecryptionProblem::MissingKey};
-    const EncryptionKey *key = nullptr; ///< the one that fits
+    const EncryptionKey *key = nullptr; ///< the key that has decrypted the value
 };
 
 KeyTrial tryEncryptionKeys(const std::vector<EncryptionEntry> &entries, QByteArrayView value,
@@ -55,8 +55,8 @@ KeyTrial tryEncryptionKeys(const std::vector<EncryptionEntry> &entries, QByteArr
     return trial;
 }
 
-/// A name may have colons, and nothing tells where it ends then. But k3s and RKE2 name each new key after the
-/// time: "aescbckey-2026-01-31T12:00:00Z". Returns how many bytes behind `name` belong to such a time.
+/// Returns how many bytes at the start of `rest` still belong to the key's `name`. A name normally ends at a
+/// colon, but k3s and RKE2 put a timestamp with colons into it: "aescbckey-2026-01-31T12:00:00Z".
 qsizetype restOfTime(QByteArrayView name, QByteArrayView rest)
 {
     const auto beginsAs = [](QByteArrayView text, QByteArrayView form) {
@@ -86,7 +86,7 @@ std::optional<EncryptedBy> encryptedBy(QByteArrayView value)
     constexpr qsizetype maxPrefixBytes = 512;
     if (!isEncrypted(value))
         return std::nullopt;
-    // A part without a colon behind it may be cipher text.
+    // Only a part that ends with a colon is used, because anything after the last colon may be ciphertext.
     QByteArrayView rest = value.first(std::min(value.size(), maxPrefixBytes));
     const auto takePart = [&rest] {
         const qsizetype colon = rest.indexOf(':');

@@ -23,15 +23,15 @@ struct EncryptedBy
     bool operator==(const EncryptedBy &) const = default;
 };
 
-/// std::nullopt for a value that is not encrypted. Looks only at its first bytes. The name of a key ends
-/// at its first colon, unless that is in a time.
+/// Parses the prefix of an encrypted value; std::nullopt if it is not encrypted. The key's name ends at the
+/// first colon that is not part of a timestamp.
 [[nodiscard]] std::optional<EncryptedBy> encryptedBy(QByteArrayView value);
 
 enum class DecryptionProblem {
     NoKeys,     ///< no EncryptionConfiguration was chosen
-    MissingKey, ///< it has no key of that provider and name
+    MissingKey, ///< the EncryptionConfiguration has no key of that provider and name
     Kms,        ///< only the key management service can decrypt it
-    Rejected,   ///< another key has the same name, the value is damaged, or it was copied from another key
+    Rejected,   ///< decryption failed: a wrong key of that name, damage, or a copy from another etcd key
 };
 
 struct Decrypted
@@ -44,13 +44,13 @@ struct Decrypted
 struct EncryptionFileError
 {
     enum class Cause {
-        Unreadable, ///< see `fault`
+        Unreadable, ///< the file cannot be read; `fault` says why
         TooLarge,   ///< beyond maxFileBytes, or with thousands of keys
-        Malformed,  ///< it is no YAML or JSON; `detail` may have libyaml's words
-        OtherKind,  ///< `detail` is the kind that the file has, if that is known to be no key
-        Misshapen,  ///< `detail` is our name of the field that is missing or has the wrong form
-        InvalidKey, ///< it is no Base64 of a fitting length; `detail` is its provider
-        NoKeys,     ///< it names only the provider identity, or none
+        Malformed,  ///< the file is not valid YAML or JSON; `detail` may have libyaml's message
+        OtherKind,  ///< the file has another `kind`, which is in `detail` unless it could be a secret key
+        Misshapen,  ///< a field is missing or has the wrong form; `detail` is the field's name
+        InvalidKey, ///< a secret is not Base64 or has a wrong length; `detail` is its provider
+        NoKeys,     ///< the file has no provider other than `identity`
     };
 
     Cause cause = Cause::Unreadable;
@@ -59,15 +59,15 @@ struct EncryptionFileError
     TextFault fault = {};
 };
 
-/// Why an API server does not start with a file, although its keys can be used to decrypt.
+/// Why an API server would refuse to start with this EncryptionConfiguration. We can still use its keys.
 struct EncryptionFileFlaw
 {
     enum class Cause {
         ApiVersion,
         EmptyList,
-        ResourceName, ///< such as "Secrets" or "*"
-        Overlap, ///< a resource is listed twice in one entry, or beside or after a wildcard that covers it
-        ProviderCount, ///< an item of `providers` does not have exactly one
+        ResourceName,  ///< a resource name that Kubernetes refuses, such as "Secrets" or "*"
+        Overlap,       ///< a resource is listed twice in one entry, or a wildcard here or earlier includes it
+        ProviderCount, ///< an item of the list `providers` configures no provider, or several
     };
 
     Cause cause = Cause::ApiVersion;
@@ -76,8 +76,8 @@ struct EncryptionFileFlaw
 
 struct EncryptionEntry;
 
-/// The keys of an EncryptionConfiguration. They never change, so threads share them. They stay in memory, and
-/// are overwritten there at the end.
+/// The keys of a Kubernetes EncryptionConfiguration. They are immutable, so threads may share them. They are
+/// only kept in memory, and the destructor overwrites them.
 ///
 /// A resource is named as in that file: "secrets", "deployments.apps" or "widgets.example.com".
 class EncryptionKeys final
@@ -93,7 +93,7 @@ public:
 
     static constexpr qsizetype maxFileBytes = qsizetype(1024) * 1024;
 
-    /// Takes YAML or JSON. Blocks.
+    /// Reads an EncryptionConfiguration in YAML or JSON. It blocks while it reads the file.
     [[nodiscard]] static Reading read(const QString &path);
     [[nodiscard]] static Reading parse(const QByteArray &contents);
 
@@ -101,21 +101,21 @@ public:
                             std::optional<EncryptionFileFlaw> flaw = {});
     ~EncryptionKeys();
 
-    /// The first one found. Unknown fields and the settings of KMS are not checked.
+    /// The first reason why an API server would refuse the file. Unknown fields and KMS settings are ignored.
     [[nodiscard]] const std::optional<EncryptionFileFlaw> &flaw() const { return m_flaw; }
-    /// In the order of the file, each once. Plugins of KMS are among them.
+    /// The provider and name of each key and KMS plugin, in the order of the file and without duplicates.
     [[nodiscard]] QList<EncryptedBy> names() const;
-    /// What an API server with this file encrypts a resource with. std::nullopt = it stores it in the clear.
+    /// The key with which an API server encrypts `resource`; std::nullopt if it stores it unencrypted.
     [[nodiscard]] std::optional<EncryptedBy> writesWith(const QByteArray &resource) const;
-    /// Whether such a server has this provider and key for the resource. std::nullopt stands for a value in
-    /// the clear, which needs the provider identity if the file names the resource.
+    /// Whether an API server with this file can read an object of `resource` that is encrypted `by` this key.
+    /// An empty `by` means unencrypted, which needs the provider `identity` if the file lists the resource.
     [[nodiscard]] bool reads(const QByteArray &resource, const std::optional<EncryptedBy> &by) const;
-    /// Whether some entry of the file has this key first, so that new objects get it.
+    /// Whether this is the first key of some entry, which the API server uses to encrypt new objects.
     [[nodiscard]] bool isWritten(const EncryptedBy &by) const;
 
-    /// `value` is encrypted, and stored under the etcd key `key`. Every key of that provider and name is
-    /// tried, whatever resource it is listed for. aescbc does not notice a wrong key, so its clear text must
-    /// also begin like a stored object.
+    /// Decrypts `value`, which is stored under the etcd key `key`. Tries every encryption key of that
+    /// provider and name, for any resource. aescbc cannot detect a wrong key, so its result must also look
+    /// like an object.
     [[nodiscard]] Decrypted decrypt(QByteArrayView value, QByteArrayView key) const;
     /// Like an API server, this tries only the keys that are listed for `resource`.
     [[nodiscard]] std::optional<QByteArray> decryptAs(const QByteArray &resource, QByteArrayView value,
@@ -123,7 +123,7 @@ public:
     /// Returns the value to store under `key`, with a random nonce. std::nullopt if there is no such key.
     [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView key,
                                                     const EncryptedBy &by) const;
-    /// The same with the very key that decrypts `former`, which is stored under `key`.
+    /// Like encrypt(), but uses the encryption key that decrypts `former`, the current value of `key`.
     [[nodiscard]] std::optional<QByteArray> encryptLike(QByteArrayView former, QByteArrayView clear,
                                                         QByteArrayView key) const;
 
@@ -132,7 +132,7 @@ private:
     std::optional<EncryptionFileFlaw> m_flaw;
 };
 
-/// Returns a value that is not encrypted as it is. `keys` may be null. With a problem, there are no bytes.
+/// Decrypts `value`, or returns it unchanged if it is not encrypted. `keys` may be null.
 [[nodiscard]] Decrypted clearValue(const QByteArray &value, QByteArrayView key, const EncryptionKeys *keys);
 
 } // namespace etcdscope

@@ -52,7 +52,7 @@ const EVP_CIPHER *aesCipher(bool isGcm, qsizetype keyBytes)
     return isGcm ? EVP_aes_256_gcm() : EVP_aes_256_cbc();
 }
 
-/// With `authenticated` it is GCM, whose cipher text ends with the tag. Otherwise it is CBC.
+/// Runs AES-GCM if `authenticated` is set, and otherwise AES-CBC. GCM's ciphertext ends with its tag.
 std::optional<QByteArray> runAes(CipherDirection direction, const QByteArray &secret, QByteArrayView nonce,
                                  QByteArrayView input, std::optional<QByteArrayView> authenticated)
 {
@@ -89,11 +89,11 @@ std::optional<QByteArray> runAes(CipherDirection direction, const QByteArray &se
     }
     if (ok)
         return output;
-    ERR_clear_error(); // or TLS on this thread would take it for its own
+    ERR_clear_error(); // otherwise a TLS connection on this thread would report our error as its own
     return std::nullopt;
 }
 
-/// Protobuf, CBOR or JSON. Of random bytes, about one in 400,000 passes.
+/// Whether `clear` begins like Kubernetes protobuf, CBOR or JSON. About 1 in 400,000 random inputs does.
 bool beginsLikeStoredObject(QByteArrayView clear)
 {
     if (clear.startsWith(kubernetesProtobufMagic) || clear.startsWith(kubernetesCborMagic))
@@ -139,7 +139,7 @@ std::optional<QByteArray> EncryptionKey::decrypt(QByteArrayView body, QByteArray
     if (by->provider == "aesgcm")
         return runAes(CipherDirection::Decrypt, secret, nonce, input, etcdKey);
     if (by->provider == "aescbc") {
-        // With a wrong key, the padding still fits once in 256 times.
+        // A wrong key still gives valid padding once in 256 times, so the clear text is checked too.
         const std::optional<QByteArray> clear = runAes(CipherDirection::Decrypt, secret, nonce, input, {});
         return clear && beginsLikeStoredObject(*clear) ? clear : std::nullopt;
     }

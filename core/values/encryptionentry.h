@@ -12,20 +12,20 @@
 
 namespace etcdscope {
 
-/// Overwrites the bytes, unless something else still shares them.
+/// Clears `bytes`, and first zeroes their memory unless another QByteArray still shares it.
 void wipe(QByteArray &bytes);
 
-/// A key of an EncryptionConfiguration, a plugin of KMS, or the provider identity. Only EncryptionKeys and
-/// the reader of its file know it.
+/// One key of an EncryptionConfiguration, a KMS plugin, or the provider `identity`. Internal to
+/// EncryptionKeys.
 struct EncryptionKey
 {
-    std::optional<EncryptedBy> by = {}; ///< std::nullopt = identity
-    QByteArray prefix = {};             ///< of the values that it encrypts; empty for identity and KMS
+    std::optional<EncryptedBy> by = {}; ///< std::nullopt for the provider `identity`, which does not encrypt
+    QByteArray prefix = {}; ///< starts each value that this key encrypts; empty for identity and KMS
     QByteArray secret = {};
 
-    /// Whether the provider is aescbc, aesgcm or secretbox, and the secret has a length that it takes.
+    /// Whether the provider is aescbc, aesgcm or secretbox, and the secret has a valid length for it.
     [[nodiscard]] bool isUsable() const;
-    /// `body` follows the prefix, and `etcdKey` is the key under which it is stored.
+    /// `body` is the stored value without its prefix. `etcdKey` is the key under which the value is stored.
     [[nodiscard]] std::optional<QByteArray> decrypt(QByteArrayView body, QByteArrayView etcdKey) const;
     /// Returns the whole value, with the prefix.
     [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView etcdKey) const;
@@ -42,7 +42,7 @@ struct EncryptionKey
 struct EncryptionEntry
 {
     QByteArrayList resources = {};        ///< with wildcards: "*.*", "*.apps", and "*." for the core group
-    std::vector<EncryptionKey> keys = {}; ///< the first one writes
+    std::vector<EncryptionKey> keys = {}; ///< the first key encrypts new values; all of them decrypt
 };
 
 } // namespace etcdscope

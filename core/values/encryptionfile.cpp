@@ -32,11 +32,11 @@ struct ConfigurationNode
     YamlType type = YamlType::Scalar;
     qsizetype line = 0;
     QByteArray text = {};
-    std::vector<const ConfigurationNode *> items = {}; ///< of a mapping: a name, its value, and so on
+    std::vector<const ConfigurationNode *> items = {}; ///< in a mapping, names and values alternate
 };
 
-/// YAML in which an alias is the node of its anchor. The decoder of values leaves aliases unresolved, and
-/// libyaml's own loader takes quadratic time for many anchors or brackets.
+/// A YAML tree with resolved aliases. Our YAML value decoder cannot be used, because it leaves aliases
+/// unresolved. libyaml's own loader takes quadratic time for many anchors or brackets.
 class ConfigurationTree
 {
     Q_DISABLE_COPY_MOVE(ConfigurationTree)
@@ -56,7 +56,7 @@ public:
             wipe(node.text);
     }
 
-    std::vector<const ConfigurationNode *> documents; ///< of no use after an error
+    std::vector<const ConfigurationNode *> documents; ///< must not be used if `error` is set
     std::optional<EncryptionFileError> error;
 
 private:
@@ -90,7 +90,7 @@ private:
             fail(event.line, "nested too deeply");
         else
             readItems(parser, node.items, depth + 1);
-        if (!event.anchor.isEmpty()) // only now, so that no node can contain itself
+        if (!event.anchor.isEmpty()) // registered after the children, so that no node can contain itself
             m_anchors[event.anchor] = &node;
         return &node;
     }
@@ -99,7 +99,7 @@ private:
     QHash<QByteArray, const ConfigurationNode *> m_anchors;
 };
 
-/// These are the rules of Kubernetes 1.27 and later.
+/// Whether Kubernetes 1.27 and later accept this resource name in an EncryptionConfiguration.
 bool isEncryptableResource(const QByteArray &name)
 {
     static const QByteArrayList refused{"*", "apiserveripinfo", "serviceipallocations",
@@ -109,7 +109,7 @@ bool isEncryptableResource(const QByteArray &name)
                              !refusedGroups.contains(groupWildcardOf(name)));
 }
 
-/// Takes the entries from a tree. It goes on after the first error, but keeps that one.
+/// Extracts the entries from a ConfigurationTree. It continues after an error, and reports only the first.
 class ConfigurationReader
 {
 public:
@@ -123,8 +123,8 @@ public:
             for (const Node *const item : list(*configuration, "resources"))
                 entries.push_back(readEntry(*item));
         }
-        auto keys =
-            std::make_shared<const EncryptionKeys>(std::move(entries), m_flaw); // it always wipes them
+        // Create the keys even after an error, because their destructor wipes the secrets.
+        auto keys = std::make_shared<const EncryptionKeys>(std::move(entries), m_flaw);
         if (!m_error && keys->names().isEmpty())
             fail(EncryptionCause::NoKeys, 0);
         return {m_error ? nullptr : std::move(keys), m_error};
@@ -143,7 +143,7 @@ private:
             m_flaw = {cause, node.line};
     }
 
-    /// Aliases can multiply a small file, so the work has a limit of its own.
+    /// Counts work, and returns false beyond the limit. YAML aliases can make a small file expand enormously.
     bool spend(size_t steps)
     {
         constexpr size_t maxSteps = 200'000;
@@ -153,7 +153,7 @@ private:
         return m_steps <= maxSteps;
     }
 
-    /// Null if there is none. It also looks into what `<<` merges.
+    /// Returns the value of `name` in `map`, or null. It also searches the maps that YAML's `<<` merges in.
     const Node *member(const Node &map, const char *name, int depth = 0)
     {
         if (map.type != YamlType::Mapping || depth >= DecodingLimits::depth || !spend(map.items.size() + 1))
@@ -199,7 +199,7 @@ private:
 
     const Node *configurationAmong(const std::vector<const Node *> &documents)
     {
-        // Too short for a key, or without its padding.
+        // The error only quotes a `kind` like this, which is too short for a Base64 key or lacks padding.
         static const QRegularExpression word(QStringLiteral("\\A[A-Z][A-Za-z]{0,30}\\z"));
         QByteArray other;
         for (const Node *const document : documents) {
@@ -209,7 +209,8 @@ private:
             if (name == "EncryptionConfiguration" &&
                 (version == nullptr || version->text != "apiserver.config.k8s.io/v1"))
                 noteFlaw(FlawCause::ApiVersion, version != nullptr ? *version : *document);
-            if (name == "EncryptionConfiguration" || name == "EncryptionConfig") // before Kubernetes 1.13
+            // The kind was "EncryptionConfig" before Kubernetes 1.13.
+            if (name == "EncryptionConfiguration" || name == "EncryptionConfig")
                 return document;
             if (other.isEmpty() && word.match(QString::fromLatin1(name.left(32))).hasMatch())
                 other = name;
@@ -221,7 +222,7 @@ private:
     EncryptionEntry readEntry(const Node &item)
     {
         EncryptionEntry entry;
-        constexpr qsizetype maxNameBytes = 512; // aliases can repeat a huge one
+        constexpr qsizetype maxNameBytes = 512; // bounds memory, since aliases can repeat a huge name
         const std::vector<const Node *> resources = list(item, "resources");
         for (const Node *const resource : resources) {
             const QByteArray name = resource->text.left(maxNameBytes);
@@ -256,7 +257,7 @@ private:
 
     void readProvider(const Node &item, std::vector<EncryptionKey> &keys)
     {
-        // A program that writes the file may list the providers that it does not use, as null.
+        // Only a mapping counts as a provider, because a generated file may list unused providers as null.
         const auto settings = [&](const char *name) {
             const Node *const found = member(item, name);
             return found != nullptr && found->type == YamlType::Mapping ? found : nullptr;
@@ -285,7 +286,7 @@ private:
         EncryptionKey key{.prefix = encryptionHeader(provider, "v1", text(item, "name"))};
         key.by = encryptedBy(key.prefix);
         QByteArray base64 = text(item, "secret");
-        base64.replace("\n", ""); // of a block scalar
+        base64.replace("\n", ""); // a YAML block scalar has line breaks
         auto decoded = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
         wipe(base64);
         key.secret = std::move(decoded.decoded);

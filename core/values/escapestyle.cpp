@@ -13,19 +13,19 @@ namespace etcdscope {
 
 namespace {
 
-/// The keys of the votes for a character, the most specific first.
+/// Returns the keys of `m_votes` that decide whether `c` is escaped: first `c` itself, then wider groups.
 std::array<char32_t, 3> voteKeysOf(char32_t c)
 {
     enum : char32_t { Markup = JsonCharacter::invalid + 1, BasicPlane, OtherPlanes, NonAscii };
     if (c == '<' || c == '>' || c == '&')
         return {c, Markup, Markup};
-    // Go escapes these three and no other character beyond ASCII.
+    // Go escapes U+2028, U+2029 and U+FFFD but no other non-ASCII, so these three do not vote for a group.
     if (c < 0x7f || c == 0x2028 || c == 0x2029 || c == 0xfffd)
         return {c, c, c < 0x7f ? c : char32_t(NonAscii)};
     return {c, c > 0xffff ? OtherPlanes : BasicPlane, NonAscii};
 }
 
-/// Calls `visit` with each character. Those outside of strings, and the quotation marks, are `invalid`.
+/// Calls `visit` for each character. Quotes and all characters outside strings get the code point `invalid`.
 template<class Visit> void forEachJsonCharacter(QByteArrayView json, bool isInString, const Visit &visit)
 {
     for (qsizetype at = 0; at < json.size();) {
@@ -38,7 +38,7 @@ template<class Visit> void forEachJsonCharacter(QByteArrayView json, bool isInSt
     }
 }
 
-/// A text in the form in which matchLines() compares it, with each character as a line.
+/// Prepares a JSON text for a character diff with matchLines(), which gets each character as one line.
 struct ComparedCharacters
 {
     ComparedCharacters(QByteArrayView json, bool beginsInString)

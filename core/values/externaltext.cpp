@@ -12,7 +12,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Unchanged lines get their own endings back, and all others that of the first line.
+/// Undoes an editor's conversion of line endings. Changed lines get the ending of the original first line.
 QByteArray restoreLineEndings(const QByteArray &original, const QByteArray &saved)
 {
     const TextForm before = toTextForm(original);

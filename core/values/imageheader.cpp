@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// 0 beyond the end.
+/// Returns 0 if the number would extend past the end of `bytes`.
 template<class Number> Number bigEndianAt(QByteArrayView bytes, qsizetype at)
 {
     return at + qsizetype(sizeof(Number)) <= bytes.size() ? qFromBigEndian<Number>(bytes.data() + at)
@@ -37,7 +37,7 @@ QSize jpegSize(QByteArrayView bytes)
     return {};
 }
 
-/// "BM" alone also begins words, so the length of the second header has to be a known one.
+/// Text can begin with "BM" too, so the DIB header must also have one of its known sizes.
 bool isBitmap(QByteArrayView bytes)
 {
     const auto length = littleEndianAt<quint32>(bytes, 14);
@@ -52,7 +52,7 @@ std::optional<ImageHeader> imageHeader(QByteArrayView bytes)
         return ImageHeader{"PNG", {bigEndianAt<qint32>(bytes, 16), bigEndianAt<qint32>(bytes, 20)}};
     if (bytes.startsWith("\xff\xd8\xff"))
         return ImageHeader{"JPEG", jpegSize(bytes)};
-    // A text can begin with these letters too, but has no control character right behind them.
+    // Text can begin with "GIF89a" too, but only an image has a control character in the next 7 bytes.
     if ((bytes.startsWith("GIF87a") || bytes.startsWith("GIF89a")) && bytes.size() >= 13 &&
         std::ranges::any_of(bytes.sliced(6, 7), [](char byte) { return uchar(byte) < '\t'; }))
         return ImageHeader{"GIF", {littleEndianAt<quint16>(bytes, 6), littleEndianAt<quint16>(bytes, 8)}};

@@ -13,10 +13,10 @@ namespace etcdscope {
 struct ImageHeader
 {
     QByteArray format = {}; ///< "PNG", "JPEG", "GIF" or "BMP"
-    QSize size = {};        ///< in pixels; empty if the bytes end before it, or name an impossible one
+    QSize size = {};        ///< in pixels; empty if the header is truncated or has an invalid size
 };
 
-/// Empty for bytes of any other format.
+/// Returns std::nullopt unless the bytes begin like a PNG, JPEG, GIF or BMP image.
 [[nodiscard]] std::optional<ImageHeader> imageHeader(QByteArrayView bytes);
 
 } // namespace etcdscope

@@ -9,7 +9,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether a comment, with its opening sign, holds a member or an element rather than prose.
+/// Whether `comment`, which includes its // or /*, is commented-out JSON rather than prose.
 bool isCommentedOutJson(QByteArrayView comment)
 {
     const QByteArrayView content = comment.sliced(2).trimmed();

@@ -5,9 +5,8 @@
 
 namespace etcdscope {
 
-/// Replaces the comments and trailing commas of a JSON text with spaces, so that all offsets and line numbers
-/// stay. An unclosed comment stays. Without `removesAllCommas`, so does a comma whose member has become a
-/// comment.
+/// Replaces the comments and trailing commas of a JSON text with spaces, so offsets and line numbers stay. An
+/// unclosed comment is kept. If `removesAllCommas` is false, a comma before commented-out JSON is kept too.
 [[nodiscard]] QByteArray withoutJsonComments(QByteArray text, bool removesAllCommas = true);
 
 } // namespace etcdscope

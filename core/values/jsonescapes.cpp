@@ -35,7 +35,7 @@ bool hasVisibleGlyph(char32_t c)
            category != QChar::Other_NotAssigned && c != QChar::ObjectReplacementCharacter;
 }
 
-/// Returns the size of the text if no optional escape follows.
+/// Returns the offset of the next escape that JSON does not require, or the size of the text.
 qsizetype nextOptionalEscape(QByteArrayView text, qsizetype from)
 {
     for (qsizetype at = text.indexOf('\\', from); at >= 0;) {

@@ -8,45 +8,44 @@
 
 namespace etcdscope {
 
-// Many writers of JSON escape more than they must: Python all of non-ASCII, PHP and APISIX the slash. Such an
-// escape is called optional here if its character is visible. The escapes of quotation marks, backslashes,
-// controls, invisible characters and lone surrogates are never optional.
+// Many JSON writers escape more than they must: Python all of non-ASCII, PHP and APISIX the slash. An escape
+// is "optional" if its character is visible. The escapes of quotation marks, backslashes, control characters,
+// invisible characters and lone surrogates are never optional.
 
 /// One character in a string of JSON, or the escape for it. A surrogate pair is one escape.
 struct JsonCharacter
 {
-    /// Stands for a broken escape, and for a byte that is not UTF-8.
+    /// The code point given to a broken escape, and to a byte that is not valid UTF-8.
     static constexpr char32_t invalid = 0x110000;
 
     char32_t codePoint = invalid;
-    QByteArrayView spelling = {}; ///< never empty
+    QByteArrayView spelling = {}; ///< the character's bytes in the text, possibly an escape; never empty
 
     /// `at` is inside `text`, and not inside an escape.
     [[nodiscard]] static JsonCharacter read(QByteArrayView text, qsizetype at);
     [[nodiscard]] bool isOptionalEscape() const;
 };
 
-/// Any text may be given. Quick if it has no backslash.
+/// Whether a visible character is needlessly escaped. `text` need not be JSON. Fast without backslashes.
 [[nodiscard]] bool hasOptionalEscapes(QByteArrayView text);
 /// Whether the text has a backslash and is valid JSON.
 [[nodiscard]] bool isEscapedJson(QByteArrayView text);
 
-/// A text with the characters in place of its optional escapes. Valid JSON keeps its meaning and its lines.
-///
-/// Mask secrets first: the text that is stored decides what a secret is.
+/// A text in which needless escapes such as \u00e9 are replaced by their characters. Valid JSON keeps its
+/// meaning and its lines. Mask secrets before unescaping, because the stored text decides what a secret is.
 class UnescapedJson final
 {
 public:
     explicit UnescapedJson(const QByteArray &stored);
 
     [[nodiscard]] const QByteArray &text() const { return m_text; }
-    /// Converts an offset in text(), which is not inside a character.
+    /// Maps an offset in text() to the stored text. It must be at a character boundary.
     [[nodiscard]] qsizetype toStored(qsizetype offset) const;
-    /// Converts an offset in the stored text. Inside an escape, the result is the end of its character.
+    /// Maps an offset in the stored text to text(). One inside an escape maps to at most its character's end.
     [[nodiscard]] qsizetype fromStored(qsizetype offset) const;
 
 private:
-    /// The places after one optional escape.
+    /// The offsets just after one replaced escape, in the stored and in the unescaped text.
     struct Place
     {
         qsizetype stored = 0;
@@ -57,7 +56,7 @@ private:
     std::vector<Place> m_places{1};
 };
 
-/// Returns UnescapedJson::text() if isEscapedJson(), and otherwise `text`.
+/// Replaces needless escapes by their characters if `text` is valid JSON. Other text is returned unchanged.
 [[nodiscard]] QByteArray readableJson(const QByteArray &text);
 
 } // namespace etcdscope

@@ -76,7 +76,7 @@ ObjectHead headOfDocument(const Datum &object)
     return head;
 }
 
-/// An API server writes no YAML, but it reads a built-in kind that somebody has put so.
+/// Parses a built-in kind that is stored as YAML. An API server never writes YAML, but it can read it.
 std::optional<Datum> builtInObjectOfYaml(const QByteArray &value, const DecodingLimits &limits)
 {
     if (!value.contains("apiVersion"))
@@ -93,7 +93,7 @@ ObjectHead examineDocument(const QByteArray &value, const DecodingLimits &limits
     Coding coding(value, {}, limits);
     Datum object = readKubernetesObject(coding);
     if (coding.error && coding.error->problem == DecodingProblem::InvalidUtf8 && value.startsWith('{')) {
-        // An API server replaces such bytes in JSON.
+        // An API server replaces invalid UTF-8 in JSON with U+FFFD, so examine the repaired text.
         if (const QByteArray mended = QString::fromUtf8(value).toUtf8(); mended != value)
             return examineDocument(mended, limits, examination);
     }
@@ -132,7 +132,7 @@ std::optional<DecodingError> damageToObject(const QByteArray &before, const QByt
     const ObjectHead edited = examineObject(after);
     if (edited.defect)
         return edited.defect->error;
-    // Another version may be one that the API server knows, unless the table knows better.
+    // A changed apiVersion is accepted, unless our table has the old type and lacks the new one.
     const bool losesType =
         typeOfKind(former.apiVersion, former.kind) && !typeOfKind(edited.apiVersion, edited.kind);
     if (edited.kind == former.kind && !losesType)

@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-// These take a value that is not encrypted, see clearValue(): protobuf, or the JSON or CBOR in which an API
-// server stores objects. They run on any thread.
+// These functions take a decrypted Kubernetes object (see clearValue()) in protobuf, JSON or CBOR. They run
+// on any thread.
 
 /// Why an API server cannot read an object. One such object makes every list of its kind fail.
 struct ObjectDefect
@@ -21,7 +21,7 @@ struct ObjectDefect
     enum class Kind { Undecodable, InvalidQuantity };
 
     Kind kind = Kind::Undecodable;
-    DecodingError error = {}; ///< for the sentence; TooLarge and TooDeep are our limits, and no fault
+    DecodingError error = {}; ///< for the message; TooLarge and TooDeep are our limits, not a defect
     QByteArray field = {};    ///< "spec.containers[0].resources.limits.memory"; may be empty for Undecodable
     QByteArray text = {};     ///< the quantity as it is stored: "2GB"
 };
@@ -35,7 +35,7 @@ struct OwnerReference
     bool isController = false;
 };
 
-/// What an object says about itself, as far as it can be read.
+/// The type and metadata of a Kubernetes object, as far as they can be read.
 struct ObjectHead
 {
     QByteArray apiVersion = {};
@@ -52,7 +52,7 @@ struct ObjectHead
 /// Reads the metadata, and checks every field of the object against its type. Builds no tree for protobuf, so
 /// a Pod takes some microseconds. A value that is no object at all is Undecodable.
 [[nodiscard]] ObjectHead examineObject(const QByteArray &value, const DecodingLimits &limits = {});
-/// Reads only the metadata. It names a defect only if that is in the way.
+/// Reads only the metadata. Unlike examineObject(), it does not check the other fields against their types.
 [[nodiscard]] ObjectHead headOfObject(const QByteArray &value);
 /// Returns the cause if an API server can read `before`, and cannot read `after` in its place.
 [[nodiscard]] std::optional<DecodingError> damageToObject(const QByteArray &before, const QByteArray &after);
@@ -62,10 +62,10 @@ struct ApiObject
 {
     Datum datum = {};
     std::optional<DecodingError> error = {};
-    /// The fields that are newer than our table, which `datum` has by their numbers: "spec.43". Their names
-    /// there are of the kind Integer. At most 1,000 are listed.
+    /// The paths of protobuf fields that our table lacks, such as "spec.43"; at most 1,000. In `datum`, the
+    /// name of such a field is its number, as an Integer.
     QByteArrayList unknownFields = {};
-    bool isKindUnknown = false; ///< it is stored as protobuf, and only its metadata has names
+    bool isKindUnknown = false; ///< protobuf of a kind that our table lacks; only its metadata has names
 };
 
 [[nodiscard]] ApiObject apiObject(const QByteArray &value, const DecodingLimits &limits = {});

@@ -78,8 +78,8 @@ std::span<LineMask> masksWithin(std::vector<LineMask> &masks, SecretSpan bytes)
             std::ranges::lower_bound(masks, bytes.end, {}, &LineMask::begin)};
 }
 
-/// Returns the places where the secrets of `from` stand as whole words in the lines `block` of `to`. Secrets
-/// that `to` masks there anyway are not searched for, so an ordinary edit costs no search.
+/// Finds the secrets of `from` as whole words in the byte range `block` of `to`, as after renaming a field.
+/// Secrets that `to` already masks there are skipped, so an ordinary edit needs no search.
 std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<const LineMask> masksOfFrom,
                                            const QByteArray &to, std::span<const LineMask> masksOfTo,
                                            SecretSpan block)
@@ -110,7 +110,7 @@ std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<con
     return found;
 }
 
-/// With as many masks on both sides they are compared in pairs, which also finds two that were swapped.
+/// Marks the right masks whose secret has changed. Equal counts are compared in pairs, which detects a swap.
 void markChangedMasks(const Difference &difference, std::span<const LineMask> left, std::span<LineMask> right)
 {
     QSet<QByteArrayView> former;
@@ -201,7 +201,7 @@ Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> 
                              masksWithin(leftMasks, bytesOfLines(difference.leftLines, block.left)),
                              masksWithin(rightMasks, bytesOfLines(difference.rightLines, block.right)));
     }
-    qsizetype counted = -1; // the start of the last secret
+    qsizetype counted = -1; // where the last counted secret begins; a secret may have several masks
     for (const LineMask &mask : rightMasks) {
         if (mask.isChanged && std::exchange(counted, mask.secret.begin) != mask.secret.begin)
             ++difference.changedSecrets;

@@ -16,13 +16,13 @@ namespace etcdscope {
 /// Sorts the spans, and joins those that touch.
 [[nodiscard]] std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans);
 
-/// Returns the part of a secret in each of its lines, without the indentation.
+/// Splits a secret into one span per line, without indentation and line breaks.
 [[nodiscard]] std::vector<SecretSpan> linesOfSecret(const QByteArray &text, SecretSpan secret);
 
-// These put masks into texts, and keep the lines and their indentation: a secret of several lines gets a mask
-// in each. The spans may overlap, and come in any order.
+// These two replace `spans` of a text with masks. A secret of several lines gets one mask per line, so lines
+// and indentation stay. The spans may overlap, and come in any order.
 
-/// Appends to `hidden` the whole secret that each mask is a part of.
+/// For each mask, appends to `hidden` the whole secret that the mask belongs to.
 [[nodiscard]] QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
                                          QByteArrayList &hidden);
 /// Masks both sides of a line diff, and marks and counts the secrets that differ. An unchanged line is masked

@@ -5,11 +5,11 @@
 
 namespace etcdscope {
 
-/// False if no string of this JSON begins like an object or an array. It is quick.
+/// A quick test. Returns false if no string in this JSON begins with "{" or "[".
 [[nodiscard]] bool mayHaveNestedJson(QByteArrayView json);
 
-/// Takes JSON as JsonRewriter indents it. Each string that holds an object or an array is replaced by
-/// `json(…)` with that content laid out, up to four strings deep. The result is only for the screen.
+/// Replaces each string that holds a JSON object or array with `json(…)` and the indented content, up to four
+/// levels deep. `indented` must come from JsonRewriter. The result is only for the screen.
 [[nodiscard]] QByteArray withNestedJsonExpanded(const QByteArray &indented);
 
 } // namespace etcdscope

@@ -53,7 +53,8 @@ QStringList commentsOf(const DecodedValue &value)
     return comments;
 }
 
-/// Returns the text from `begin` to `end` without all that is reported under another name.
+/// Returns a part of one side's text, without the differences that are reported separately: line endings, the
+/// byte order mark, the final newline and comments.
 QByteArray layoutBetween(const ChangedFields &fields, size_t side, qsizetype begin, qsizetype end)
 {
     const QByteArray &text = fields.sides[side].layers.last();
@@ -66,8 +67,8 @@ QByteArray layoutBetween(const ChangedFields &fields, size_t side, qsizetype beg
                             : part;
 }
 
-/// Compares the tokens that both texts have, and the gaps between them. A gap with an added or removed field
-/// differs in more than whitespace, and so does not count.
+/// Detects changed spelling in the tokens that both texts have, and changed whitespace between them. A gap
+/// that contains an added or removed field is ignored.
 void compareLayout(const ChangedFields &fields, OtherChanges &changes)
 {
     const QByteArray &before = fields.sides[0].layers.last();
@@ -114,7 +115,7 @@ OtherChanges otherChanges(const ChangedFields &fields)
         return changes;
     const DecodedValue &before = fields.sides[0];
     const DecodedValue &after = fields.sides[1];
-    // Without fields, another format only means that the text has become valid or invalid.
+    // A different format only counts if both sides have fields. Otherwise the text just became (in)valid.
     const bool isConverted = fields.hasFields && before.encoding.format != after.encoding.format;
     if (isConverted || before.encoding.wrappers != after.encoding.wrappers ||
         before.isDecrypted() != after.isDecrypted())

@@ -10,17 +10,17 @@ namespace etcdscope {
 
 struct ChangedFields;
 
-/// The changes of a value that none of its fields shows. A pair has the old and the new side, and is empty
-/// unless they differ.
+/// The changes of a value that a field-by-field comparison misses. Each array holds the old and the new side,
+/// and is empty if they are equal.
 struct OtherChanges
 {
-    std::array<QString, 2> encodings = {};   ///< see encodingName()
+    std::array<QString, 2> encodings = {};   ///< the format and its wrappers; see layersName()
     std::array<QByteArray, 2> lineEnds = {}; ///< see lineEndsOf()
     bool byteOrderMark = false;
     bool finalNewline = false;
     bool comments = false;
     bool whitespace = false;
-    bool spelling = false; ///< of a name or a value that means the same, such as its quotes
+    bool spelling = false; ///< a name or value is written differently but means the same, as with quotes
 };
 
 /// Call it on a worker.

@@ -19,7 +19,8 @@ namespace etcdscope {
 
 namespace {
 
-/// One UUID in ten is valid text in some set. In words, accents are rare, and other scripts stand together.
+/// Tells short text from random bytes: one binary UUID in ten is valid text in some character set. In real
+/// words, accented letters are rare, and letters of other scripts come in runs.
 bool readsLikeWords(const QString &text, Charset charset)
 {
     qsizetype beyondAscii = 0;
@@ -54,7 +55,7 @@ bool readsLikeWords(const QString &text, Charset charset)
 
 std::optional<Encoding> proposedEncoding(const DecodedValue &value)
 {
-    constexpr qsizetype longestId = 32; // more random bytes are hardly ever valid text
+    constexpr qsizetype longestId = 32; // longer random data is hardly ever valid text
     const QByteArray &bytes = value.layers.last();
     if (value.error || value.encoding.format != "binary" ||
         detectValue(bytes).content != KnownContent::None || richContentOf(bytes) != RichContent::None)

@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// For a value that was detected as binary: the encoding in which it reads like text. This is a guess, which
-/// only the user may accept. Its format is left to detection.
+/// Guesses a character set in which a value that was detected as binary is readable text. Only apply the
+/// guess if the user accepts it. The result has no format, so that the format is still detected.
 [[nodiscard]] std::optional<Encoding> proposedEncoding(const DecodedValue &value);
 
 } // namespace etcdscope

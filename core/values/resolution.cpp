@@ -9,8 +9,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns where the start of a left line is on the right, in bytes. If an edit spans that place, `isLate`
-/// chooses the edit's end. `skipsInserted` does the same for lines that were inserted exactly there.
+/// Maps `offset`, a line start in `edit.left`, to `edit.right`. Inside a changed block, it returns the
+/// block's end if `isLate`, else its start. `skipsInserted` moves past lines inserted exactly at `offset`.
 qsizetype offsetAfterEdit(const Difference &edit, qsizetype offset, bool isLate, bool skipsInserted)
 {
     const qsizetype line =
@@ -92,7 +92,7 @@ void Resolution::accept(qsizetype index, Choice choice)
 
 Resolution Resolution::edited(const QByteArray &text) const
 {
-    // A pasted NUL would make this a diff of bytes.
+    // Replace NULs, because differenceOf() would treat the texts as binary.
     const Difference edit =
         differenceOf(QByteArray(m_text).replace('\0', ' '), QByteArray(text).replace('\0', ' '));
     Resolution next = *this;
@@ -100,11 +100,11 @@ Resolution Resolution::edited(const QByteArray &text) const
     qsizetype previousEnd = 0;
     for (Conflict &conflict : next.m_conflicts) {
         const QByteArray before = linesOf(conflict);
-        // Lines that are inserted beside a conflict belong to it only if it has no lines.
+        // Lines inserted at the edge of a conflict become part of it only if the conflict is empty.
         const bool isEmpty = before.isEmpty();
         conflict.from = std::max(previousEnd, offsetAfterEdit(edit, conflict.from, false, !isEmpty));
         conflict.to = std::max(conflict.from, offsetAfterEdit(edit, conflict.to, !isEmpty, isEmpty));
-        // An edit around the conflict, such as indenting a block, may have left its lines as they were.
+        // A wider edit, such as indenting a block, may only change whitespace. Search for the old lines.
         const QList<LineSpan> lines = splitLines(next.linesOf(conflict));
         const qsizetype count = splitLines(before).size();
         const QByteArray words = before.simplified();

@@ -14,7 +14,7 @@ public:
         Mine,
         Theirs,
         Both, ///< mine, then theirs
-        AsIs, ///< the present lines of the result
+        AsIs, ///< keep the lines that the result has now
     };
     struct Conflict
     {
@@ -28,7 +28,7 @@ public:
     explicit Resolution(const Merge &merge);
 
     [[nodiscard]] const QByteArray &text() const { return m_text; }
-    /// In the order of the text, also the resolved ones.
+    /// All conflicts, open and resolved, in the order of the text.
     [[nodiscard]] const QList<Conflict> &conflicts() const { return m_conflicts; }
     [[nodiscard]] int openCount() const;
     /// Returns text() with my lines in the open conflicts. Merging it again finds those conflicts again.

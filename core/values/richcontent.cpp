@@ -82,7 +82,7 @@ QString richSummary(QByteArrayView bytes)
     }
     if (const std::optional<WebToken> token = WebToken::read(bytes)) {
         const QString line = QStringLiteral("JWT %1").arg(token->subject).trimmed();
-        // The time tells a renewed token from the one before.
+        // The expiry time distinguishes a renewed token from its predecessor.
         return token->expires.isValid()
                    ? QStringLiteral("%1, exp %2").arg(line, token->expires.toUTC().toString(Qt::ISODate))
                    : line;

@@ -23,8 +23,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Stands for a mask while texts are compared, followed by the mask's number. With that digit it has as many
-/// bytes as a mask, so the places of lines stay true when it is replaced.
+/// While two texts are diffed, each mask is this word plus a digit that identifies the hidden value. Together
+/// they are as long as secretMask, so line offsets stay valid when the masks are put back.
 constexpr std::string_view numberedMask = "etcdscopeCoveredValueNo";
 static_assert(numberedMask.size() + 1 == std::string_view(secretMask).size());
 
@@ -52,7 +52,7 @@ bool mayBeSecretObject(const QByteArray &value, const Encoding &encoding)
         const ValueDecoder::Guess guess = wrapper.recognises(value);
         if (guess != ValueDecoder::Guess::Maybe)
             return guess == ValueDecoder::Guess::Surely;
-        // Snappy has no magic bytes, so only an attempt tells.
+        // Snappy has no magic bytes, so it can only be recognized by trying to decompress it.
         Coding coding(value, {}, {.bytes = qsizetype(32) * 1024});
         (void)wrapper.unwrap(coding);
         return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
@@ -71,7 +71,7 @@ bool isRevealed(const Encoding &encoding)
 struct DecodedSecret
 {
     Datum datum = {};      ///< Null if it cannot be decoded
-    bool isInText = false; ///< the value is a text with more than the Secret, such as a bundle of manifests
+    bool isInText = false; ///< the Secret is only a part of a larger text, such as a bundle of manifests
 };
 
 std::optional<DecodedSecret> readSecret(const QByteArray &value, const Encoding &encoding,
@@ -105,8 +105,8 @@ std::optional<DecodedSecret> readSecret(const QByteArray &value, const Encoding 
     return isSound ? std::nullopt : std::optional(DecodedSecret());
 }
 
-/// Puts masks into one or several versions of a Secret. It numbers the different values at each place, and
-/// keeps that number in Datum::begin of the mask.
+/// Masks one or more versions of a Secret. Each distinct value of a field gets a number, which is stored in
+/// the mask's Datum::begin. So masks can be compared without showing the values.
 class SecretMasker
 {
 public:
@@ -128,18 +128,18 @@ public:
             coverAll(datum.items[i], place + '/' + std::to_string(i));
     }
 
-    /// Where the masked parts stood in their text.
+    /// The byte ranges that the masked parts have in the source text.
     [[nodiscard]] const std::vector<SecretSpan> &spans() const { return m_spans; }
 
 private:
-    /// A wrong length makes a text swallow the fields behind it, whose tags are control characters.
+    /// Whether a damaged protobuf length may have put later fields, and so secret data, into this string.
     static bool isGarbled(const Datum &datum)
     {
         return datum.kind == Datum::Kind::Bytes ||
                std::ranges::any_of(datum.text, [](uchar c) { return c < ' ' && c != '\n' && c != '\t'; });
     }
 
-    /// All is covered but the members that are known to be harmless.
+    /// Masks all members of a Secret, except those that are known to hold no secrets.
     void coverObject(Datum &object, const std::string &above)
     {
         for (size_t i = 0; i + 1 < object.items.size(); i += 2) {
@@ -168,7 +168,7 @@ private:
         }
     }
 
-    /// kubectl, kapp, Rancher and OpenShift keep a copy of the data in an annotation.
+    /// Masks the copies of a Secret's data that kubectl, kapp, Rancher and OpenShift keep in annotations.
     void coverCopies(Datum &datum, const std::string &place)
     {
         if (isGarbled(datum) || datum.text.starts_with('{'))
@@ -216,7 +216,7 @@ void restoreMasks(QByteArray &text)
         text.replace(at, numbered.size() + 1, QByteArrayView(secretMask));
 }
 
-/// A line that stands for a whole value; nothing for an empty one.
+/// Returns one numbered mask as a line that replaces the whole value. Empty for an empty value.
 QByteArray wholeMask(const QByteArray &value, quint32 number)
 {
     return textWithNumberedMasks(
@@ -240,7 +240,7 @@ std::vector<SecretSpan> secretsInText(const QByteArray &text, const Encoding &en
     return encoding.secrets->secretsIn(encoding.key, {}, text);
 }
 
-/// Whether a value without a format has a secret, which a hex dump would show.
+/// Whether a binary or undecodable value has a secret in its raw bytes, which a hex dump would show.
 bool hasSecretBytes(const DecodedValue &value, const Encoding &encoding)
 {
     return (value.error || value.encoding.format == "binary") &&
@@ -253,8 +253,8 @@ std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &va
     std::vector<SecretSpan> spans;
     if (mayHaveSecretParts(value, encoding)) {
         spans = secretsInText(text, encoding);
-        if (spans.empty() &&
-            hasSecretParts(value, encoding)) // it was not decoded, and is shown as Base64, say
+        // Mask everything if the text hides where the secret is, as Base64 does.
+        if (spans.empty() && hasSecretParts(value, encoding))
             return {{0, text.size()}};
     }
     std::optional<DecodedSecret> secret =
@@ -270,7 +270,7 @@ std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &va
     return spans;
 }
 
-/// Masks each of the decoded versions; see coveredVersions().
+/// Masks each of the decoded versions; see maskedSecretVersions().
 std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> decoded,
                                   const QByteArrayList &versions, const Encoding &encoding)
 {
@@ -279,7 +279,7 @@ std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> deco
     for (size_t i = 0; i < decoded.size(); ++i) {
         Datum &object = objects.emplace_back(std::move(decoded[i]).value_or(DecodedSecret()).datum);
         if (object.kind != Datum::Kind::Null) {
-            // The name of a Secret's key would mask its kind and its metadata too.
+            // Omit a Secret's etcd key: a rule for keys like /secrets/ would mask its kind and metadata too.
             const QByteArray key = isSecretObject(object) ? QByteArray() : encoding.key;
             masker.coverAll(object, {});
             if (encoding.secrets && !encoding.secrets->isExempt(encoding.key))
@@ -292,7 +292,7 @@ std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> deco
     return objects;
 }
 
-/// Appends the field behind each mask.
+/// Appends to `hidden` the clear text of the field behind each mask.
 void collectHidden(const Datum &masked, const Datum &clear, QByteArrayList &hidden)
 {
     for (qsizetype masks = masked.bytes().count(secretMask); masks > 0; --masks)
@@ -301,8 +301,7 @@ void collectHidden(const Datum &masked, const Datum &clear, QByteArrayList &hidd
         collectHidden(masked.items[i], clear.items[i], hidden);
 }
 
-/// Compares two texts with numbered masks. On the right, the number 1 stands for another value than on the
-/// left.
+/// Diffs two texts with numbered masks. On the right, the number 1 means that the hidden value has changed.
 Difference differenceOfNumbered(const QByteArray &left, const QByteArray &right)
 {
     Difference difference = differenceOf(left, right);
@@ -341,7 +340,7 @@ std::optional<Difference> differenceOfSecretObjects(const ValuePair &pair)
         maskedVersions(std::move(decoded), {pair.values[0], pair.values[1]}, pair.encodings[1]);
     const Difference difference =
         differenceOfNumbered(textWithNumberedMasks(objects[0]), textWithNumberedMasks(objects[1]));
-    // The bytes can differ in a way that decoding does not show.
+    // If the bytes differ but the decoded objects do not, show the whole value as one changed mask.
     return difference.isEmpty() && pair.values[0] != pair.values[1] ? differenceOfWholeMasks(pair)
                                                                     : difference;
 }
@@ -363,11 +362,11 @@ std::optional<Difference> differenceWithMaskedParts(Difference difference, const
     return withMaskedLines(std::move(difference), left, right);
 }
 
-/// Returns the secrets of a text that is, or has, the Secret `object`. Empty if their places are not known.
+/// Returns the secret spans of `text`, which contains the Secret `object`; std::nullopt if they are unknown.
 std::optional<std::vector<SecretSpan>> secretsOfObjectText(const QByteArray &text, Datum object,
                                                            Encoding encoding)
 {
-    // The name of a Secret's key would mask its kind and its metadata too.
+    // Omit a Secret's etcd key: a rule for keys like /secrets/ would mask its kind and metadata too.
     if (isSecretObject(object) && encoding.secrets && !encoding.secrets->isExempt(encoding.key))
         encoding.key.clear();
     std::vector<SecretSpan> spans =
@@ -421,7 +420,7 @@ bool SecretFinder::isQuick(const QByteArray &text) const
         return true;
     if (std::max(text.size(), stored.size()) > maxScanned || !encoding.schemaFile.isEmpty())
         return false;
-    if (!mayBeSecretObject(stored, encoding)) // so it is not compressed
+    if (!mayBeSecretObject(stored, encoding)) // the value is not compressed, so decoding is cheap
         return true;
     const auto error = decodeValue(stored, encoding, {.bytes = maxScanned, .needsTree = false}).error;
     return !error || error->problem != DecodingProblem::TooLarge;
@@ -549,7 +548,8 @@ std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &en
         spans.empty() || isOpaque ? QByteArray(secretMask) : withMaskedLines(shown.text, spans, shown.hidden);
     if (shown.syntax == TextSyntax::Json && !shown.value.error) {
         const UnescapedJson unescaped(shown.text);
-        if (unescaped.text().count(secretMask) == shown.text.count(secretMask)) // escapes can spell a mask
+        // Do not unescape if that would produce the dots of a mask where there is no secret.
+        if (unescaped.text().count(secretMask) == shown.text.count(secretMask))
             shown.text = unescaped.text();
     }
     return shown;

@@ -18,19 +18,19 @@
 
 namespace etcdscope {
 
-// A Kubernetes Secret is shown with a mask in place of each of its values, until the user asks for them. It
-// is recognised by its content, whatever its key is and whatever format was chosen for it: as protobuf, JSON,
-// YAML or CBOR, also compressed, inside a list, or encrypted with a key that the encoding has. A Secret that
-// cannot be decoded is one mask as a whole.
+// A Kubernetes Secret is shown with a mask in place of each of its values, until the user reveals them. It is
+// recognised by its content, whatever its key or chosen format is: as protobuf, JSON, YAML or CBOR, also
+// compressed, inside a list, or encrypted with a key that the encoding has. A Secret that cannot be decoded
+// becomes a single mask.
 //
-// The secrets of other applications are masked if the encoding has SecretRules. Only the secret parts of such
-// a value are masked, and so are the Secrets in a text that has more. If the rules reveal all, nothing is
+// The secrets of other applications are masked if the encoding has SecretRules. Only the secret parts are
+// masked then, as they are in a larger text that contains a Secret. If the rules reveal all, nothing is
 // masked, not even a Secret.
 //
-// What these functions return is only for the screen. They run on any thread. All that take an encoding and
+// The results are only for the screen. The functions run on any thread. Those that take an encoding and
 // return an optional may decode the whole value, and return std::nullopt if there is nothing to mask.
 
-/// Has this length whatever it stands for.
+/// Always has this length, so that it does not reveal the length of the secret.
 inline constexpr char secretMask[] = "••••••••";
 /// Follows a mask on the right side of a diff if the left side has another secret there.
 inline constexpr char changedSecretMark[] = "‹changed›";
@@ -41,23 +41,23 @@ inline constexpr char changedSecretMark[] = "‹changed›";
 /// Returns the object with masks, if the value is a Kubernetes Secret.
 [[nodiscard]] std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding = {},
                                                  const DecodingLimits &limits = {});
-/// The same for several versions of a value, of which at least one is a Secret. An empty version is Null.
-/// Any other version that is no Secret is one mask, because it may be what is left of one.
+/// Masks several versions of a value, if at least one is a Kubernetes Secret. An empty version becomes Null.
+/// A version that is no Secret becomes a single mask, because it may be a damaged Secret.
 [[nodiscard]] std::optional<std::vector<Datum>>
 coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const DecodingLimits &limits = {});
 [[nodiscard]] bool isMask(const Datum &datum);
-/// Whether two masks at the same place of coveredVersions() stand for different values.
+/// Whether two masks for the same field in maskedSecretVersions() hide different values.
 [[nodiscard]] bool masksDiffer(const Datum &one, const Datum &other);
 
-/// Returns textOfValue() with masks; a Secret as YAML. It is not editable.
+/// Returns textOfValue() with masks. A Kubernetes Secret is shown as YAML. The text is not editable.
 [[nodiscard]] std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding = {});
 /// Returns readableDifference() with masks. A line whose hidden value differs counts as changed, and has the
 /// changedSecretMark.
 [[nodiscard]] std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
                                                           const Encoding &encoding = {});
-/// The same for a diff of the pair's values. Its blocks stay, unless a side is a Kubernetes Secret.
+/// Masks an existing diff of the pair's values. Its blocks stay, unless a side is a Kubernetes Secret.
 [[nodiscard]] std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair);
-/// The Difference::changedSecrets of coveredDifference().
+/// Counts the masked secrets that differ between two versions of a value.
 [[nodiscard]] qsizetype countChangedSecrets(const QByteArray &before, const QByteArray &after,
                                             const Encoding &encoding);
 
@@ -74,12 +74,12 @@ coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const 
 [[nodiscard]] QByteArray maskedText(const QByteArray &text, const Encoding &encoding);
 /// Masks the secret parts of a decoded value, or of its field at `path`.
 void maskFields(Datum &datum, const Encoding &encoding, const std::string &path = {});
-/// The path by which the member `name` of the map at `above` is judged. In `{name: PASSWORD, value: x}`, the
-/// value is judged by that name.
+/// Returns the path that the secret rules use for the member `name` of `map`, whose own path is `above`. In
+/// `{name: PASSWORD, value: x}`, the path of `value` ends with PASSWORD.
 [[nodiscard]] std::string secretPathOf(const Datum &map, const std::string &name, const std::string &above);
 /// The rules of the encoding; null if it has none or if they reveal all.
 [[nodiscard]] const SecretRules *maskingRules(const Encoding &encoding);
-/// With the result, Kubernetes Secrets are always masked, and nothing else is.
+/// Removes the SecretRules, so that Kubernetes Secrets are always masked, and nothing else is.
 [[nodiscard]] Encoding withoutSecretRules(Encoding encoding);
 
 } // namespace etcdscope

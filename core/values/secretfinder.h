@@ -15,12 +15,12 @@ namespace etcdscope {
 /// used on any thread.
 struct SecretFinder
 {
-    Encoding encoding = {};               ///< with the key and the rules
+    Encoding encoding = {};               ///< supplies the etcd key and the secret rules
     std::optional<QByteArray> value = {}; ///< the stored bytes, if the text is decoded from them
     bool masksEverything = false;
 
-    /// Returns the secrets in order and without overlap. If the value has secrets that have no place in the
-    /// text, as in Base64, all of the text is one.
+    /// Returns the secrets in order and without overlap. If the value has secrets that cannot be located in
+    /// the text, as in Base64, the whole text is returned as one secret.
     [[nodiscard]] std::vector<SecretSpan> find(const QByteArray &text) const;
     /// Whether find() is quick enough for the GUI thread.
     [[nodiscard]] bool isQuick(const QByteArray &text) const;

@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Both are in lower case.
+/// `pattern` and `text` must be in lower case. `*` matches any text.
 bool matchesWildcards(std::string_view pattern, std::string_view text)
 {
     size_t inPattern = 0;
@@ -92,7 +92,7 @@ public:
         }
     }
 
-    /// Escapes can hide a name or a URL from the scan, and are resolved on the screen. So both forms count.
+    /// JSON escapes can hide a name or a URL that the screen shows unescaped, so both forms are scanned.
     [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
     {
         std::vector<SecretSpan> spans = scanAsWritten(field, text, mayBeCut);
@@ -138,7 +138,7 @@ private:
         const NameRole role = m_key.contains("/secrets/") || m_key.startsWith("secrets/")
                                   ? NameRole::Secret
                                   : builtInRole(namesInPath(name, "/"));
-        // The name of a Kubernetes object says nothing about its content.
+        // Ignore the names of Kubernetes objects: a Pod may be called "token" without being a secret.
         return role != NameRole::None && usualResourceFolder(m_key).isEmpty() ? role : NameRole::None;
     }
 
@@ -155,7 +155,7 @@ private:
             if (matchesAnyPattern(m_appFields, joined) && builtInRole(path) != NameRole::Logins)
                 return NameRole::Secret;
         }
-        // APISIX keeps the private key of a certificate in `key`, possibly encrypted with a public keyring.
+        // APISIX stores a TLS private key in `key`. If it is encrypted, the keyring may be a public one.
         if (path.size() == 1 && path[0].starts_with("key") && m_key.contains("/ssls/"))
             return builtInRole({"ssl", path[0]});
         return builtInRole(path);

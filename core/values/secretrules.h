@@ -10,12 +10,12 @@
 
 namespace etcdscope {
 
-/// The secret fields of app definitions, by key. Both are patterns in lower case. A field pattern matches a
-/// path with a dot at each end, such as `.db.pin.`. An empty one stands for the whole value.
+/// Maps key patterns to the patterns of their secret fields, from app definitions; all in lower case. A field
+/// pattern matches a path with a dot at each end, such as `.db.pin.`. An empty one means the whole value.
 using AppSecrets = QMap<QByteArray, QByteArrayList>;
 
-/// The user's additions to the built-in rules. In a pattern, `*` stands for any text, and case is ignored. A
-/// key pattern must match the whole key. A field pattern must match the field's name or the end of its path,
+/// The user's additions to the built-in rules. In a pattern, `*` matches any text, and case is ignored. A key
+/// pattern must match the whole key. A field pattern must match whole names anywhere in the field's path,
 /// such as `db.pin`. An exemption takes precedence.
 struct SecretPatterns
 {
@@ -23,15 +23,14 @@ struct SecretPatterns
     QStringList fields = {};
     QStringList exemptKeys = {};
     QStringList exemptFields = {};
-    AppSecrets apps = {}; ///< not saved
+    AppSecrets apps = {}; ///< comes from the app definitions, and is not saved with the user's patterns
 
     bool operator==(const SecretPatterns &) const = default;
 };
 
-/// Stands before the last name of a path if that name replaces `value`; see secretPathOf().
+/// In the path of `value` in `{name: PASSWORD, value: x}`, this precedes PASSWORD; see secretPathOf().
 inline constexpr char secretLabelMark[] = ".***.";
 
-/// The bytes from `begin` up to `end` of a text.
 struct SecretSpan
 {
     qsizetype begin = 0;
@@ -69,7 +68,7 @@ private:
     class Scanner;
 
     SecretPatterns m_patterns;
-    // The same patterns in UTF-8 and in lower case.
+    // The patterns of m_patterns, converted to lower-case UTF-8.
     QByteArrayList m_keys;
     QByteArrayList m_fields;
     QByteArrayList m_exemptKeys;

@@ -27,7 +27,7 @@ bool isLower(char c)
     return c >= 'a' && c <= 'z';
 }
 
-/// An export scans every byte of every value, so the classes of bytes are looked up.
+/// A lookup table of byte values. It is fast, which matters because an export scans every byte.
 using ByteSet = std::array<bool, 256>;
 
 constexpr ByteSet setOf(std::string_view bytes, bool withNonAscii = false)
@@ -41,7 +41,7 @@ constexpr ByteSet setOf(std::string_view bytes, bool withNonAscii = false)
 
 constexpr ByteSet nameBytes =
     setOf("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.", true);
-/// The first bytes of what takeForm() looks for.
+/// The bytes at which scanSecretByForm() can find a secret, such as the ":" of "://".
 constexpr ByteSet formStarts = setOf(":@-${Ae");
 
 bool isNameByte(char c)
@@ -66,7 +66,7 @@ bool startsWithOneOf(std::string_view text, Words words)
     return std::ranges::any_of(words, [text](std::string_view word) { return text.starts_with(word); });
 }
 
-/// The last letters of a name in lower case, so that `DB_PASSWORD_2` and `dbPassword` are alike.
+/// The letters among a name's last 32 bytes, in lower case, so that `DB_PASSWORD_2` equals `dbPassword`.
 class Letters
 {
 public:
@@ -93,7 +93,7 @@ private:
     size_t m_lastWord = 0;
 };
 
-/// `${VAR}` and its kin say where the secret is. A default value, as in `${VAR:-x}`, is a secret.
+/// Whether the value only refers to a secret, as `${VAR}` does. `${VAR:-x}` has a default, which is secret.
 bool isReference(std::string_view value)
 {
     constexpr std::string_view inVariable = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
@@ -117,19 +117,19 @@ bool isHarmless(std::string_view value, NameRole role)
     if (isOneOf(value, {"true", "false", "True", "False", "null", "None", "~", "yes", "no", "on", "off"}) ||
         isReference(value))
         return true;
-    // Base64 can begin with a slash too.
+    // A file path is harmless. Base64 can begin with a slash too, but has upper-case letters and no dot.
     return role == NameRole::KeyOrPath && startsWithOneOf(value, {"/", "./", "~/"}) &&
            (value.find('.') != nowhere || std::ranges::none_of(value, isUpper));
 }
 
-/// Whoever knows the path of such a URL can post to it.
+/// The path of a webhook URL is a secret, because whoever knows it can post to the webhook.
 bool isWebhook(std::string_view host, std::string_view path)
 {
     return host.starts_with("hooks.") || host.find(".webhook.") != nowhere ||
            startsWithOneOf(path, {"/api/webhooks/", "/hooks/"});
 }
 
-/// Finds secrets by the names before them, and then by their own form. Every step moves forward.
+/// Finds secrets in two linear passes: first by their field names, then by their own form, such as a JWT.
 class Search
 {
 public:
@@ -166,20 +166,20 @@ public:
     }
 
 private:
-    /// A map, list, section or element around the present place.
+    /// A map, list, section or XML element that encloses the current position.
     struct Level
     {
         std::string_view name;
-        size_t indentation; ///< `nowhere` = a bracket or a tag ends it
+        size_t indentation; ///< `nowhere` if a bracket or tag closes the level, rather than indentation
     };
 
-    /// A name with its separator.
+    /// The left side of an assignment such as `password = x`: the name and its separator.
     struct Assignment
     {
         std::string_view name;
         NameRole role;
         char before;    ///< the byte before the name
-        char separator; ///< a space if there is none
+        char separator; ///< ':' or '=', or a space as in `--password x`
         size_t column;
         bool ownsLine; ///< its value runs to the end of the line
     };
@@ -250,7 +250,7 @@ private:
         return m_found;
     }
 
-    /// In prose and in comments, `<PASSWORD>` is a placeholder.
+    /// Whether the `<` at `bracket` begins an XML tag. In prose and comments, `<PASSWORD>` is a placeholder.
     [[nodiscard]] bool beginsTag(size_t bracket) const
     {
         if (byte(bracket) != '<' || byte(m_firstInLine) == '#' || byte(m_firstInLine) == ';')
@@ -274,7 +274,7 @@ private:
         return name.empty() ? NameRole::None : m_scan.roleOf(m_path);
     }
 
-    /// In `name: DB_PASSWORD, value: x`, the value gets the role of the name. `at` is where the value begins.
+    /// Returns the role of `name`. In `name: DB_PASSWORD, value: x`, `value` gets the role of DB_PASSWORD.
     NameRole roleInPair(std::string_view name, size_t at)
     {
         const NameRole announced = std::exchange(m_announced, NameRole::None);
@@ -356,7 +356,7 @@ private:
             return end;
         const bool isFirst = std::exchange(m_isFirstWord, false);
         if (beginsTag(begin - 1)) {
-            if (byte(end) == ':') { // a namespace
+            if (byte(end) == ':') { // skip an XML namespace prefix
                 begin = end + 1;
                 end = endOfName(begin);
                 name = part(begin, end);
@@ -372,7 +372,7 @@ private:
         size_t at = skip(isQuoted ? quote + 1 : end, " \t");
         char separator = byte(at);
         if (separator == ':' || separator == '=') {
-            // These are a URL, and an address or an image with its tag.
+            // The colon is no assignment in a URL, in host:port, or in image:tag.
             if (separator == ':' && !isQuoted &&
                 (from(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
                 return end;
@@ -385,7 +385,7 @@ private:
                 return end;
             separator = ' ';
         }
-        if (byte(end) == '"') // this also recovers from a missing quote
+        if (byte(end) == '"') // a quoted name ends here; this also recovers from a missing quote
             m_isInString = false;
         const size_t column = begin - m_lineStart;
         while (isFirst && !m_levels.empty() && m_levels.back().indentation != nowhere &&
@@ -400,7 +400,7 @@ private:
 
     size_t takeValue(const Assignment &field, size_t at)
     {
-        // `{noop}text` and `[text` are passwords in a properties file.
+        // A bracket need not open a map or list: `{noop}text` and `[text` are passwords in properties.
         const bool isMap = byte(at) == '{' && (byte(endOfName(at + 1)) != '}' || byte(at + 1) == '}');
         const bool isList = byte(at) == '[' && (field.separator == ':' || !isNameByte(byte(at + 1)));
         if (isMap || isList) {
@@ -418,7 +418,7 @@ private:
             const size_t next = skip(until(at, "\n"), whitespace);
             const std::string_view line = part(next, until(next, "\r\n"));
             if (line.starts_with('#') || line.ends_with(':') || line.find(": ") != nowhere)
-                return at; // a map, whose members have names of their own
+                return at; // a nested map follows, whose members are checked by their own names
         }
         if (const size_t end = takeQuoted(field.role, at); end != at)
             return end;
@@ -439,7 +439,7 @@ private:
         return at;
     }
 
-    /// Returns `at` if no string begins there. In a string inside a string, the quotes have backslashes.
+    /// Returns the end of the quoted string at `at`, or `at` if there is none. Nested quotes are escaped.
     size_t takeQuoted(NameRole role, size_t at)
     {
         const size_t opening = skip(at, "\\");
@@ -455,7 +455,7 @@ private:
         size_t end = opening + 1;
         for (size_t run = 0; end < m_text.size(); ++end) {
             if (m_text[end] == quote && quote == '\'' && byte(end + 1) == quote)
-                ++end; // YAML and SQL double it
+                ++end; // YAML and SQL escape a single quote by doubling it
             else if (m_text[end] == quote && run % (2 * escapes + 2) == escapes)
                 break;
             run = m_text[end] == '\\' ? run + 1 : 0;
@@ -464,7 +464,7 @@ private:
         return end + 1;
     }
 
-    /// Takes a value without quotes that has other text around it.
+    /// Scans an unquoted value that is embedded in other text, such as a URL parameter or a command option.
     size_t takeBare(const Assignment &field, size_t at)
     {
         std::string_view stops = " \t";
@@ -474,7 +474,7 @@ private:
             stops = ";";
         else if (field.before == '?' || field.before == '&')
             stops = "& \t";
-        size_t end = from(at).starts_with("${") ? until(at, "} \n\"") : at; // a reference has its own bracket
+        size_t end = from(at).starts_with("${") ? until(at, "} \n\"") : at; // skip the "}" of "${VAR}"
         end += end > at && byte(end) == '}' ? 1 : 0;
         while (end < m_text.size() && m_text[end] != '\n' && stops.find(m_text[end]) == nowhere &&
                !(m_isInString && (m_text[end] == '"' || from(end).starts_with("\\n"))))
@@ -483,7 +483,7 @@ private:
         return end;
     }
 
-    /// Takes the rest of the line, and the lines that continue it.
+    /// Scans a value that fills the rest of its line and any continuation lines.
     size_t takeLines(const Assignment &field, size_t at, bool isBelow)
     {
         size_t end = until(at, "\r\n");
@@ -495,7 +495,7 @@ private:
             add(field.role, at, at + space);
             return at + space;
         }
-        // A YAML comment is no part of the secret. After `=`, or without a space on both sides, a `#` may be.
+        // A YAML comment is not part of the secret. After `=`, or without spaces around it, `#` is text.
         const size_t comment = field.separator == ':' && byte(at - 1) == ' ' ? line.find(" # ") : nowhere;
         line = line.substr(0, comment);
         if (isBelow || (field.separator == ':' && startsWithOneOf(line, {"|", ">"}) &&
@@ -516,7 +516,7 @@ private:
         return end;
     }
 
-    /// Takes a secret that needs no name.
+    /// Scans a secret that is recognized by its form: URL credentials, a private key, a hash or a token.
     size_t takeForm(size_t at)
     {
         constexpr std::string_view ends = " \t\r\n\"'`<>\\";
@@ -524,7 +524,7 @@ private:
         if (beginsUrl(at))
             return takeUrl(at + (byte(at + 1) == '/' ? 3 : 5));
         if (c == '@' &&
-            startsWithOneOf(from(at), {"@tcp(", "@unix("})) { // a data source of Go's MySQL driver
+            startsWithOneOf(from(at), {"@tcp(", "@unix("})) { // a Go MySQL address: user:password@tcp(host)
             const size_t user = m_text.substr(0, at).find_last_of(" \t\n\"'(") + 1;
             const size_t colon = part(user, at).find(':');
             if (colon != nowhere)
@@ -543,7 +543,7 @@ private:
             const size_t end = until(at, ends);
             add(end - at >= 20 ? NameRole::Secret : NameRole::None, at, end);
             return end;
-        } else if (c == 'A' && from(at).starts_with("Authorization")) { // as an argument, as in nginx
+        } else if (c == 'A' && from(at).starts_with("Authorization")) { // a header, as in nginx
             const size_t scheme = skip(at + 13, " \t\"'\\");
             if (startsWithOneOf(from(scheme), {"Bearer ", "Basic "}))
                 add(NameRole::Secret, scheme, until(until(scheme, " ") + 1, " ;\r\n\"'\\"));
@@ -556,7 +556,7 @@ private:
         return at + 1;
     }
 
-    /// `begin` is behind the two slashes. People do not always escape `/` and `@` in a password.
+    /// Scans a URL's password or webhook path. `begin` follows "//". A password may have a raw `/` or `@`.
     size_t takeUrl(size_t begin)
     {
         const size_t colon = until(begin, ":/[ \t\r\n\"'`<>\\");
@@ -589,11 +589,11 @@ private:
     std::vector<SecretSpan> m_found;
     std::vector<SecretSpan> m_exempt;
     std::vector<Level> m_levels;
-    SecretPath m_path; // only to reuse its memory
+    SecretPath m_path; // a scratch buffer for roleOf(), kept to avoid allocations
     std::string_view m_section;
-    size_t m_brackets = 0; // in m_levels
+    size_t m_brackets = 0; // how many of m_levels were opened by a bracket or a tag
     size_t m_lineStart = 0;
-    size_t m_firstInLine = skip(0, " \t"); // that is no blank
+    size_t m_firstInLine = skip(0, " \t"); // the offset of the line's first non-blank byte
     const bool m_hasEndTags =
         m_text.starts_with('<') || m_text.find("</") != nowhere || m_text.find("/>") != nowhere;
     NameRole m_announced = NameRole::None;

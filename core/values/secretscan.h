@@ -12,14 +12,14 @@ namespace etcdscope {
 // The byte scanner behind SecretRules. It is one scanner for all text formats, because a secret must also be
 // found in broken text, and in a command or a document inside a string.
 
-/// What a name says about its value. Of two roles, the later one wins.
+/// Whether and how a field's name marks its value as secret. If two roles apply, the one listed later wins.
 enum class NameRole {
     None,
-    Logins,        ///< `user:hash`
-    PasswordLines, ///< `host:port:database:user:password`
+    Logins,        ///< `user:hash`, of which the hash is secret
+    PasswordLines, ///< the lines of a .pgpass file, `host:port:database:user:password`
     KeyOrPath,     ///< a secret, unless it is the path of a file
     Secret,        ///< a secret, unless it is a boolean or a placeholder
-    Chosen,        ///< the user has added it
+    Chosen,        ///< always a secret, because it matches one of the user's patterns
     Exempt,
 };
 
@@ -31,9 +31,9 @@ using SecretPath = std::vector<std::string_view>;
 struct SecretScan
 {
     std::string_view text;
-    SecretPath path;       ///< of the text itself
-    NameRole role;         ///< of the text itself
-    bool mayBeCut = false; ///< a URL that ends before its `@` counts too
+    SecretPath path;       ///< the path of the field that holds `text`; empty for a whole value
+    NameRole role;         ///< the role of `text` as a whole, from its key or its field name
+    bool mayBeCut = false; ///< `text` may be truncated, so "://user:pass" counts even without its `@`
     std::function<NameRole(const SecretPath &)> roleOf;
 };
 

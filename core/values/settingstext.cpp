@@ -11,7 +11,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Docker passes on a variable that is only named. Any other word is more likely the rest of a broken value.
+/// Whether a word without "=" looks like an environment variable, which Docker passes on from the host. Any
+/// other word is more likely the rest of a broken value.
 bool isVariableName(const QByteArray &name)
 {
     return (name.contains('_') || name == name.toUpper()) && std::isdigit(uchar(name[0])) == 0 &&
@@ -65,7 +66,7 @@ std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
     } else if (takeQuoted(setting.value)) {
         setting.valueEnd = m_at;
         skipBlanks();
-        // A quote that is not closed takes the opening quote of a later line for its end.
+        // Text after a closing quote in a later line means that the first quote was never closed.
         if (m_at < lineEnd() && !isAt("#"))
             return m_line == setting.line ? fail(TextAfterQuote, setting.line, setting.valueEnd + 1)
                                           : fail(OpenQuote, setting.line, setting.valueBegin);
@@ -104,7 +105,8 @@ bool SettingsText::isAt(QByteArrayView signs) const
     return m_at < m_text.size() && signs.contains(m_text[m_at]);
 }
 
-/// Returns its size. Text from a web page has no-break spaces, and joined files have byte order marks.
+/// Returns the size of the blank at `at`, or 0. In an import, no-break spaces from a web page and byte order
+/// marks from concatenated files are blanks too.
 qsizetype SettingsText::blankAt(qsizetype at) const
 {
     const QByteArrayView text = m_text.sliced(at);
@@ -121,7 +123,7 @@ void SettingsText::skipBlanks()
         m_at += blank;
 }
 
-/// Before the line ending.
+/// Returns the offset of the current line's LF or CRLF, or the end of the text.
 qsizetype SettingsText::lineEnd() const
 {
     const qsizetype feed = m_text.indexOf('\n', m_at);
@@ -160,8 +162,8 @@ bool SettingsText::skipExport()
     return m_at > start;
 }
 
-/// Takes the values that dotenv reads and a shell does not: 'it\'s' on one line, and several lines between
-/// backticks. Moves nowhere for any other value.
+/// Reads the quoted values that dotenv accepts and a shell does not: 'it\'s' on one line, and several lines
+/// between backticks. For any other value, it returns false and consumes nothing.
 bool SettingsText::takeDotenvQuoted(Setting &setting)
 {
     if (!isAt("'`"))
@@ -201,7 +203,7 @@ void SettingsText::takeBare(Setting &setting)
         m_backtickLine = m_line;
 }
 
-/// Also takes the parts that follow at once, as a shell writes an apostrophe: 'it'\''s' or 'it'"'"'s'.
+/// Reads a quoted value, and joins adjacent quoted parts as a shell does: 'it'\''s' or 'it'"'"'s'.
 bool SettingsText::takeQuoted(QByteArray &value)
 {
     constexpr QByteArrayView escapes = "nrt\"\\$`";
@@ -213,7 +215,7 @@ bool SettingsText::takeQuoted(QByteArray &value)
         const char next = m_at + 1 < m_text.size() && c == '\\' ? m_text[m_at + 1] : '\0';
         if (quote == 0 && (c == '"' || c == '\'')) {
             if (!isLenient && c == m_text[m_at - 1] && !m_text.first(m_at).endsWith("\\'"))
-                break; // in "say ""hi""", the inner quotes would vanish
+                break; // refuse "say ""hi""", because joining its parts would drop the inner quotes
             quote = c;
         } else if (quote == 0 && (next == '\'' || (isLenient && (next == '"' || next == '\\')))) {
             value += m_text[++m_at];
@@ -238,7 +240,7 @@ bool SettingsText::takeQuoted(QByteArray &value)
 QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
 {
     QByteArray text;
-    QString escaped; // a surrogate pair takes two escapes
+    QString escaped; // collects consecutive \u escapes, because a surrogate pair needs two
     const auto takeEscaped = [&] {
         if (!escaped.isValidUtf16() && m_use != Use::Decoding)
             fail(Fault::Cause::BadUnicodeEscape, line, m_at);

@@ -12,16 +12,16 @@ class SettingsText final
 {
 public:
     enum class Use {
-        /// Of a stored value: it takes whatever a shell, dotenv, Docker or Java takes, such as `export A` and
-        /// `A="$B"/c`.
+        /// For a stored value. Accepts whatever a shell, dotenv, Docker or Java accepts, such as `export A`
+        /// and `A="$B"/c`.
         Decoding,
-        /// Refuses what would need a guess, and takes a no-break space from a web page for a blank.
+        /// Refuses lines whose meaning would be a guess. A no-break space counts as a blank.
         Import,
-        /// The same, but `\n` in quotes and ` #` after a value are text; see ImportChoice::isLiteral.
+        /// Like Import, but a quoted escape for a newline or tab, and ` #` after a value, are plain text.
         LiteralImport,
     };
 
-    /// The places are bytes of the text, and include quotes.
+    /// The offsets count bytes of the text. A value's range includes its quotes.
     struct Setting
     {
         QByteArray name = {};
@@ -45,13 +45,13 @@ public:
 
     SettingsText(QByteArrayView text, Use use);
 
-    // Each takes the next setting. Nothing at the end and after a fault.
+    // These two read the next setting. They return std::nullopt at the end and after a fault.
     [[nodiscard]] std::optional<Setting> nextOfEnv();
     [[nodiscard]] std::optional<Setting> nextOfProperties();
 
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype bytesRead() const { return m_at; }
-    /// See ImportFacts.
+    /// The first line whose meaning depends on LiteralImport, and the first with an unquoted backtick.
     [[nodiscard]] qint64 doubtfulLine() const { return m_doubtfulLine; }
     [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
 
@@ -68,14 +68,14 @@ private:
     [[nodiscard]] bool takeDotenvQuoted(Setting &setting);
     void takeBare(Setting &setting);
     [[nodiscard]] QByteArray takePropertyText(bool isName, qint64 line);
-    /// Notes that programs read this line in two ways. True if its signs are taken for syntax.
+    /// Records that this line has an ambiguous ` #` or escape. Returns false if it is to be read literally.
     [[nodiscard]] bool takesAsSyntax();
     std::nullopt_t fail(Fault::Cause cause, qint64 line, qsizetype at);
 
     const QByteArrayView m_text;
     const Use m_use;
     qsizetype m_at = 0;
-    qint64 m_line = 1; // of m_at
+    qint64 m_line = 1; // the number of the line that contains m_at
     qint64 m_doubtfulLine = 0;
     qint64 m_backtickLine = 0;
     std::optional<Fault> m_fault;

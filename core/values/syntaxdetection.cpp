@@ -27,7 +27,7 @@ constexpr std::pair<const char *, TextSyntax> syntaxExtensions[] = {{"json", Tex
                                                                     {"env", TextSyntax::Env},
                                                                     {"properties", TextSyntax::Properties}};
 
-/// One assignment alone is not enough: "a=b" may be anything.
+/// Whether all lines fit `syntax`. Without a section, two assignments are needed: "a=b" may be anything.
 bool hasOnlyStatements(const QStringList &lines, TextSyntax syntax, const QRegularExpression &statement)
 {
     static const QRegularExpression header(QStringLiteral(R"(^\s*\[\[?[^\[\],]+\]\]?\s*(?:[#;]|$))"));
@@ -76,7 +76,7 @@ TextSyntax syntaxOfContent(const QByteArray &text)
 {
     if (!text.contains('\n') && !text.contains('<'))
         return TextSyntax::Plain;
-    // HTML leaves elements open, so it would fold wrongly.
+    // HTML does not count as XML, because its unclosed elements would break code folding.
     static const QRegularExpression xml(
         QStringLiteral(
             R"(\A\s*<(?!html|!doctype html)(?:\?xml|!--|!doctype|[a-z_][-\w:.]*+(?=[\s/>]).*?(?:</|/>)))"),
@@ -106,7 +106,7 @@ TextSyntax syntaxOfContent(const QByteArray &text)
 
 TextSyntax detectSyntax(const QByteArray &key, const QByteArray &text, TextSyntax ofFormat)
 {
-    // A Kubernetes object is shown as YAML, whatever its name is.
+    // The key's extension may override YAML, but not for a Kubernetes object, whatever its name is.
     const bool mayBeProperties = ofFormat == TextSyntax::Yaml && !text.startsWith("apiVersion:");
     if (ofFormat != TextSyntax::Plain && !mayBeProperties)
         return ofFormat;

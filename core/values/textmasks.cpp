@@ -34,7 +34,7 @@ bool isAllSecret(const QByteArray &text, const std::vector<SecretSpan> &secrets)
            QByteArrayView(text).sliced(secrets.front().end).trimmed().isEmpty();
 }
 
-/// Returns 0 if no character is left.
+/// Returns the private-use character for `mask`, and assigns one if needed. Returns 0 if none is left.
 char32_t TextMasks::codeOf(const Mask &mask)
 {
     if (const char32_t known = m_codes.value({mask.bytes, mask.continuesSecret}))
@@ -58,7 +58,8 @@ void TextMasks::reserve(QByteArrayView text)
 QByteArray TextMasks::hide(const QByteArray &text, const std::vector<SecretSpan> &secrets)
 {
     reserve(text);
-    // A character that is in use as a mask would turn into that secret. So it gets a mask of its own.
+    // If the text contains a character that is already a mask, restore() would turn it into that secret. So
+    // such a character is masked too.
     std::vector<SecretSpan> spans = secrets;
     char32_t code = 0;
     for (qsizetype at = indexOfLastPlane(text, 0, code); at >= 0; at = indexOfLastPlane(text, at + 1, code)) {

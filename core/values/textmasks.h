@@ -20,7 +20,7 @@ struct UnmaskedText
     std::vector<SecretSpan> secrets = {};
 };
 
-/// Whether the text has nothing but white space outside the one secret.
+/// Whether there is exactly one secret, and the text has only whitespace around it.
 [[nodiscard]] bool isAllSecret(const QByteArray &text, const std::vector<SecretSpan> &secrets);
 
 /// The masks of a text that can be edited. A mask is one private-use character that does not occur in the
@@ -30,22 +30,22 @@ struct UnmaskedText
 class TextMasks
 {
 public:
-    /// Of a mask in a QString.
+    /// The length of a mask in a QString: one surrogate pair.
     static constexpr int maskLength = 2;
 
     struct Mask
     {
         QByteArray bytes = {};
-        bool continuesSecret = false; ///< the secret begins in an earlier line
+        bool continuesSecret = false; ///< this masks the second or a later line of a multi-line secret
     };
 
     /// Returns `text`, which has no masks, with masks for its secrets. The same secret gets the same mask
     /// again. Secrets beyond some 65,000 different ones stay as they are.
     [[nodiscard]] QByteArray hide(const QByteArray &text, const std::vector<SecretSpan> &secrets);
-    /// The same for a whole value. If it isAllSecret(), or has too many, the result is a single mask.
+    /// Like hide(), for a whole value. Returns a single mask if it isAllSecret() or has too many secrets.
     [[nodiscard]] QByteArray hideInValue(const QByteArray &text, const std::vector<SecretSpan> &secrets);
     [[nodiscard]] UnmaskedText restore(const QByteArray &masked) const;
-    /// Call it for text that is inserted without hide(), so that none of its characters becomes a mask.
+    /// Keeps the characters of `text` from being chosen as masks. Call it for text inserted without hide().
     void reserve(QByteArrayView text);
 
     [[nodiscard]] bool isEmpty() const { return m_masks.isEmpty(); }
@@ -53,9 +53,8 @@ public:
     [[nodiscard]] bool isWhole() const { return m_isWhole; }
     /// Null if no mask begins there. `at` may be outside the text.
     [[nodiscard]] const Mask *maskAt(QStringView text, qsizetype at) const;
-    /// Returns -1 if there is none.
     [[nodiscard]] qsizetype indexOfMask(QStringView text, qsizetype from = 0) const;
-    /// Turns masks that were spelled as escapes of JSON back into masks.
+    /// Replaces the JSON escapes (\uXXXX\uXXXX) of mask characters with the characters themselves.
     [[nodiscard]] QString withUnescapedMasks(QString text) const;
 
 private:

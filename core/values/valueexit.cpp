@@ -10,7 +10,7 @@ void ValueExit::passExact(const QByteArray &value, const Encoding &encoding)
 {
     const bool hasSecret =
         isEncrypted(value)
-            ? encoding.encryptionKeys && isAnySecret(encoding.key, value) // it may leave decrypted
+            ? encoding.encryptionKeys && isAnySecret(encoding.key, value) // the copy may be decrypted
             : isClearSecret(encoding.key, value) || holdsSecretQuickly(encoding.secrets, encoding.key, value);
     m_exposed += hasSecret ? 1 : 0;
 }

@@ -5,9 +5,9 @@
 
 namespace etcdscope {
 
-/// Values leave the program through this, to the clipboard or to a file. Text for reading gets the masks of
-/// the screen. Data stays exact, and the user is told how many values have secrets. A plain value that a
-/// worker can own.
+/// Handles the secrets in values that are copied to the clipboard or saved to a file. For Purpose::Reading,
+/// it masks them as on the screen. Purpose::Data stays exact, and the values with secrets are counted to warn
+/// the user. It is a plain value that a worker can own.
 class ValueExit final
 {
 public:
@@ -19,15 +19,14 @@ public:
     {
     }
 
-    /// For a value that leaves as it is. `encoding` has the key and the rules.
+    /// Counts an unmasked value as exposed if it has a secret. `encoding` has the key and the rules.
     void passExact(const QByteArray &value, const Encoding &encoding);
-    /// For the fields of a value. Masks them if they are for reading, unless the user has revealed all
-    /// secrets.
+    /// Masks `value` for Purpose::Reading, unless the user has revealed all secrets. Otherwise counts it.
     void pass(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding);
 
-    /// Values that have left with secrets in the clear.
+    /// The number of values that were copied or saved with unmasked secrets.
     [[nodiscard]] qint64 exposed() const { return m_exposed; }
-    /// Values that have left with masks.
+    /// The number of values in which secrets were masked.
     [[nodiscard]] qint64 masked() const { return m_masked; }
 
 private:

@@ -31,7 +31,7 @@ namespace {
 
 constexpr qsizetype maxQuickLineBytes = qsizetype(8) * 1024;
 
-/// "replicas: 3, paused: true".
+/// Returns a line such as "replicas: 3, paused: true". It omits apiVersion, kind and metadata.
 QByteArray objectMembersLine(const Datum &map, bool quotesStrings)
 {
     QByteArray line;
@@ -87,7 +87,7 @@ QString cutLine(const QByteArray &text, const QByteArray &other, bool marksWhite
     const qsizetype from = same < lead + 4 || text == other ? 0 : utf8Prefix(text, same - lead).size();
     QByteArray part = utf8Prefix(QByteArrayView(text).sliced(from), ValueLine::maxBytes).toByteArray();
     const bool isCut = from + part.size() < text.size();
-    // The last line break of a document is no news, unless it is the difference.
+    // Do not mark the final line break of a multi-line text if `other` ends with one too.
     if (!isCut && part.endsWith('\n') && other.endsWith('\n') && text.trimmed().contains('\n'))
         part.chop(part.endsWith("\r\n") ? 2 : 1);
     const bool isMarked = marksWhitespace && firstInvalidUtf8(part) < 0;
@@ -99,7 +99,7 @@ QString cutLine(const QByteArray &text, const QByteArray &other, bool marksWhite
     return isMarked ? markedText(line) : line;
 }
 
-/// Whether these first bytes show that the value is plain text, and that they hold nothing of a Secret.
+/// Whether the first bytes of a value prove that it is plain text, and not part of a Kubernetes Secret.
 bool beginsAsPlainText(const QByteArray &begin)
 {
     const bool mayBeEncoded = std::ranges::all_of(begin.left(32), [](uchar c) {
@@ -115,7 +115,7 @@ bool beginsAsPlainText(const QByteArray &begin)
 
 QString lineOfText(const QByteArray &text, const Encoding &chosen)
 {
-    constexpr qsizetype enoughBytes = 8 * ValueLine::maxBytes; // an escape has up to six for one of the line
+    constexpr qsizetype enoughBytes = 8 * ValueLine::maxBytes; // unescaping can shrink the text sixfold
     const QByteArray masked = maskedText(text, chosen);
     const QByteArray start = masked.left(enoughBytes);
     const bool isUnescaped = chosen.format != "text" && hasOptionalEscapes(start) && isEscapedJson(text);
@@ -229,7 +229,7 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
     if (size <= ValueLine::maxBytes || begin.isEmpty() ||
         !(encoding.isAutomatic() || encoding.isBare("text") || encoding.isBare("json")))
         return std::nullopt;
-    // The last character may have been cut.
+    // `begin` may end inside a UTF-8 character, so its last character is never used.
     const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();
     const SecretRules *const rules = maskingRules(encoding);
     if (!beginsAsPlainText(start) || hasOptionalEscapes(begin.left(start.size() + 12)) ||

@@ -18,10 +18,9 @@ struct ValueLine
 {
     enum class Kind {
         Text,      ///< `text` is the line
-        Binary,    ///< the value has no line; `text` is the English name of its format, or empty
-        Misfit,    ///< the value is not in the format that was chosen; `text` is the English name of that
-        Encrypted, ///< it cannot be decrypted; `text` is the name of the key and the provider: "key2
-                   ///< (aesgcm)"
+        Binary,    ///< the value cannot be shown as a line; `text` is its format's English name, or empty
+        Misfit,    ///< the value does not decode in the chosen format; `text` is that format's English name
+        Encrypted, ///< it cannot be decrypted; `text` names the key and the provider: "key2 (aesgcm)"
     };
     /// A longer line is cut after this many bytes, and ends with "…".
     static constexpr qsizetype maxBytes = 256;
@@ -29,22 +28,22 @@ struct ValueLine
     Kind kind = Kind::Text;
     QString text = {};
     qint64 size = 0; ///< of the stored value, in bytes
-    // Of a Kubernetes object, see identifiedObject(). Empty = it is none, or its kind is not known.
+    // These two come from identifiedObject(). They are empty unless the value is a known Kubernetes object.
     QString objectKind = {}; ///< "Secret"
     QString object = {};     ///< "Secret shop/db"
 
     bool operator==(const ValueLine &) const = default;
 };
 
-/// What a line may cost on a worker, and what it may cost on the GUI thread.
+/// The decoding limits for one line: on a worker, and (quick) on the GUI thread.
 [[nodiscard]] DecodingLimits lineLimits();
 [[nodiscard]] DecodingLimits quickLineLimits();
 
 /// Decodes the whole value, and then cuts it. Call it on a worker.
 [[nodiscard]] ValueLine valueLine(const QByteArray &value, const Encoding &encoding = {},
                                   const DecodingLimits &limits = lineLimits());
-/// Returns the same line if it takes no more than about a millisecond, and otherwise std::nullopt. `begin` is
-/// the value, or the beginning of its `size` bytes. A beginning is only enough for plain text.
+/// Like valueLine(), but returns std::nullopt if that would take over about a millisecond. `begin` is the
+/// value, or only the first of its `size` bytes. A partial value is only enough for plain text.
 [[nodiscard]] std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size,
                                                       const Encoding &encoding = {});
 /// Whether the value can be decoded within quickLineLimits(), and without reading a file.
@@ -58,7 +57,7 @@ struct ValueLine
 /// Returns text in one line, with the marks of markedText(). If `other` is given, the line begins shortly
 /// before their first difference.
 [[nodiscard]] QString markedLine(const QByteArray &text, const QByteArray &other = {});
-/// The same for a field whose type is string, in quotes where visibleString() has them.
+/// Like markedLine(), for a string field. Adds quotes if it is empty or looks like a number, boolean or null.
 [[nodiscard]] QString stringLine(const QByteArray &text, const QByteArray &other = {});
 
 /// For a search hit: returns the line of a Secret and then all its fields, with masks. Empty for any other

@@ -48,7 +48,7 @@ std::optional<EncodedValue> ValuePair::take(size_t target, LineRange changes) co
     const bool isWhole = diff.binary || values[target].isEmpty() || values[1 - target].isEmpty();
     if ((isWhole || !texts) &&
         std::ranges::any_of(values, [](const QByteArray &value) { return isEncrypted(value); }))
-        return std::nullopt; // cipher text may be bound to its key and its cluster
+        return std::nullopt; // ciphertext may only be valid under its own etcd key and in its own cluster
     if (isWhole)
         return EncodedValue{values[1 - target],
                             objectDamageOf(values[target], values[1 - target], encodings[target])};

@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// The values of two keys, left and right. Each is decoded by itself, so that the same data in two formats
-/// is the same. Call its functions on a worker.
+/// The values of two keys that are compared. Each has its own encoding, so the same data in two formats is
+/// equal. Call its functions on a worker.
 struct ValuePair
 {
     std::array<QByteArray, 2> values = {};
@@ -16,9 +16,9 @@ struct ValuePair
 
     /// Compares the decoded texts, or the bytes if a side has no text.
     [[nodiscard]] Difference difference() const;
-    /// Returns the value of the side `target` with some changes of the other side, in its own format.
-    /// `changes` counts the blocks of difference() that are not equal. Fails if the result is invalid, and
-    /// returns std::nullopt if the target is read-only in its format or cipher text would be copied.
+    /// Copies changes from the other side to the side `target`, and returns its new value in its own format.
+    /// `changes` indexes the unequal blocks of difference(). The result has an error if it is invalid.
+    /// Returns std::nullopt if the target's format is read-only, or if ciphertext would be copied.
     [[nodiscard]] std::optional<EncodedValue> take(size_t target, LineRange changes) const;
 };
 

@@ -22,7 +22,7 @@ bool isInvisibleCharacter(char32_t character)
     if (character < 0x7f)
         return character < ' ' && character != '\t' && character != '\n' && character != '\r';
     const QChar::Category category = QChar::category(character);
-    // The last five are a joiner and fillers, which Unicode counts as marks and letters.
+    // Unicode counts the grapheme joiner and the Hangul fillers as a mark and as letters.
     return category == QChar::Other_Control || category == QChar::Other_Format || QChar::isSpace(character) ||
            character == 0x034f || character == 0x115f || character == 0x1160 || character == 0x3164 ||
            character == 0xffa0;

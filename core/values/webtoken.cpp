@@ -19,7 +19,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The parts between the dots. None if the bytes cannot be a token.
+/// Splits a JWT at its dots. Returns an empty list if the bytes cannot be a token.
 QByteArrayList tokenParts(QByteArrayView bytes)
 {
     QByteArrayView token = bytes.size() <= WebToken::maxSize ? bytes.trimmed() : QByteArrayView();

@@ -15,8 +15,8 @@ struct WebToken
 {
     static constexpr qsizetype maxSize = 65'536; ///< bytes
 
-    QByteArray header = {}; ///< a JSON object, as it stands in the token
-    QByteArray claims = {}; ///< the same
+    QByteArray header = {}; ///< the header's JSON object, decoded from Base64 but not reformatted
+    QByteArray claims = {}; ///< the payload's JSON object, decoded from Base64 but not reformatted
     QString subject = {};   ///< the claim "sub", printable
     bool isSigned = false;
     // The claims "iat", "nbf" and "exp". Invalid if the claim is missing, or is no time up to the year 9999.
@@ -27,7 +27,7 @@ struct WebToken
     /// Empty if the bytes are anything but one token, with optional white space around it and "Bearer "
     /// before it.
     [[nodiscard]] static std::optional<WebToken> read(QByteArrayView bytes);
-    /// Whether the bytes begin with the header of a token. They may end anywhere behind it.
+    /// Whether the bytes begin with a JWT header and its dot. The rest of the token may be cut off.
     [[nodiscard]] static bool beginsIn(QByteArrayView bytes);
 };
 

@@ -9,14 +9,13 @@
 
 namespace etcdscope {
 
-/// Returns a value of a format without types: a number or a boolean if JSON would read it so, or else a
-/// string.
+/// Infers the type of a value in an untyped format: a number or boolean if JSON reads it so, else a string.
 [[nodiscard]] Datum inferredScalar(QByteArrayView text);
 
 /// Sets the error of `coding`, with its line and column. Returns Null.
 Datum failInText(Coding &coding, DecodingProblem problem, qsizetype offset, const QString &detail = {});
 
-/// Spells `wanted` in place of the token `former`.
+/// Returns the text that replaces the token `former` when its value changes to `wanted`.
 using TokenWriter = std::function<QByteArray(const Datum &wanted, QByteArrayView former)>;
 
 /// Replaces the changed scalars in the source, so that comments and layout stay. Fails for any other change,

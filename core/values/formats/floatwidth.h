@@ -25,7 +25,7 @@ namespace etcdscope {
     return bits && (number.toDouble() == narrow || Datum::ofFloat(narrow) == number) ? bits : std::nullopt;
 }
 
-/// Whether `read` is what a decoder shows after the float `wanted` was written.
+/// Whether decoding gave back the float `wanted`, allowing for `float64(…)` and for rounding to float32.
 [[nodiscard]] inline bool isSameFloat(const Datum &wanted, const Datum &read)
 {
     if (const Datum *const wide = widenedFloat(wanted))
@@ -35,7 +35,7 @@ namespace etcdscope {
     return bits && Datum::ofFloat(std::bit_cast<float>(quint32(*bits))) == read;
 }
 
-/// Fails with TooPrecise. Returns no bytes, for the caller to return.
+/// Sets the error TooPrecise in `coding`. Returns an empty array, which the encoder can return directly.
 inline QByteArray refuseAsTooPrecise(Coding &coding, const Datum &wanted)
 {
     if (coding.ok()) {

@@ -21,7 +21,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether kubectl, which reads YAML 1.1, takes these words for something else than a text.
+/// Whether kubectl, which reads YAML 1.1, parses this unquoted text as a boolean, a number or null.
 bool isTypedInOldYaml(const std::string &text)
 {
     static const QRegularExpression typed(
@@ -31,13 +31,13 @@ bool isTypedInOldYaml(const std::string &text)
     return typed.match(QString::fromStdString(text)).hasMatch();
 }
 
-/// Each function returns false after a problem. `former` is null for a new part, and for all of a stored
-/// object.
+/// Checks a Kubernetes object against its type. The check functions return false once they find a problem.
+/// Their `former` is the same part before the edit; it is null for a new part, and in the mode Stored.
 class DocumentCheck
 {
 public:
     enum class Mode {
-        Stored, ///< judges as an API server does, which passes over unknown fields
+        Stored, ///< checks as an API server reads a stored object: unknown fields are ignored
         Edited,
     };
 
@@ -63,7 +63,7 @@ private:
         QByteArray written = datum.bytes();
         if (showsQuotes)
             written = isInYaml && datum.isScalar() ? token(datum).toByteArray() : notationLine(datum, 40);
-        // The other problems may be about the data of a Secret, and their sentences need no detail.
+        // The four problems below may concern the data of a Secret, so their messages do not quote the value.
         const bool isQuoted =
             problem != DecodingProblem::InvalidBase64 && problem != DecodingProblem::ExpectedText &&
             problem != DecodingProblem::ExpectedList && problem != DecodingProblem::ExpectedMap;
@@ -85,8 +85,7 @@ private:
         return m_yaml.sliced(datum.begin, datum.end - datum.begin);
     }
 
-    /// `type` is that of a message. Otherwise `values` describes each value of a map, or is null if they are
-    /// free.
+    /// `type` is set if `map` is a message. Otherwise `values` gives the type of all its values; null = any.
     bool members(Datum &map, const Datum *former, const KubernetesType *type, const MessageField *values)
     {
         if (map.kind != Datum::Kind::Map)
@@ -132,7 +131,7 @@ private:
         return field.isRepeated ? items(value, former, &field) : element(value, former, &field);
     }
 
-    /// One value of `field`, which is null if the type is not known.
+    /// Checks a single value, such as one list item, against `field`. `field` is null if the type is unknown.
     bool element(Datum &value, const Datum *former, const MessageField *field)
     {
         using enum MessageField::Type;
@@ -179,7 +178,7 @@ private:
         }
     }
 
-    /// Where only a text can stand, `1.10` and `true` are the texts that were typed.
+    /// Checks a string field. In an edit, an unquoted `1.10` or `true` is converted to the string as typed.
     bool text(Datum &value)
     {
         if (m_isEdit && (value.isNumber() || value.kind == Datum::Kind::Boolean))
@@ -190,8 +189,8 @@ private:
 
     bool integer(Datum &value, int size)
     {
-        if (isBare(value) &&
-            value.text.starts_with('0')) { // the mode of a file, which kubectl reads as octal
+        // kubectl reads a file mode such as 0644 as octal.
+        if (isBare(value) && value.text.starts_with('0')) {
             bool isOctal = false;
             if (const qint64 number = value.bytes().toLongLong(&isOctal, 8); isOctal)
                 value = placed(Datum::ofSigned(quint64(number)), value.begin, value.end);
@@ -238,8 +237,8 @@ private:
                token(value) == QByteArrayView(value.text);
     }
 
-    /// Without a type, only the former value tells what was meant. A text becomes a number by losing its
-    /// quotes, or if it was a percentage.
+    /// Whether an unquoted scalar of unknown type may be meant as a string. A `former` string may only become
+    /// a number if just its quotes were removed, or if it was a percentage.
     [[nodiscard]] bool isAmbiguous(const Datum &value, const Datum *former) const
     {
         if (value.kind == Datum::Kind::Text || value.kind == Datum::Kind::Null)
@@ -273,8 +272,8 @@ std::optional<DecodingError> storedDocumentProblem(Datum object)
 {
     const QByteArrayView apiVersion = textOfMember(&object, "apiVersion");
     const KubernetesType *type = typeOfKind(apiVersion, textOfMember(&object, "kind"));
-    // These two are built in, but not in the table. Of a custom resource, the API server drops invalid
-    // metadata.
+    // These two built-in groups are not in our table, so only their metadata is checked. Custom resources are
+    // not checked at all, because the API server just drops their invalid metadata.
     if (apiVersion.startsWith("apiextensions.k8s.io/") || apiVersion.startsWith("apiregistration.k8s.io/"))
         type = &typeOfOtherKinds();
     return type ? DocumentCheck(DocumentCheck::Mode::Stored).problem(object, nullptr, *type) : std::nullopt;

@@ -10,21 +10,21 @@
 
 namespace etcdscope {
 
-// These check the API form of a Kubernetes object against the table of types. The offset of an error is the
-// place of the datum that it is about.
+// These check a Kubernetes object, as kubectl shows it, against our table of built-in types. An error's
+// offset is the Datum::begin of the wrong part.
 
 /// Returns why an API server cannot read an object that is stored as JSON or CBOR, with the path of the
 /// field.
 [[nodiscard]] std::optional<DecodingError> storedDocumentProblem(Datum object);
 
-/// Checks the parts in which `wanted` differs from `former`, so that a broken object can be mended step by
-/// step. Gives those parts the types of their fields: `cpu: 1` becomes the text "1". `former` is asJson().
-/// `yaml` is the text that `wanted` was read from, if there is one.
+/// Checks only the parts in which `wanted` differs from `former`, so that a broken object can be fixed step
+/// by step. Converts those parts to their fields' types: `cpu: 1` becomes the string "1". `former` must be a
+/// result of asJson(). `yaml` is the text that `wanted` was parsed from, if any.
 [[nodiscard]] std::optional<DecodingError> conformEditedObject(Datum &wanted, const Datum &former,
                                                                QByteArrayView yaml = {});
 
-/// Like counterparts(), but a member stems only from one of its name, and an item that has moved is found by
-/// its contents or its `name`.
+/// Returns for each item of `wanted` its earlier version in `former`, or null. Unlike in counterparts(), map
+/// members only match by name, and a moved list item is found by its contents or its `name` field.
 [[nodiscard]] std::vector<const Datum *> formerItemsOf(const Datum &wanted, const Datum *former);
 
 } // namespace etcdscope

@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Some messages are a single value in the API, such as a time or a quantity.
+/// Converts a message that the API shows as one value, such as a time or a quantity. Otherwise std::nullopt.
 std::optional<Datum> apiScalar(Coding &coding, const Datum &message, const KubernetesType &type)
 {
     using enum KubernetesType::Shape;
@@ -42,7 +42,7 @@ std::optional<Datum> apiScalar(Coding &coding, const Datum &message, const Kuber
     if (type.shape == IntOrString)
         return member(member(1).text == "1" ? 3 : 2);
     if (type.shape == Json) {
-        constexpr qsizetype growth = 24; // bytes of tree for a byte of JSON
+        constexpr qsizetype growth = 24; // the bytes of memory that parsing needs per byte of JSON
         if (!coding.admit(0, 0, growth * qsizetype(member(1).text.size())))
             return Datum();
         Coding json(member(1).bytes());
@@ -89,7 +89,7 @@ Datum apiMembers(Coding &coding, Datum stored, const MessageType &type)
         const MessageField &field = fieldOf(&type, fieldNumber(&type, stored.items[i]));
         Datum &value = stored.items[i + 1];
         if (field.name == "phase" && value.text.empty() && type.name == "v1.PersistentVolumeClaimStatus")
-            value = Datum::ofText("Pending"); // a new claim is stored without it, and read with it
+            value = Datum::ofText("Pending"); // the API shows a new claim's empty phase as Pending
         if (field.omitsEmpty && isZeroValue(value))
             continue;
         if (field.isRepeated) {
@@ -101,7 +101,7 @@ Datum apiMembers(Coding &coding, Datum stored, const MessageType &type)
         if (field.name == "volumeClaimTemplates" && type.name == "apps/v1.StatefulSetSpec")
             addTypeToClaims(value);
         if (field.name == "creationTimestamp" && value.kind == Datum::Kind::Null)
-            continue; // of a template
+            continue; // a template, such as a Pod template, has no creation time
         if (field.isInline && value.kind == Datum::Kind::Map)
             std::ranges::move(value.items, std::back_inserter(shown.items));
         else
@@ -110,8 +110,8 @@ Datum apiMembers(Coding &coding, Datum stored, const MessageType &type)
     return shown;
 }
 
-/// Kubernetes writes names and strings as byte strings. Real bytes have the tag 22, which says that they are
-/// Base64 in JSON.
+/// Converts stored CBOR to the tree that kubectl shows. Kubernetes stores names and strings as byte strings.
+/// It marks real binary data with the tag 22, which means Base64 in JSON.
 Datum apiFormOfCbor(Datum stored)
 {
     if (stored.hasTag("55799"))
@@ -125,7 +125,7 @@ Datum apiFormOfCbor(Datum stored)
     return stored;
 }
 
-/// A parser that has failed leaves a name without a value, or a Null, at the end of its tree.
+/// Removes the incomplete last item that a failed parse leaves: a name without a value, or a Null.
 void dropUnreadEnd(Datum &datum)
 {
     const bool isMap = datum.kind == Datum::Kind::Map;
@@ -148,7 +148,7 @@ Datum readKubernetesDocument(Coding &coding)
             coding.source.sliced(coding.error->offset) == "\n")
             coding.error->detail = QStringLiteral("\n");
     } else {
-        object = parseNotation(coding); // it keeps what it has read, but takes more than JSON
+        object = parseNotation(coding); // returns the part before an error, but accepts more than JSON
         if (std::optional<DecodingError> error = checkJson(coding.source))
             coding.error = std::move(error);
     }
@@ -211,7 +211,7 @@ Datum readablePartOfKubernetes(const QByteArray &value, const DecodingLimits &li
 
 Datum readKubernetesEnvelope(Coding &coding)
 {
-    if (isEncrypted(coding.source)) { // then provider:version:key:
+    if (isEncrypted(coding.source)) { // the value begins with "k8s:enc:provider:version:key:"
         const QStringList parts = QString::fromLatin1(coding.source.left(256)).split(u':');
         return coding.fail(DecodingProblem::Encrypted, 0, parts.value(2) + u':' + parts.value(4));
     }
@@ -223,7 +223,7 @@ Datum readKubernetesEnvelope(Coding &coding)
     if (message.error && message.error->problem == DecodingProblem::Malformed) {
         ObjectHead head;
         readWireHead(coding.source, head);
-        coding.error = wireProblemOf(coding.source, head, WireCheck::Structure); // it knows the cause better
+        coding.error = wireProblemOf(coding.source, head, WireCheck::Structure); // gives a more exact error
     }
     if (message.error)
         coding.fail(message.error->problem, message.error->offset + kubernetesProtobufMagic.size());

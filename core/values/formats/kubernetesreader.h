@@ -12,12 +12,12 @@ namespace etcdscope {
 
 // Reads a stored Kubernetes object into its API form: the tree that kubectl shows.
 
-/// Reads protobuf, JSON or CBOR. After an error in JSON or CBOR, the result is the part in front of it.
+/// Reads protobuf, JSON or CBOR. After an error in JSON or CBOR, it returns the part before the error.
 [[nodiscard]] Datum readKubernetesObject(Coding &coding);
 /// What can still be read of a damaged object. Null if that is nothing.
 [[nodiscard]] Datum readablePartOfKubernetes(const QByteArray &value, const DecodingLimits &limits);
 
-/// Reads the fields of protobuf as they are stored. Their places count from behind the magic bytes.
+/// Reads the protobuf fields as stored, not as kubectl shows them. Offsets start after the magic bytes.
 [[nodiscard]] Datum readKubernetesEnvelope(Coding &coding);
 /// The type with which readKubernetesEnvelope() reads this value.
 [[nodiscard]] MessageType envelopeTypeOfValue(QByteArrayView value);
@@ -25,7 +25,7 @@ namespace etcdscope {
 /// The text of a member; empty if `map` is null or has no such text. It points into `map`.
 [[nodiscard]] QByteArrayView textOfMember(const Datum *map, std::string_view name);
 
-/// For the API form `object` of `value`: see ApiObject.
+/// These two compute ApiObject::unknownFields and isKindUnknown. `object` is the decoded `value`.
 [[nodiscard]] QByteArrayList unknownKubernetesFields(QByteArrayView value, const Datum &object);
 [[nodiscard]] bool isUnknownKubernetesKind(QByteArrayView value, const Datum &object);
 

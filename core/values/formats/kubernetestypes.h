@@ -10,44 +10,40 @@
 
 namespace etcdscope {
 
-// The table of Kubernetes' built-in types. It is made at the first call and never changes, so threads share
-// it.
+// The table of Kubernetes' built-in types is built at its first use and then immutable, so it is thread-safe.
 
 struct KubernetesType : MessageType
 {
-    /// How the API writes a message. Most shapes are a single value there.
+    /// How the API shows a message. Most shapes appear as one value, such as a Time as a string.
     enum class Shape { Fields, MapEntry, Time, MicroTime, Quantity, IntOrString, Json, Strings };
 
     Shape shape = Shape::Fields;
-    std::vector<const MessageField *> byNumber = {}; ///< `fields` for quick look-ups; null = no such field
+    std::vector<const MessageField *> byNumber = {}; ///< `fields` indexed by field number; null = none
 };
 
 /// Null for a kind that is not built in.
 [[nodiscard]] const KubernetesType *typeOfKind(QByteArrayView apiVersion, QByteArrayView kind);
-/// What all other kinds have in common: their metadata.
+/// The type for any kind that is not in the table. Its only known field is `metadata`.
 [[nodiscard]] const KubernetesType &typeOfOtherKinds();
-/// The envelope of protobuf (runtime.Unknown), in which the object is just bytes.
+/// The protobuf envelope (runtime.Unknown), in which the object is an opaque field of bytes.
 [[nodiscard]] const KubernetesType &plainEnvelopeType();
-/// The envelope with an object of this kind. The fields of both are those of one map in the API.
+/// The envelope's type with the object decoded as this kind. The API shows the fields of both in one map.
 [[nodiscard]] MessageType envelopeTypeOf(QByteArrayView apiVersion, QByteArrayView kind);
 
-/// The message of a field of this table; null for a scalar or an unknown field.
+/// The message type of a field from the Kubernetes table; null for a scalar or an unknown field.
 [[nodiscard]] inline const KubernetesType *kubernetesTypeOf(const MessageField &field)
 {
     return static_cast<const KubernetesType *>(field.message);
 }
 
-/// The field that the API shows under this name, which may be one of an inline message. Null if there is
-/// none.
+/// Finds a field by the name that the API shows, also inside inline messages. Null if there is none.
 [[nodiscard]] const MessageField *apiFieldNamed(const MessageType &type, std::string_view name);
-/// The field that describes one value of a map. For all other fields, that is the field itself.
+/// For a map field, returns the field that describes its values. Returns any other field unchanged.
 [[nodiscard]] const MessageField &valueFieldOf(const MessageField &field);
-/// The field that describes `items[index]` of a repeated field: for a map, the names and the values take
-/// turns.
+/// Returns the field that describes `items[index]` of a repeated field. In a map, keys and values alternate.
 [[nodiscard]] const MessageField &fieldOfItem(const MessageField &field, size_t index);
 
-/// The apiVersion and kind that an API server adds to each claim of a StatefulSet. Protobuf does not store
-/// them.
+/// The apiVersion and kind that an API server adds to a StatefulSet's volume claims. Protobuf omits them.
 [[nodiscard]] const Datum &impliedClaimType();
 [[nodiscard]] bool isImpliedMember(const MessageType &type, const Datum &name, const Datum &value);
 

@@ -22,8 +22,8 @@ namespace {
 struct StoredField
 {
     wire::Head head = {};
-    QByteArrayView content = {}; ///< if it has a length
-    bool isWhole = true;         ///< false: the message ends inside `content`
+    QByteArrayView content = {}; ///< empty unless the field is length-delimited
+    bool isWhole = true;         ///< false if the message is truncated inside `content`
 
     [[nodiscard]] bool hasContent(quint32 number) const
     {
@@ -32,7 +32,7 @@ struct StoredField
     [[nodiscard]] bool isText(quint32 number) const { return hasContent(number) && isWhole; }
 };
 
-/// Visits the fields up to the first wrong byte, and also one that is cut. Returns where the whole ones end.
+/// Visits each field up to the first invalid byte, even a truncated one. Returns where the complete ones end.
 template<class Visit> const char *visitStoredFields(QByteArrayView message, Visit visit)
 {
     const char *at = message.begin();
@@ -70,7 +70,7 @@ OwnerReference wireOwner(QByteArrayView message)
     return owner;
 }
 
-/// Reads an ObjectMeta, and returns whether it is whole.
+/// Reads an ObjectMeta into `head`. Returns false if it is damaged or truncated.
 bool readWireMetadata(QByteArrayView message, ObjectHead &head)
 {
     bool isBroken = false;
@@ -91,8 +91,8 @@ bool readWireMetadata(QByteArrayView message, ObjectHead &head)
     return reached == message.end() && !isBroken;
 }
 
-/// Whether this is JSON of the only form that managedFields has: {"f:a":{},"f:b":{"f:c":{}}}. That is half of
-/// a Pod's bytes, and JsonScanner would take several times as long as all other checks.
+/// A fast check for the JSON in managedFields, which only nests objects: {"f:a":{},"f:b":{"f:c":{}}}. It is
+/// half of a Pod's bytes, and JsonScanner would take several times as long as all other checks together.
 bool isFieldSet(QByteArrayView text)
 {
     const char *at = text.begin();
@@ -120,15 +120,14 @@ bool isFieldSet(QByteArrayView text)
     return false;
 }
 
-/// An API server loads an object whose embedded JSON is broken, but then fails to send it, or its list, to
-/// kubectl.
+/// An API server loads an object with broken embedded JSON, but cannot send it or its list to kubectl.
 std::optional<DecodingError> embeddedJsonProblem(QByteArrayView raw)
 {
     if (raw.isEmpty() || isFieldSet(raw) || raw.startsWith(kubernetesProtobufMagic))
         return std::nullopt;
-    if (const auto first = uchar(raw.front()); first >> 5 == 5 || first == 0xd9) // a map or the tag of CBOR
+    if (const auto first = uchar(raw.front()); first >> 5 == 5 || first == 0xd9) // CBOR: a map or a tag
         return std::nullopt;
-    // An API server takes any byte above 127 inside a string, also where it is not UTF-8.
+    // An API server accepts invalid UTF-8 in a string, so non-ASCII bytes are replaced before the check.
     QByteArray text = raw.toByteArray();
     std::ranges::replace_if(
         text, [](uchar c) { return c >= 0x80; }, '?');
@@ -165,7 +164,7 @@ private:
         return false;
     }
 
-    /// Names the two usual causes of damage: a line end that a terminal or an editor has added, and a cut.
+    /// Fails if bytes follow the last complete field. Recognizes an appended newline and a truncated value.
     bool hasSoundEnd(QByteArrayView envelope)
     {
         quint32 last = 0;
@@ -242,14 +241,14 @@ private:
         return true;
     }
 
-    /// The path is put together on the way back, so a sound object pays nothing for it. `before` is the part
-    /// of the message in front of the field.
+    /// Prepends this field's name to the error's path. Only an error builds a path, so valid objects cost
+    /// nothing. `before` is the part of the message that precedes the field.
     void prependPlace(QByteArrayView before, quint32 number, const MessageField &field,
                       const KubernetesType &parent)
     {
         QString place;
         if (parent.shape == KubernetesType::Shape::MapEntry && number == 2) {
-            // A key with control characters has a wrong length, and may have swallowed the data of a Secret.
+            // Do not show a map key with control characters: a wrong length may have put secrets in it.
             visitStoredFields(before, [&place](const StoredField &key) {
                 if (key.isText(1) && std::ranges::none_of(key.content, [](uchar c) { return c < ' '; }))
                     place = u'.' + QString::fromUtf8(key.content).left(253);

@@ -12,13 +12,13 @@ namespace etcdscope {
 
 // These walk over an object in protobuf, which begins with kubernetesProtobufMagic. They build no tree.
 
-/// Fills `head`, except for its defect, as far as the bytes can be read. Returns whether the kind and the
-/// metadata are whole.
+/// Fills `head`, except for `defect`, as far as the bytes can be read. Returns whether apiVersion, kind and
+/// metadata were read completely.
 bool readWireHead(QByteArrayView value, ObjectHead &head);
 
 enum class WireCheck {
-    Structure, ///< lengths, and the wire type of each field
-    Values,    ///< also quantities and embedded JSON
+    Structure, ///< checks the length and the wire type of each field
+    Values,    ///< also checks quantities and embedded JSON
 };
 
 /// Returns the first problem, with the path of its field.

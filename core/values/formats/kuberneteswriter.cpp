@@ -22,10 +22,10 @@ namespace etcdscope {
 
 namespace {
 
-/// New JSON takes its white space from this.
+/// The JSON encoder copies the whitespace style of its source. This source makes it write minified JSON.
 constexpr char minifiedJsonSample[] = R"({"a":[0,0],"b":0})";
 
-/// A part of the object before the edit, in its API form and as it is stored. Both are null for a new part.
+/// A part of the object before the edit, as kubectl shows it and as it is stored. Null for a new part.
 struct FormerPart
 {
     const Datum *shown = nullptr;
@@ -33,7 +33,7 @@ struct FormerPart
 
     [[nodiscard]] bool shows(const Datum &wanted) const { return shown && stored && wanted == *shown; }
 
-    /// For each item of a list or a map. The items have the same order in both forms.
+    /// Returns the former part of each item of `wanted`. `shown` and `stored` have their items in one order.
     [[nodiscard]] std::vector<FormerPart> partsFor(const Datum &wanted) const
     {
         const bool isAlike = shown && stored && shown->items.size() == stored->items.size();
@@ -67,7 +67,7 @@ public:
             const Datum &name = wanted.items[i];
             if (apiFieldNamed(type, name.text) || isImpliedMember(type, name, wanted.items[i + 1]))
                 continue;
-            // The text does not say whether "7" is a text or a message, nor how an API server reads it.
+            // A field that our table lacks is shown by its number. Its type is unknown, so refuse edits.
             const Datum *const before = memberOrNull(former.shown, name.text);
             if (!before || *before != wanted.items[i + 1])
                 return fail(before ? DecodingProblem::NumberedField : DecodingProblem::UnknownField, name);
@@ -110,18 +110,18 @@ private:
     std::optional<Datum> inlineFields(const Datum &wanted, const FormerPart &former,
                                       const MessageField &field)
     {
-        if (former.stored && former.stored->kind != Datum::Kind::Map) // it is stored twice
+        if (former.stored && former.stored->kind != Datum::Kind::Map) // a list: the field appears twice
             return fail(DecodingProblem::DuplicateField, Datum::ofText(field.name));
         Datum inner = fields(wanted, former, *field.message);
         return former.stored || !inner.items.empty() ? std::optional(std::move(inner)) : std::nullopt;
     }
 
-    /// std::nullopt = the field is not stored.
+    /// Returns the field's value as protobuf stores it, or std::nullopt to omit the field.
     std::optional<Datum> fieldValue(const Datum *wanted, const FormerPart &former, const MessageField &field)
     {
         if (wanted && former.shows(*wanted))
             return *former.stored;
-        if (!wanted || wanted->kind == Datum::Kind::Null) // a zero that was not shown stays
+        if (!wanted || wanted->kind == Datum::Kind::Null) // keep a stored zero that the API form hides
             return former.stored && !former.shown ? std::optional(*former.stored) : std::nullopt;
         if (!field.isRepeated)
             return element(*wanted, former, field);
@@ -144,7 +144,7 @@ private:
         return bytes ? Datum::ofBytes(*bytes) : fail(DecodingProblem::InvalidBase64, wanted);
     }
 
-    /// A single value gets all fields that an API server would write for it.
+    /// Converts a message. If the API shows it as one value, such as a time, all its fields are rebuilt.
     Datum shaped(const Datum &wanted, const FormerPart &former, const KubernetesType &type)
     {
         using enum KubernetesType::Shape;
@@ -188,8 +188,8 @@ private:
     Coding &m_coding;
 };
 
-/// The way back of apiFormOfCbor(). `type` is that of a map with fields; `field` describes a scalar, or each
-/// item of a list or a map. Either is null if it is not known.
+/// The inverse of apiFormOfCbor(). `type` describes `wanted` if that is a message. `field` describes a
+/// scalar, or each item of a list or a map. Both are null if unknown.
 Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageType *type,
                  const MessageField *field)
 {
@@ -199,8 +199,8 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
     if (former.stored && former.stored->hasTag("55799"))
         return Datum::tagged("55799",
                              storedCbor(wanted, {former.shown, &former.stored->items.front()}, type, field));
-    if (wanted.kind ==
-        Float) // an API server writes the narrowest float that fits, so the width means nothing
+    // An API server writes the narrowest float that fits, so the former width need not be kept.
+    if (wanted.kind == Float)
         return Datum::tagged("float64", wanted);
     if (wanted.kind == Text) {
         const bool holdsBytes =
@@ -230,7 +230,7 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
 
 QByteArray writeKubernetesObject(Coding &coding, const Datum &wanted, const Datum &former)
 {
-    // YAML has shown only what JSON can say.
+    // The user has edited YAML that shows only what JSON can express, so compare both sides in that form.
     const Datum shown = asJson(former);
     Datum object = asJson(wanted);
     coding.error = conformEditedObject(object, shown);

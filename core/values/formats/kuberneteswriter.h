@@ -7,15 +7,15 @@
 
 namespace etcdscope {
 
-/// Returns the object `coding.source`, whose API form is `former`, with the API form `wanted`. It stays
-/// protobuf, JSON or CBOR. Unchanged parts keep their bytes, and so do the zeros that the API form does not
-/// show. The offset of an error is the place of a datum of `wanted`.
+/// Applies an edit to the stored object `coding.source`. `former` and `wanted` are the object as kubectl
+/// shows it, before and after. The format stays protobuf, JSON or CBOR. Unchanged parts and hidden zero
+/// values keep their bytes. An error's offset is the Datum::begin of a part of `wanted`.
 [[nodiscard]] QByteArray writeKubernetesObject(Coding &coding, const Datum &wanted, const Datum &former);
-/// Returns a kind of the table as protobuf, and any other as JSON.
+/// Encodes a new object: as protobuf if its kind is in our table of built-in types, and otherwise as JSON.
 [[nodiscard]] QByteArray writeNewKubernetesObject(Coding &coding, const Datum &wanted);
 
-/// Like writeKubernetesObject(), for the fields of protobuf as readKubernetesEnvelope() gives them. It checks
-/// no value.
+/// Like writeKubernetesObject(), but for the raw fields from readKubernetesEnvelope(). Values are not
+/// checked.
 [[nodiscard]] QByteArray writeKubernetesEnvelope(Coding &coding, const Datum &wanted, const Datum *former);
 
 } // namespace etcdscope

@@ -33,7 +33,7 @@ void addDefaults(Datum &message, const MessageType &type, qsizetype &room);
 
 void completeField(Datum &value, const MessageField &field, qsizetype &room)
 {
-    if (value.kind == Datum::Kind::Null) // a name or a value of a map
+    if (value.kind == Datum::Kind::Null) // a map entry has omitted its key or its value
         value = defaultOf(field);
     if (value.isScalar()) {
         addEnumAliases(value, field);
@@ -45,14 +45,14 @@ void completeField(Datum &value, const MessageField &field, qsizetype &room)
     }
 }
 
-/// The members of `message` are in the order of their numbers, like the fields of `type`.
+/// Inserts the missing fields. `message` must be sorted by field number. `room` is the budget of new items.
 void addDefaults(Datum &message, const MessageType &type, qsizetype &room)
 {
     std::vector<Datum> &items = message.items;
     size_t at = 0;
     for (auto next = type.fields.begin(); next != type.fields.end() && room >= 0; ++next) {
         const MessageField &field = next->second;
-        while (at < items.size() && items[at].kind != Datum::Kind::Text) // the schema does not have it
+        while (at < items.size() && items[at].kind != Datum::Kind::Text) // skip fields the schema lacks
             at += 2;
         if (at == items.size() || items[at].text != field.name) {
             if (field.hasPresence)

@@ -9,9 +9,8 @@
 
 namespace etcdscope {
 
-/// Reads a protobuf message as its application sees it. Writers leave out fields that are zero or
-/// empty, and the result has these. A field that can be unset stays missing: a message, a member of a oneof,
-/// and an optional field. An enum value with several names has the further names as its `items`.
+/// Decodes a protobuf message, and adds the zero or empty fields that writers omit. Fields with presence stay
+/// missing: messages, members of a oneof, and optional fields. The aliases of an enum value are its `items`.
 ///
 /// Returns std::nullopt if the schema or the bytes cannot be read, or if the defaults would exceed the
 /// limits. The result must not be encoded.

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The record at `begin`, if its head is whole and its content runs past `end`.
+/// Returns the truncated length-delimited field at `begin`, if its tag and length can still be read.
 std::optional<WireRecord> cutRecordAt(const QByteArray &source, qsizetype begin, qsizetype end)
 {
     google::protobuf::io::CodedInputStream stream(reinterpret_cast<const uchar *>(source.constData()) + begin,
@@ -47,7 +47,7 @@ QByteArray readableFields(Coding &coding, qsizetype begin, qsizetype end, const 
         }
         const QByteArray inner =
             readableFields(coding, record.content, record.end, *field.message, isOneValue, depth + 1);
-        // Half an entry of a map, or half a time, would read as another value.
+        // Drop a partly readable map entry or timestamp, because its remains would show a wrong value.
         const bool isWhole =
             inner == QByteArrayView(coding.source).sliced(record.content, record.end - record.content) &&
             record.begin != reached;

@@ -9,12 +9,11 @@
 
 namespace etcdscope {
 
-/// Whether a message stands for a single value, such as a time. It is kept whole or not at all.
+/// Whether a message type represents one value, such as a time. It is salvaged completely or not at all.
 using OneValueTest = std::function<bool(const MessageType &)>;
 
-/// Returns a message of `type` with the fields of a damaged one that can still be read. A message inside it
-/// keeps its readable fields. A text that is cut is left out, and so is all that follows a wrong byte in the
-/// same message.
+/// Salvages the readable fields of a damaged protobuf `message`, also in nested messages, and encodes them
+/// again. It drops a truncated string, and everything after an invalid byte in the same message.
 [[nodiscard]] QByteArray readableFieldsOf(const QByteArray &message, const MessageType &type,
                                           const OneValueTest &isOneValue, const DecodingLimits &limits);
 

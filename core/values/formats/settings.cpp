@@ -43,7 +43,7 @@ public:
     {
         return at < text.size() && signs.contains(text[at]);
     }
-    /// Before the line ending.
+    /// Returns the offset of the current line's LF or CRLF, or the end of the text.
     [[nodiscard]] qsizetype lineEnd() const
     {
         const qsizetype feed = text.indexOf('\n', at);
@@ -76,7 +76,7 @@ public:
     Coding &coding;
     const QByteArrayView text;
     qsizetype at;
-    qsizetype indent = 0; ///< of the last statement
+    qsizetype indent = 0; ///< the indentation of the line that findStatement() has found last
 };
 
 Datum iniValue(SettingsCursor &in)
@@ -96,7 +96,7 @@ Datum iniValue(SettingsCursor &in)
     return placed(inferredScalar(token), begin, begin + token.size());
 }
 
-/// Takes the lines that continue a value: after a backslash as in systemd, or indented as in Python.
+/// Appends continuation lines to `value`: those after a backslash (systemd), and indented ones (Python).
 void continueIniValue(SettingsCursor &in, Datum &value)
 {
     const qsizetype indent = in.indent;
@@ -123,7 +123,7 @@ Datum decodeIni(Coding &coding)
     SettingsCursor in(coding);
     Datum root{Datum::Kind::Map};
     Datum *section = &root;
-    while (in.findStatement(";#!")) { // MySQL has "!include"
+    while (in.findStatement(";#!")) { // "!" skips MySQL's "!include" lines like comments
         const qsizetype begin = in.at;
         const QByteArrayView line = in.upTo(in.valueEnd(";#"));
         const qsizetype end = begin + line.size();
@@ -149,7 +149,7 @@ Datum decodeIni(Coding &coding)
         const QByteArrayView name = in.upTo(sign < 0 ? end : begin + sign);
         if (name.isEmpty())
             return failInText(coding, DecodingProblem::ExpectedText, begin);
-        if (sign < 0 && (name.contains(' ') || name.endsWith(']'))) // a word alone is a switch, as in MySQL
+        if (sign < 0 && (name.contains(' ') || name.endsWith(']'))) // MySQL allows one word without "="
             return failInText(coding, DecodingProblem::ExpectedEquals,
                               begin + std::max<qsizetype>(0, name.indexOf(' ')));
         Datum value = placed({}, end, end);

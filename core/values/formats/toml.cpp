@@ -11,15 +11,15 @@
 #define TOML_EXCEPTIONS 0
 #define TOML_ENABLE_FORMATTERS 0
 #define TOML_ENABLE_WINDOWS_COMPAT 0
-// TOML 1.1. TomlReader refuses the proposals that this also enables, but that were not adopted.
+// This enables TOML 1.1, but also some proposals that were not adopted. TomlReader refuses those.
 #define TOML_ENABLE_UNRELEASED_FEATURES 1
 #define TOML_MAX_NESTED_VALUES 200
-// Some invalid texts break an assertion of toml++ before it reports their error. With NDEBUG, the compiler
-// would be told to rely on these assertions.
+// Some invalid texts fail an assertion of toml++ before it reports their error, so assertions are off. NDEBUG
+// is hidden too, because with it toml++ lets the compiler assume that they hold.
 #define TOML_ASSERT(condition) static_cast<void>(0)
 #pragma push_macro("NDEBUG")
 #undef NDEBUG
-// Its tables of Unicode classes call a branch unreachable that a letter such as "é" outside a string reaches.
+// toml++ marks a branch of its Unicode tables as unreachable, but an "é" outside a string reaches it.
 #if __has_include(<toml++/impl/preprocessor.hpp>)
 #include <toml++/impl/preprocessor.hpp>
 #else
@@ -41,8 +41,8 @@ namespace etcdscope {
 
 namespace {
 
-/// toml++ limits nested values but not dotted keys, and destroys its tables recursively. Returns the offset
-/// of a key with too many parts, or -1.
+/// Returns the offset of a dotted key with too many parts, or -1. toml++ does not limit them, and its
+/// recursive destructor would overflow the stack.
 qsizetype overlongTomlKey(const QByteArray &text)
 {
     int dots = 0;
@@ -69,7 +69,7 @@ public:
     explicit TomlReader(Coding &coding)
         : m_coding(coding)
     {
-        // A column counts characters, so every character's offset is noted.
+        // toml++ reports columns in characters, so record the byte offset of each character.
         const QByteArray &text = coding.source;
         for (qsizetype at = text.startsWith("\xef\xbb\xbf") ? 3 : 0; at < text.size(); ++at) {
             if ((uchar(text[at]) & 0xc0) != 0x80)
@@ -92,7 +92,7 @@ public:
             return failInText(m_coding, DecodingProblem::DuplicateField, offset, match.captured(1));
         if (words.contains(QLatin1String("maximum nested value depth")))
             return failInText(m_coding, DecodingProblem::TooDeep, offset);
-        // Only what was expected may be quoted: the rest is the user's text, and may be a password.
+        // Remove the user's text from the message, as it may be a password. The expected tokens stay.
         static const QRegularExpression quotation(
             QStringLiteral("^Error while parsing [^:]*: |, saw .*|(?<!expected)(?<!or)(?:^| )'.*'"),
             QRegularExpression::DotMatchesEverythingOption);
@@ -121,7 +121,7 @@ private:
         if (!m_coding.admit(depth, datum.begin))
             return datum;
         if (const toml::table *const table = node.as_table()) {
-            std::vector<std::pair<Datum, const toml::node *>> members; // toml++ sorts them by name
+            std::vector<std::pair<Datum, const toml::node *>> members; // toml++ loses the file's order
             for (const auto &[name, value] : *table)
                 members.emplace_back(placedAt(Datum::ofText(QByteArrayView(name.str())), name.source()),
                                      &value);
@@ -152,7 +152,7 @@ private:
                        QStringLiteral("this key needs quotes"));
     }
 
-    /// A date or a time is a string, as it is written.
+    /// A date or a time becomes a string with its original spelling.
     [[nodiscard]] static Datum scalarOf(const toml::node &node, QByteArrayView token)
     {
         if (const auto *const integer = node.as_integer())
@@ -166,14 +166,14 @@ private:
 
     Coding &m_coding;
     std::vector<quint32> m_characters;
-    std::vector<size_t> m_lines{0}; // the index of each line's first character
+    std::vector<size_t> m_lines{0}; // for each line, the index of its first character in m_characters
 };
 
 Datum decodeToml(Coding &coding)
 {
     if (const qsizetype at = overlongTomlKey(coding.source); at >= 0)
         return failInText(coding, DecodingProblem::TooDeep, at);
-    // toml++ builds its whole tree before an item can be counted.
+    // toml++ builds its whole tree before we can count items, so the item limit is applied to the size.
     if (coding.source.size() > std::min(coding.limits.bytes, 4 * coding.limits.items))
         return coding.fail(DecodingProblem::TooLarge, 0);
     return TomlReader(coding).read();

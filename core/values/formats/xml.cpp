@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Qt lets some punctuation pass in a name.
+/// QXmlStreamReader accepts some punctuation that XML forbids in a name, so names are checked again.
 bool isXmlName(QByteArrayView name)
 {
     return std::ranges::all_of(name, [](uchar c) {
@@ -30,7 +30,7 @@ public:
         : m_coding(coding)
         , m_start(coding.source.startsWith("\xef\xbb\xbf") ? 3 : 0)
         , m_text(wholeText(QByteArrayView(coding.source).sliced(m_start)))
-        , m_reader(m_text) // as a string, so that the encoding in the declaration does not count
+        , m_reader(m_text) // a QString, so that Qt ignores the encoding that the XML declares
         , m_offset(m_start)
     {
     }
@@ -43,7 +43,7 @@ public:
             return placed(std::move(root), 0, m_coding.source.size());
         if (m_reader.error() == QXmlStreamReader::PrematureEndOfDocumentError)
             return failInText(m_coding, DecodingProblem::UnexpectedEnd, m_coding.source.size());
-        // Qt quotes the text, which may be a part of a password.
+        // Remove the user's text from Qt's error message, because it may be part of a password.
         static const QRegularExpression quotation(
             QStringLiteral(",? but got .*| '.*'(?=.* not declared)|\\.$"),
             QRegularExpression::DotMatchesEverythingOption);
@@ -70,10 +70,10 @@ private:
     /// Where the tag begins that the reader has just read.
     qsizetype tagBegin() { return std::max<qsizetype>(0, m_coding.source.lastIndexOf('<', offset() - 1)); }
 
-    /// Reads up to the end tag. `element` has its attributes, and `end` is the end of its start tag.
+    /// Reads up to the end tag. On entry, `element` has its attributes, and `element.end` ends its start tag.
     void readContent(Datum &element, int depth)
     {
-        std::map<std::string, size_t> children; // the index of each name's value
+        std::map<std::string, size_t> children; // for each child's name, its index in `element.items`
         const qsizetype contentBegin = element.end;
         QString text;
         while (m_coding.ok() && !m_reader.atEnd() && m_reader.readNext() != QXmlStreamReader::EndElement) {
@@ -81,7 +81,7 @@ private:
                 text += m_reader.text();
             else if (m_reader.isStartElement())
                 readChild(element, children, depth + 1);
-            else if (m_reader.isDTD() && std::exchange(m_hasDoctype, true)) // Qt takes a second one
+            else if (m_reader.isDTD() && std::exchange(m_hasDoctype, true)) // Qt allows two DOCTYPEs
                 failInText(m_coding, DecodingProblem::Malformed, tagBegin());
         }
         element.end = quint32(offset());
@@ -106,7 +106,7 @@ private:
             failInText(m_coding, DecodingProblem::Malformed, begin + 1);
         if (!m_coding.admit(depth, begin))
             return;
-        std::set<QStringView> prefixes; // Qt only finds the duplicates of other attributes
+        std::set<QStringView> prefixes; // Qt reports duplicate attributes, but not duplicate xmlns ones
         const QXmlStreamNamespaceDeclarations declarations = m_reader.namespaceDeclarations();
         for (const QXmlStreamNamespaceDeclaration &declaration : declarations) {
             if (!prefixes.insert(declaration.prefix()).second)
@@ -129,7 +129,7 @@ private:
         list.items.push_back(std::move(child));
     }
 
-    /// Qt does not say where an attribute is, so it is looked up in the tag, from `at` on.
+    /// Qt gives no offsets for attributes, so they are searched for in the tag's bytes, starting at `at`.
     void addAttributes(Datum &element, qsizetype at)
     {
         const QByteArrayView tag = QByteArrayView(m_coding.source).first(element.end);
@@ -146,7 +146,7 @@ private:
                 const qsizetype valueBegin = rest.data() + 1 - tag.data();
                 at = valueBegin + size;
                 if (written != name)
-                    continue; // a namespace declaration
+                    continue; // skip an xmlns declaration, which Qt does not list as an attribute
                 const qsizetype nameBegin = written.data() - tag.data();
                 if (!isXmlName(name))
                     failInText(m_coding, DecodingProblem::Malformed, nameBegin);
@@ -158,11 +158,11 @@ private:
     }
 
     Coding &m_coding;
-    const qsizetype m_start; // after the byte order mark
+    const qsizetype m_start; // the offset of the first byte after the byte order mark
     const QString m_text;
     QXmlStreamReader m_reader; // never loads an external entity
     qsizetype m_offset;
-    qsizetype m_characters = 0; // before m_offset
+    qsizetype m_characters = 0; // the number of UTF-16 units before m_offset
     bool m_hasDoctype = false;
 };
 
