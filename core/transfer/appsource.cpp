@@ -79,7 +79,8 @@ void AppSource::recognize()
 
 void AppSource::analyze(const std::shared_ptr<const Held> &held)
 {
-    // An app that began in the parts before keeps its analysis, which saw more of it.
+    // Keep the analysis of an app only if some of its keys were already returned and others were not. That
+    // analysis saw the earlier keys, which a new one would miss.
     std::erase_if(m_analyses, [this](const SharedAnalysis &former) {
         return m_isFile || m_ranges.within(KeyRange::prefix(former->installation.root)).isEmpty() ||
                (!former->keys.entries.empty() && m_ranges.contains(former->keys.entries.front().key));
@@ -89,7 +90,7 @@ void AppSource::analyze(const std::shared_ptr<const Held> &held)
         return (m_apps && (m_apps->isIgnored({}) || m_apps->isIgnored(one.root))) ||
                std::ranges::count(m_analyses, one, &AppAnalysis::installation) > 0;
     });
-    // A file has its keys in any order, so any key may be in the parts that are not held.
+    // The keys of a file can be in any order, so no range is complete until the whole file has been read.
     if (m_isFile)
         m_ranges = m_isRead ? m_ranges.within(KeyRange::prefix(m_facts.prefix)) : KeyRanges();
     const KeyRanges known = m_isRead || held->entries.empty()

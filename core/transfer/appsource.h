@@ -13,21 +13,21 @@
 
 namespace etcdscope {
 
-/// Hands out the parts of another source, and finds the problems of the apps among them. It needs no index,
-/// and reads each key once: it holds up to AppReader::limit, analyzes those keys, and hands out the first
-/// half. Keys that it does not hold, or that lie outside the chosen ranges, are unread.
+/// Passes on the parts (batches of keys) of another source, and finds the problems of the apps that own them.
+/// It needs no index and reads each key once: it buffers keys up to AppReader::limit, analyzes them, returns
+/// the first half, and refills. Keys outside the buffer or the chosen ranges count as unread.
 class AppSource final : public KeySource
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(AppSource)
 
 public:
-    /// `all` reads the values of `choice`. `keys` is null for a file, which is read whole if `choice` names
-    /// it.
+    /// `all` is the source to wrap, and returns the keys of `choice` with their values. `keys` is null if
+    /// that source is a file. If SourceChoice::file is set, `choice.ranges` does not apply.
     AppSource(std::unique_ptr<KeySource> all, const SourceChoice &choice, KeySpace *keys, FormatRules rules);
 
     [[nodiscard]] Call<SharedPart> next() override;
-    /// For the part that was handed out last; see FormatRules::appProblems().
+    /// The app problems for the part that next() returned last; see FormatRules::appProblems().
     [[nodiscard]] const std::shared_ptr<const StoredAppProblems> &problems() const { return m_problems; }
 
 private:
@@ -42,9 +42,9 @@ private:
     const FormatRules m_rules;
     const QPointer<Apps> m_apps;
     const bool m_isFile;
-    KeyRanges m_ranges; // that are not handed out yet
+    KeyRanges m_ranges; // the key ranges that next() has not returned yet
     std::deque<SharedPart> m_parts;
-    size_t m_analyzed = 0; // the first of m_parts
+    size_t m_analyzed = 0; // how many parts at the front of m_parts are analyzed and may be returned
     FolderReader::Limit m_room = AppReader::limit;
     std::vector<SharedAnalysis> m_analyses;
     std::shared_ptr<const StoredAppProblems> m_problems;

@@ -10,15 +10,15 @@
 
 namespace etcdscope {
 
-/// The source keys that a copy has certainly written, as they were when it read them. A move deletes only
-/// these.
+/// The source keys that a copy has certainly written, each with the version that the copy read. A move
+/// deletes only these keys from the source.
 class CopiedKeys final
 {
 public:
     struct Version
     {
         qint64 modRevision = 0;
-        size_t valueHash = 0; ///< a restored cluster reuses revisions
+        size_t valueHash = 0; ///< needed because a cluster restored from a backup reuses revisions
 
         [[nodiscard]] static Version of(qint64 modRevision, QByteArrayView value);
         friend bool operator==(const Version &, const Version &) = default;

@@ -102,7 +102,8 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
             return AppCheck::of(*changes).changes();
         };
         ++m_pending;
-        // The values are validated again, because the reports no longer have each key's problems.
+        // If apps have problems, validate all values again and include these problems. They cannot be merged
+        // into m_reports, which no longer has the problems of each key.
         letFinish(AppCheck{bounds, make}.run(destination), this,
                   [this, &destination, choices, changes](const Result<AppProblems> &apps) {
                       if (!apps->empty())

@@ -16,25 +16,25 @@ namespace etcdscope {
 
 /// Where the values of a copy come from. It decides which of them are validated.
 enum class ValueOrigin {
-    File,    ///< all values
-    Cluster, ///< those that overwrite another value
-    Past,    ///< none: a snapshot or an older revision is restored
+    File,    ///< a file: all values are validated
+    Cluster, ///< another key: a value is validated only if it overwrites a value
+    Past,    ///< a snapshot or an older revision: no value is validated
 };
 
-/// See Write::isVerbatim.
+/// Whether the validator skips the value; see Write::isVerbatim.
 [[nodiscard]] constexpr bool isVerbatim(ValueOrigin origin, bool overwrites)
 {
     return origin == ValueOrigin::Past || (origin == ValueOrigin::Cluster && !overwrites);
 }
 
-/// Validates the values that a copy may write, on workers, while its preview reads on.
+/// Validates the values that a copy may write, on workers, while the copy's preview is still reading.
 class CopyValidation final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(CopyValidation)
 
 public:
-    /// Later values are not compared with their siblings, which takes several times as long.
+    /// Only this many values are compared with their sibling keys, because that check is much slower.
     static constexpr qsizetype maxWithSiblings = 1'000;
 
     explicit CopyValidation(ValueOrigin origin)
@@ -42,21 +42,24 @@ public:
     {
     }
 
-    /// Starts to validate one part. If `destination` ends meanwhile, the part may stay pending.
+    /// Starts to validate one batch. If `destination` is closed meanwhile, the batch may never finish.
     void add(KeySpace &destination, const std::vector<KeyPair> &pairs);
-    /// Starts to judge all parts together by the definitions of apps, for each outcome that CopyChoices can
-    /// have. `rows` are the pairs that differ. Unless they are all, the result is "not checked".
+    /// Starts to check the whole copy against the app definitions, once for each distinct set of writes that
+    /// the user's CopyChoices can lead to. `rows` are the pairs that differ. If `hasAllRows` is false, the
+    /// result is "not checked".
     void checkApps(KeySpace &destination, const QList<std::shared_ptr<const KeyPair>> &rows, bool hasAllRows);
-    /// Calls `next` as soon as at most `maxPending` batches are being validated, which may be at once. It
-    /// replaces an earlier `next`, and may destroy this object.
+    /// Calls `next` as soon as at most `maxPending` batches are still being validated, which may be at once.
+    /// A new `next` replaces one that is still waiting. `next` may destroy this object.
     void whenPending(int maxPending, std::function<void()> next);
     /// The problems of the keys that these choices write.
     [[nodiscard]] ProblemReport report(const CopyChoices &choices) const;
 
 private:
-    using Group = std::pair<KeyPair::Standing, KeyPair::Sort>; // CopyChoices take all of a group or none
+    // CopyChoices copy all pairs of a Group or none of them.
+    using Group = std::pair<KeyPair::Standing, KeyPair::Sort>;
 
-    using Outcome = std::pair<std::vector<Group>, bool>; // the groups that are taken, and whether they expire
+    // The groups that some CopyChoices copy, and whether any copied key gets a TTL.
+    using Outcome = std::pair<std::vector<Group>, bool>;
 
     [[nodiscard]] Outcome outcomeOf(const CopyChoices &choices) const;
     void collect(ProblemReport &into, Call<ProblemReport> validating);
@@ -64,7 +67,7 @@ private:
 
     const ValueOrigin m_origin;
     std::map<Group, ProblemReport> m_reports;
-    std::map<Outcome, ProblemReport> m_appReports; // these replace m_reports
+    std::map<Outcome, ProblemReport> m_appReports; // if an outcome has a report here, m_reports is not used
     ProblemReport m_unchecked;
     QByteArray m_firstKey;
     QByteArray m_lastKey;

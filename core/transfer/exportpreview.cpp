@@ -82,7 +82,7 @@ void ExportPreview::count()
         m_pause.start();
         return;
     }
-    // No listing has the hidden keys of v2, so the index lacks them.
+    // The v2 API never lists hidden keys (names that begin with '_'), so the index cannot count them.
     const auto isHidden = [](const KeyRange &range) { return range.begin.contains("/_"); };
     if (!m_keySet || !m_choice.hidden.isEmpty() ||
         (features.hiddenKeys && std::ranges::any_of(m_ranges, isHidden)))
@@ -133,7 +133,8 @@ void ExportPreview::askServer()
 void ExportPreview::takeAnswer(const std::optional<Error> &error)
 {
     Listing *const listing = m_listing.release();
-    listing->setParent(&m_keys->store()); // it is still emitting, and must not outlive the store
+    // The listing is still emitting its signal, so it is deleted later, but at the latest with the store.
+    listing->setParent(&m_keys->store());
     listing->deleteLater();
     if (error) {
         m_found = {.error = error};

@@ -22,13 +22,13 @@ namespace etcdscope {
 class KeySpace;
 class Listing;
 
-/// Finds out how many keys an export will have, and the names of the first ones.
-///
-/// With a query, it reads the source as the export will, after a pause that lets the user finish typing.
-/// Without one, it reads no values. Where the index has all keys, the server is not asked, and the result
-/// follows the keys as they come and go. Otherwise the server gets one request for each range, after the same
-/// pause. A server without pages would have to send everything, so it is never asked. Destroying the object
+/// Finds out how many keys an export will have, and the names of the first ones. Destroying the object
 /// cancels its work.
+///
+/// - With a query, it reads the source as the export will, after a pause that lets the user finish typing.
+/// - Without a query, it reads no values. If the index has all keys, it counts there and keeps the count up
+///   to date. Otherwise it sends one request for each range, after the same pause.
+/// - A server without paging (v2) would have to send all keys, so it gets no such request.
 class ExportPreview final : public QObject
 {
     Q_OBJECT
@@ -43,16 +43,17 @@ public:
     {
         Certainty certainty = Certainty::Unknown;
         qint64 keys = 0; ///< without the empty directories of v2; meaningless if Unknown
-        /// In byte order, at most maxNames. Unless the count is Exact, others may come between them.
+        /// The first key names in byte order, at most maxNames. Unless Exact, the list may have gaps.
         QByteArrayList names = {};
         std::optional<Error> error = {};
-        std::optional<QueryTally> tally = {}; ///< of a query
+        /// What the query has searched and skipped; empty without a query.
+        std::optional<QueryTally> tally = {};
     };
 
     explicit ExportPreview(QObject *parent = nullptr);
     ~ExportPreview() override;
 
-    /// Forgets the former outcome and counts anew. `keys` may be closed at any time, which cancels.
+    /// Discards the previous outcome and counts again. Closing `keys` cancels the count.
     void start(KeySpace &keys, const SourceChoice &choice);
     /// Ends all work and keeps outcome(). changed() is not emitted.
     void cancel();
@@ -79,19 +80,20 @@ private:
     KeySpace *m_keys = nullptr; // null unless started
     SourceChoice m_choice;
     std::optional<Outcome> m_outcome;
-    std::optional<quint64> m_keySet; // of the index, if that was current when it was counted
-    QTimer m_pause;                  // before the server is asked
+    // KeyIndex::keySet() at the last count; empty if the index was not current.
+    std::optional<quint64> m_keySet;
+    QTimer m_pause; // the delay before the server is asked
     QTimer m_follow;
     Slicer m_walk;
     std::unique_ptr<Listing> m_listing;
     std::unique_ptr<KeySource> m_matches;
     Call<SharedPart> m_reading;
 
-    // The count under way.
+    // The state of the running count.
     KeyRanges m_ranges;
     std::size_t m_range = 0;
     QByteArray m_nextKey;
-    std::optional<qint64> m_total; // of all ranges, if it is known without looking at each key
+    std::optional<qint64> m_total; // the number of keys, if the server or the index knows it without counting
     Outcome m_found;
 };
 

@@ -31,7 +31,8 @@ void FileComparison::readNext()
         emit finished(m_changes);
         return;
     }
-    if (!m_sources[*side]) // not earlier, because the prefix is certain only with the first key of the file
+    // Open the key space only now. The file's prefix is not certain until its first key has been read.
+    if (!m_sources[*side])
         m_sources[1] =
             KeySource::open({.ranges = m_ranges.within(KeyRange::prefix(file().facts().prefix))}, &m_present);
     m_reading = m_sources[*side]->next();
@@ -62,7 +63,7 @@ void FileComparison::add(const UnequalKey &key)
     const bool isOfThisCluster = facts.position.isValid() && facts.clusterId != 0 &&
                                  facts.clusterId == m_sources[1]->facts().clusterId;
     if (then && now)
-        then->lease = now->lease; // the key keeps its lease, because few files have any
+        then->lease = now->lease; // few file formats store leases, so a lease is never a difference
     if (then || m_hasAllKeys || (isOfThisCluster && now->createRevision > facts.position.value)) {
         m_changes.keys += *pastChangeOf(then ? &*then : nullptr, now ? &*now : nullptr, LeaseMatch::SameId);
     } else if (!isOfThisCluster || now->modRevision > facts.position.value) {
@@ -74,7 +75,7 @@ void FileComparison::add(const UnequalKey &key)
     m_bytes += (then ? then->value.size() : 0) + (now ? now->value.size() : 0);
 }
 
-/// SourceDiff holds one part of each side, so a key that it has just named is in the last one.
+/// Finds the key in the part of `side` that was read last. SourceDiff reports only keys of that part.
 Entry FileComparison::entryOf(size_t side, const QByteArray &key) const
 {
     const EntryBatch &keys = m_parts[side]->keys;

@@ -19,19 +19,19 @@ class FileComparison final : public QObject
     Q_DISABLE_COPY_MOVE(FileComparison)
 
 public:
-    /// Starts at once. `file` gives the keys of `ranges` in byte order. With `hasAllKeys`, a key that it
-    /// lacks did not exist. Otherwise that is known only from the cluster and the revision in its head.
-    /// `present` is borrowed.
+    /// Starts at once. `file` must return the keys of `ranges` in byte order. With `hasAllKeys`, a key that
+    /// is missing from the file did not exist when the file was written. Otherwise that is certain only if
+    /// the file's header names this cluster and a revision before the key's creation.
     FileComparison(std::unique_ptr<KeySource> file, bool hasAllKeys, KeySpace &present, KeyRanges ranges);
     ~FileComparison() override;
 
     [[nodiscard]] const KeySource &file() const { return *m_sources[0]; }
     /// How many keys were looked at so far.
     [[nodiscard]] qint64 progress() const { return m_diff.equalKeys() + m_changes.keys.size() + m_leftOut; }
-    /// Keys that the file lacks, although they are older than it and have not changed since. They are in no
-    /// row.
+    /// How many keys are missing from the file although they are older than the file and unchanged. They are
+    /// not listed as changes.
     [[nodiscard]] qint64 leftOut() const { return m_leftOut; }
-    /// Whether the error of finished() is that of file(). Then see its failure() and
+    /// Whether finished() reported an error because of the file. For the cause, see file().failure() and
     /// ImportFacts::hasNoValues.
     [[nodiscard]] bool hasFileFailed() const { return m_hasFileFailed; }
 
@@ -48,8 +48,8 @@ private:
     KeySpace &m_present;
     const KeyRanges m_ranges;
     const bool m_hasAllKeys;
-    std::array<std::unique_ptr<KeySource>, 2> m_sources; // the file and the present
-    std::array<SharedPart, 2> m_parts;                   // the last of each
+    std::array<std::unique_ptr<KeySource>, 2> m_sources; // 0 = the file, 1 = the current keys
+    std::array<SharedPart, 2> m_parts;                   // the part that was last read from each source
     SourceDiff m_diff;
     PastChanges m_changes;
     qint64 m_bytes = 0;

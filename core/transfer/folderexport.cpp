@@ -24,7 +24,8 @@ FolderExport::FolderExport(Step step, std::unique_ptr<KeySource> source, std::sh
 FolderExport::~FolderExport()
 {
     *m_isStopped = true;
-    QThreadPool::globalInstance()->start([last = std::move(m_writer)] {}); // freeing many names takes long
+    // Destroy the writer on a worker, because freeing its many file names takes long.
+    QThreadPool::globalInstance()->start([last = std::move(m_writer)] {});
 }
 
 void FolderExport::stop()

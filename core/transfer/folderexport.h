@@ -11,9 +11,9 @@
 
 namespace etcdscope {
 
-/// One step of an export into a folder: it leads the keys of a source to a FolderWriter, on workers. The
-/// steps are jobs of their own, so that the user can be asked between them. Destroying the object cancels its
-/// work.
+/// One step of an export into a folder. It reads the keys of a source and passes them to a FolderWriter on a
+/// worker. Each step is a separate job, so that the user can confirm between comparing and writing.
+/// Destroying the object cancels its work.
 class FolderExport final : public Job
 {
     Q_OBJECT
@@ -31,11 +31,13 @@ public:
                  qint64 expectedKeys);
     ~FolderExport() override;
 
-    /// Waits for the file that is being written, so that plan() says exactly what was done.
+    /// The job stays in the state Stopping until the current file is written, so plan() is exact afterwards.
     void stop() override;
 
-    [[nodiscard]] const FolderPlan &plan() const { return m_writer->plan(); } ///< once the job is not active
-    [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); } ///< requires a source
+    /// Call this only when the job is no longer active.
+    [[nodiscard]] const FolderPlan &plan() const { return m_writer->plan(); }
+    /// Call this only if the job has a source.
+    [[nodiscard]] const SourceFacts &facts() const { return m_source->facts(); }
     [[nodiscard]] const TransferFailure &failure() const { return m_failure; }
     [[nodiscard]] qint64 progress() const override { return m_source ? facts().lookedAt(m_keysRead) : 0; }
     [[nodiscard]] qint64 total() const override { return m_expectedKeys; }
@@ -46,7 +48,7 @@ private:
 
     const Step m_step;
     const std::unique_ptr<KeySource> m_source;
-    std::shared_ptr<FolderWriter> m_writer; // the worker's, while m_isWorking
+    std::shared_ptr<FolderWriter> m_writer; // only the worker may use it while m_isWorking
     const std::shared_ptr<std::atomic<bool>> m_isStopped = std::make_shared<std::atomic<bool>>(false);
     const qint64 m_expectedKeys;
     qint64 m_keysRead = 0;

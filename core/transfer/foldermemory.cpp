@@ -29,7 +29,8 @@ Position positionOfFolder(KeySpace &keys, const QString &path, const QByteArray 
 {
     const Position position{keys.preferences().revisionOfFolder(QFileInfo(path).canonicalFilePath(),
                                                                 placeOfFolder(keys, prefix))};
-    return position.value <= keys.feed().position().value ? position : Position(); // or a backup was restored
+    // A saved position that is newer than the cluster's means that the cluster was restored from a backup.
+    return position.value <= keys.feed().position().value ? position : Position();
 }
 
 } // namespace etcdscope

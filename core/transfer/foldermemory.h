@@ -9,12 +9,12 @@ namespace etcdscope {
 
 class KeySpace;
 
-// A folder of files has no head that says when it was exported, and it gets no file of ours. So the
-// connection's preferences remember the position at which it was equal to the keys with a prefix. An import
-// needs that to tell a key that has changed since from one whose file has.
+// Saves in the connection's preferences that the folder `path` was equal to the keys below `prefix` at
+// `position`. An import needs this to tell whether a key or its file has changed since. Unlike an exported
+// file, a folder has no header for the position, and we add no file of our own to it.
 
 void rememberFolder(KeySpace &keys, const QString &path, const QByteArray &prefix, Position position);
-/// Invalid if it is not known.
+/// The position that rememberFolder() has saved; invalid if there is none.
 [[nodiscard]] Position positionOfFolder(KeySpace &keys, const QString &path, const QByteArray &prefix);
 
 } // namespace etcdscope

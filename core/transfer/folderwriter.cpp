@@ -23,7 +23,7 @@ TransferFailure failureOfFolder(const QByteArray &path, const Error &error)
     return {TransferFailure::Cause::File, Error::local(printable(path) + QLatin1String(": ") + error.detail)};
 }
 
-/// Such a folder could not be read again.
+/// The failure for a folder that would have more entries than an import can read.
 TransferFailure tooManyForFolder(qint64 entries)
 {
     return failureOfFolder(
@@ -100,7 +100,7 @@ FolderWriter::Failure FolderWriter::compareKey(const SourcePart &part, qsizetype
 FolderWriter::Failure FolderWriter::finishPlan()
 {
     FileNames names;
-    QSet<QByteArray> entries; // that the folder will have
+    QSet<QByteArray> entries; // the paths of all files and folders that will exist after the export
     const auto note = [&entries](const QByteArray &path) {
         entries.insert(path);
         if (isHashedName(path.mid(path.lastIndexOf('/') + 1)))

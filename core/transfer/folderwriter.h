@@ -18,30 +18,30 @@
 
 namespace etcdscope {
 
-/// What an export into a folder has to do, and how much of that is done. The lists have paths below the
-/// folder.
+/// The work of an export into a folder, and how much of it is done. Paths are relative to the folder.
 struct FolderPlan
 {
-    qint64 keys = 0;        ///< that have a file afterwards
-    qint64 expiring = 0;    ///< of these; a file has no lease or time to live
-    qint64 directories = 0; ///< empty ones of v2, which get no file
+    qint64 keys = 0;        ///< the keys that have a file after the export
+    qint64 expiring = 0;    ///< how many of `keys` have a lease or TTL, which a file cannot store
+    qint64 directories = 0; ///< empty v2 directories, which get no file
     qint64 skipped = 0;     ///< links, pipes and devices in the folder, which are left alone
     qint64 created = 0;
-    QByteArrayList replaced = {};  ///< files with other bytes than their keys
-    QByteArrayList unmatched = {}; ///< files whose keys would be exported, but do not exist
-    bool mayDelete = true; ///< false if the source is salvaged: the keys of `unmatched` may only be lost
+    QByteArrayList replaced = {};  ///< files whose content differs from the key's value
+    QByteArrayList unmatched = {}; ///< files within the exported ranges for which no key exists
+    /// False if the source is a damaged database, which may have lost the keys of the `unmatched` files.
+    bool mayDelete = true;
 
     qint64 written = 0;
     qint64 deleted = 0;
-    ValueExit exit = {}; ///< of all `keys`
+    ValueExit exit = {}; ///< counts the exported values that contain secrets
 
     [[nodiscard]] qint64 writes() const { return created + replaced.size(); }
 };
 
-/// Makes a folder have a file for each key. It first compares all keys with the folder, which changes
-/// nothing, and then gets the same keys again and writes those that differ. A key that has a file keeps it,
-/// whatever its name is. All functions block; one worker at a time uses the object. After a failure it cannot
-/// go on.
+/// Writes one file for each key into a folder, in two passes. compare() gets all keys and changes nothing.
+/// write() then gets the same keys and writes those that differ. If a key already has a file, that file keeps
+/// its name. All functions block, and only one worker at a time may use the object. After a failure it cannot
+/// continue.
 class FolderWriter final
 {
 public:
@@ -49,10 +49,10 @@ public:
 
     struct Order
     {
-        QString path;           ///< of a folder that exists
-        QByteArray prefix = {}; ///< of all keys; it is no part of the files' names
-        /// Whether the source would give this key if it existed. Otherwise its file is not unmatched. Null =
-        /// yes.
+        QString path;           ///< the folder, which must exist
+        QByteArray prefix = {}; ///< the common prefix of the keys, which is left out of the file names
+        /// Whether the export would include `key` if it existed. Only the file of such a key can be reported
+        /// in FolderPlan::unmatched. Null means all keys.
         std::function<bool(const QByteArray &key)> isListed = {};
         FormatRules rules = {}; ///< for FolderPlan::exit
     };
@@ -62,8 +62,8 @@ public:
     /// deleteUnmatched() does nothing from now on.
     void forbidDeleting() { m_plan.mayDelete = false; }
 
-    // With `isStopped` set, these end soon. A null part is the end of the keys. The file of a key in
-    // SourcePart::leftOut is left alone.
+    // These three return early once `isStopped` is set. Call compare() with a null part after the last keys.
+    // The file of a key in SourcePart::leftOut is neither written nor deleted.
 
     [[nodiscard]] Failure compare(const SourcePart *part, const std::atomic<bool> &isStopped);
     [[nodiscard]] Failure write(const SourcePart &part, const std::atomic<bool> &isStopped);
@@ -78,7 +78,7 @@ private:
         DiskFolder::Existing existing = DiskFolder::Existing::Refuse;
     };
 
-    /// Notes that the key exists, and returns its file; null if it has none. `key` is without the prefix.
+    /// Records that the key exists, and returns its file, or null if it has none. `key` has no prefix.
     const FolderListing::Item *noteKey(const QByteArray &key);
     [[nodiscard]] Failure compareKey(const SourcePart &part, qsizetype i);
     [[nodiscard]] Failure finishPlan();
@@ -86,9 +86,9 @@ private:
     const Order m_order;
     const DiskFolder m_folder;
     std::optional<FolderListing> m_listing;
-    std::vector<bool> m_hasKey; // for each file of the listing
+    std::vector<bool> m_hasKey; // for each file of m_listing, whether its key exists
     QByteArrayList m_newKeys;
-    QHash<QByteArray, Target> m_targets; // by the keys without the prefix
+    QHash<QByteArray, Target> m_targets; // the files to write, by key without the prefix
     FolderPlan m_plan;
 };
 

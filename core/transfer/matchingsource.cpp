@@ -18,9 +18,12 @@ namespace etcdscope {
 namespace {
 
 constexpr std::size_t maxWaitingParts = 4;
-constexpr qsizetype maxStretchGap = 500; // unwanted keys that cost less than another request
+// Two matches share a request if at most this many other keys lie between them. Reading those costs less than
+// another request.
+constexpr qsizetype maxStretchGap = 500;
 
-/// No file has revisions, and only a dump of etcd says that a key does not expire.
+/// Prepares a file's key for a query. Files have no revisions. A missing lease or TTL means "does not expire"
+/// only in a dump of etcd, and is unknown in other formats.
 QueriedKey queriedKeyOfFile(const SourcePart &part, qsizetype i, std::optional<ImportFormat> format)
 {
     const bool isDump = format == ImportFormat::Export || format == ImportFormat::EtcdctlJson ||
@@ -74,7 +77,7 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
     all.query = m_query.text();
     if (keys) {
         connect(keys, &KeySpace::closing, this, [this] { fail({TransferFailure::Cause::Closed}); });
-        m_leases = choice.at.isValid() ? nullptr : keys->leases(); // they only know the present
+        m_leases = choice.at.isValid() ? nullptr : keys->leases(); // leases cannot be read at a past revision
         if (!choice.picks && !choice.names)
             m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
         const StoreFeatures features = keys->store().features();

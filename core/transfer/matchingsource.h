@@ -17,11 +17,11 @@
 
 namespace etcdscope {
 
-/// Those keys of another source that a SourceChoice wants by its query, its picks or its names. It reads on
-/// while workers judge the parts before.
+/// A source that returns only the keys selected by SourceChoice::query, `picks` or `names`. It reads ahead
+/// while workers match the earlier parts.
 ///
-/// If a key space with a history can be judged without its values, all names are read first. Then only the
-/// stretches with wanted keys are read with their values, at the same position.
+/// If the store has a history and the query needs no values, it first reads only the names. It then reads the
+/// values of just the ranges that have matches ("stretches"), at the same revision.
 class MatchingSource final : public KeySource
 {
     Q_OBJECT
@@ -62,16 +62,16 @@ private:
     FormatRules m_rules;
     Leases *m_leases = nullptr;
     std::unique_ptr<KeySource> m_all;
-    std::shared_ptr<BatchMatcher> m_matcher; // only for the query of a key space
+    std::shared_ptr<BatchMatcher> m_matcher; // null unless a query is matched against a key space
     std::list<Waiting> m_waiting;            // in the order of the source
     Call<SharedPart> m_reading;
     std::optional<Promise<SharedPart>> m_asked;
     Pass m_pass = Pass::Only;
-    qsizetype m_picked = 0; // bits of SourceChoice::picks that are used up
+    qsizetype m_picked = 0; // the index of the next bit of SourceChoice::picks
 
-    std::vector<KeyRange> m_stretches; // each begins and ends with a wanted key
+    std::vector<KeyRange> m_stretches; // the ranges whose values are read; each begins and ends with a match
     QBitArray m_picksOfStretches;
-    qsizetype m_gap = 0; // keys since the last wanted one
+    qsizetype m_gap = 0; // the number of keys since the last match
 
     bool m_isRead = false;
     bool m_hasFailed = false;

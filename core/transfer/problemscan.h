@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// The result of `check` for some keys. Each value has passed, or is in one of the two lists.
+/// The result of the subcommand `check` for some keys. Each value has passed, or is in one of the two lists.
 struct ProblemScan
 {
     qint64 passed = 0;

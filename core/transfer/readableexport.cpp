@@ -40,7 +40,8 @@ QByteArray compactJsonOf(const Datum &datum)
     return json;
 }
 
-/// Stored files depend on this layout, so it is not the editor's, which may change.
+/// Indents compact JSON. Importing existing exports depends on exactly this layout, so the editor's
+/// formatter, which may change, is not used.
 QByteArray indentedJson(const QByteArray &compact, int indent)
 {
     if (indent < 0)
@@ -87,7 +88,7 @@ YamlNote noteOfJson(const QByteArray &stored, const QByteArray &compact)
     return {.format = "JSON", .text = stored};
 }
 
-/// Whether an export shows a value of this format as it is stored. Text needs no name.
+/// Whether `format` names a text format, which an export writes unchanged. An empty name means plain text.
 bool isTextFormatName(QByteArrayView format)
 {
     return format.isEmpty() || std::ranges::any_of(valueDecoders(), [format](const ValueDecoder *decoder) {
@@ -184,7 +185,8 @@ QByteArray YamlNote::toLine() const
         members += R"("text":)" + jsonQuoted(text);
     if (members.isEmpty())
         return {};
-    // YAML has more line ends and forbidden characters than JSON escapes.
+    // Escape DEL and all non-ASCII characters. JSON allows them, but YAML forbids some and reads others as
+    // line ends.
     QByteArray line = "# {";
     for (const QChar c : QString::fromUtf8(members.join(','))) {
         if (c.unicode() < 0x7f)

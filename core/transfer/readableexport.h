@@ -11,29 +11,29 @@
 
 namespace etcdscope {
 
-// What the CSV and YAML exports write so that an import gets the same bytes, and how it is read again.
+// The metadata that CSV and YAML exports add so that an import restores the exact bytes, and its parsing.
 
-/// The name in place of a format for an empty directory of v2.
+/// The format name that an export writes for an empty v2 directory.
 inline constexpr char directoryFormatName[] = "Directory";
 inline constexpr char yamlHeadStart[] = R"(# {"format":"etcdscope-export")";
-/// The second line of a YAML export whose keys have notes.
+/// The second line of a YAML export that writes a YamlNote above its keys. Older exports lack this line.
 inline constexpr char yamlNotesLine[] =
     "# The comment above a key is for an import. Without one, the value is text.\n";
 
-/// Whether apostrophes stand before something that a spreadsheet would run. The export puts one more before
-/// such a text, so taking one away is always right.
+/// Whether the cell is a formula behind one or more apostrophes, such as `'=1+1`. The export adds an
+/// apostrophe to such a cell too, so an import can always remove exactly one.
 [[nodiscard]] bool isGuardedCell(QByteArrayView cell);
 
-/// Turns what an export shows in the named format into the stored value. False if it was decoded, so that the
-/// bytes are unknown.
+/// Converts `key.value` from the form that an export writes for `format` to the stored bytes. Returns false
+/// if the export has decoded the value, so that the stored bytes are unknown.
 [[nodiscard]] bool restoreExported(ImportedKey &key, QByteArrayView format);
-/// Whether restoreExported() gets the stored bytes back from what an export writes under this name.
+/// Whether restoreExported() can recover the stored bytes of a value with this format name.
 [[nodiscard]] bool isRestorableFormat(QByteArrayView format);
-/// Whether an export names a decoded value like this.
+/// Whether `format` is a name that an export gives to a decoded value, such as "gzip > JSON".
 [[nodiscard]] bool isDecodedFormat(QByteArrayView format);
-/// In place of the seconds of a lease that a damaged database has lost.
+/// What an export writes as the TTL if a damaged database has lost the key's lease.
 inline constexpr const char *unknownTtlName = "unknown";
-/// False unless `seconds` is a TTL as an export writes it. Counts an unknown one in `unknownTtls`.
+/// Parses an exported TTL into `key.seconds`; false if it is invalid. "unknown" increments `unknownTtls`.
 [[nodiscard]] bool restoreTtl(ImportedKey &key, QByteArrayView seconds, qint64 &unknownTtls);
 
 /// The comment above a key of a YAML export.
@@ -42,18 +42,18 @@ struct YamlNote
     QByteArray format = {}; ///< empty = text
     QByteArray ttl = {};
 
-    // JSON is shown as YAML. These say how it was laid out.
-    int indent = -1;      ///< spaces for each level; 0 = one line with spaces; -1 = without any
-    QByteArray end = {};  ///< the white space after it
-    QByteArray text = {}; ///< all of it, where the above do not give it
+    // A JSON value is exported as YAML. The fields below let an import restore its original layout.
+    int indent = -1;      ///< spaces per level; 0 = one line with spaces; -1 = no white space
+    QByteArray end = {};  ///< the white space after the JSON
+    QByteArray text = {}; ///< the whole stored text, if `indent` and `end` cannot reproduce it
 
-    /// For the value that yamlMember() writes. It must have been decoded without an error.
+    /// Returns the note for a value that yamlMember() writes. `value` must have no decoding error.
     [[nodiscard]] static YamlNote of(const DecodedValue &value);
-    /// Nothing if `line` is no note.
     [[nodiscard]] static std::optional<YamlNote> fromLine(QByteArrayView line);
-    /// With its line end; empty if there is nothing to say.
+    /// Returns the comment line with its line break, or an empty array if all fields have their defaults.
     [[nodiscard]] QByteArray toLine() const;
-    /// The stored value, from JSON without white space. If that was edited, the edit counts.
+    /// Restores the original layout of `compact`, the JSON read from the YAML. If the user has edited the
+    /// YAML so that it no longer matches `text`, the edited content wins.
     [[nodiscard]] QByteArray storedJson(const QByteArray &compact) const;
 };
 

@@ -7,15 +7,15 @@
 
 namespace etcdscope {
 
-/// The keys of a file or a folder in byte order, without their TTLs. A first pass finds any error before a
-/// key is returned. The second pass streams a file that is sorted, and holds any other in memory.
+/// Returns the keys of a file or a folder in byte order, without their TTLs. A first pass finds any error
+/// before a key is returned. The second pass streams a sorted file, and sorts any other file in memory.
 class SortedFileSource final : public KeySource
 {
 public:
     struct Counts
     {
-        qint64 entries = 0; ///< of the whole file, with empty directories, as SourceFacts::keys counts them
-        qint64 outside = 0; ///< values that are skipped
+        qint64 entries = 0; ///< all keys of the file, including empty directories, as in SourceFacts::keys
+        qint64 outside = 0; ///< the keys that were skipped because they are outside the ranges
         QByteArray firstOutside = {};
     };
 

@@ -15,7 +15,7 @@ QByteArray unifiedHunks(const Difference &diff, bool isPatch)
         return QByteArray::number(lines.first + (lines.count > 0 ? 1 : 0)) + ',' +
                QByteArray::number(lines.count);
     };
-    // Most values lack the last line feed, so that is only worth a line where the sides disagree.
+    // Most values have no final line feed, so print "No newline" only in a patch or if one side has it.
     const bool marksEnd = isPatch || (!diff.left.isEmpty() && !diff.right.isEmpty() &&
                                       diff.left.endsWith('\n') != diff.right.endsWith('\n'));
     QByteArray text;
@@ -36,7 +36,8 @@ QByteArray byteOrderMarkOf(const QByteArray &text)
     return charset ? charsetName(*charset).toLatin1() : QByteArray("none");
 }
 
-/// Decoding drops both from formats such as JSON, so it looks at the stored bytes if they are text.
+/// Records differences in line ends and byte order marks. Decoding drops both from formats such as JSON, so
+/// this looks at the stored bytes if they are text.
 void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, UnifiedDiff &diff)
 {
     const auto &[left, right] = pair.values;
@@ -53,7 +54,7 @@ void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, Unif
         diff.lineEnds = ends;
 }
 
-/// An empty value fits no format.
+/// Clears the format of a side whose value is empty, because decoding an empty value would fail.
 ValuePair withoutFormatsOfEmpty(ValuePair pair)
 {
     for (size_t side = 0; side < pair.values.size(); ++side) {

@@ -15,8 +15,8 @@ struct UnequalKey
     std::array<std::optional<QByteArray>, 2> values = {}; ///< old and new; std::nullopt = no such key
 };
 
-/// Compares two sources that are in byte order, and holds one part of each. The side 0 is the old one. It
-/// ignores leases, TTLs and directories.
+/// Compares two sources that are sorted in byte order, and holds only one part of each. Side 0 is the old
+/// one. It ignores leases, TTLs and directories.
 class SourceDiff final
 {
 public:
@@ -41,18 +41,18 @@ private:
 /// The difference between the decoded values of a key.
 struct UnifiedDiff
 {
-    QByteArray hunks = {}; ///< UTF-8; empty if either of the next two is set
+    QByteArray hunks = {}; ///< UTF-8; empty if `isBinary` or `isSameText` is set
     bool isBinary = false;
-    bool isSameText = false; ///< only the bytes differ
+    bool isSameText = false; ///< the bytes differ, but they decode to the same text
     bool isMasked = false;
-    // What the hunks do not make visible, old and new. A pair is empty unless its sides differ.
+    // Differences that the hunks do not show, as {old, new}. A pair is empty if both sides agree.
     std::array<QByteArray, 2> lineEnds = {};       ///< "LF", "CRLF", "CR", or several, such as "LF+CRLF"
     std::array<QByteArray, 2> byteOrderMarks = {}; ///< the name of the character set, or "none"
 
-    /// Masks what FormatRules::secrets() asks for. A changed secret is a changed line. Call it on a worker.
+    /// Masks by FormatRules::secrets(); a changed secret still shows as a changed line. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);
-    /// The same, but plain text is compared as it is stored, and each missing last line feed is marked. So
-    /// `patch` accepts the hunks. `existsOnBothSides` tells an empty value from a missing key.
+    /// Like of(), but `patch` accepts the hunks: plain text is compared as it is stored, and each missing
+    /// final line feed is marked. `existsOnBothSides` distinguishes an empty value from a missing key.
     [[nodiscard]] static UnifiedDiff patchOf(const ValuePair &pair, bool existsOnBothSides);
 };
 

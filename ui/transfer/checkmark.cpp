@@ -13,7 +13,7 @@ void paintCheckMark(QPainter &painter, const QRect &box, Qt::CheckState state)
 {
     if (state == Qt::Unchecked)
         return;
-    const QPalette accent = QApplication::palette(); // that of a list has the pale tint
+    const QPalette accent = QApplication::palette(); // a list's own palette has only a pale highlight
     const QColor mark = accent.color(QPalette::Active, QPalette::HighlightedText);
     const QColor fill = accent.color(QPalette::Active, QPalette::Highlight);
     flat::drawBox(painter, box, fill, fill);

@@ -8,8 +8,8 @@ class QRect;
 
 namespace etcdscope {
 
-/// Covers the style's check box in a list, whose "partly" is a grey square that looks disabled. It paints
-/// nothing over an unchecked box.
+/// Paints our check mark over the style's check box in a list. The style draws "partially checked" as a grey
+/// square, which looks disabled. An unchecked box is left as it is.
 void paintCheckMark(QPainter &painter, const QRect &box, Qt::CheckState state);
 
 } // namespace etcdscope

@@ -22,12 +22,13 @@ void CopyPage::enablePasting()
     installEventFilter(this);
     m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
-        if (hasPastedText()) // the form shows them only for a file that exists
+        if (hasPastedText()) // by itself, the form shows the import options only for a real file
             m_source->options()->show();
     });
 }
 
-/// Paste imports the clipboard, unless a field takes it. The field for the file only takes a path.
+/// The Paste shortcut imports the clipboard, unless a text field handles it. The file field handles it only
+/// if the text looks like a path.
 bool CopyPage::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste))
@@ -50,7 +51,8 @@ void CopyPage::importClipboard()
         return message().showMessage(
             Severity::Note, tr("The clipboard has no text. Copy etcdctl put commands or .env lines first."));
     message().dismiss();
-    // A prefix that an earlier source has proposed would move keys that have full names.
+    // Clear the destination prefix that was proposed for an earlier source. It would be put before pasted
+    // keys that already have their full names.
     if (!hasPastedText() || formatOfPastedKeys(text) == ImportFormat::EtcdctlPuts)
         m_destination->propose({});
     importText(text);

@@ -39,12 +39,13 @@ KeySpace *lastOpenedSnapshot(const OpenPlaces &places)
 void CopyPage::presentRestore(const TransferRequest &request)
 {
     KeySpace *const snapshot = lastOpenedSnapshot(m_places);
-    const bool isSelected = !request.selection.isEmpty(); // these keys are meant, whatever they were then
+    // Selected keys are restored by name. Their old values in the snapshot may not match the query.
+    const bool isSelected = !request.selection.isEmpty();
     m_source->restore(snapshot, request.prefix,
                       {.ranges = isSelected ? request.selection : KeyRanges(KeyRange::prefix(request.prefix)),
                        .query = isSelected ? QueryText() : request.query});
     m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
-    m_prefersDestination = true; // the results were found there
+    m_prefersDestination = true; // apply the query to the cluster, where the user found the results
     m_awaitsSnapshot = !snapshot;
     refresh();
     if (snapshot)
@@ -63,13 +64,15 @@ void CopyPage::askForSnapshot()
     dialog->open();
 }
 
-/// The snapshot has come to the front in a tab of its own.
+/// Continues the restore after the user has opened a snapshot. Its new tab is in front, so this goes back to
+/// the destination's tab and repeats the request there.
 void CopyPage::takeOpenedSnapshot()
 {
     if (!m_awaitsSnapshot || !lastOpenedSnapshot(m_places))
         return;
     m_awaitsSnapshot = false;
-    if (m_run || m_source->place() || m_source->isFile() || m_source->isFolder()) // the user has gone on
+    // Do nothing if the user has meanwhile chosen another source or started a copy.
+    if (m_run || m_source->place() || m_source->isFile() || m_source->isFolder())
         return;
     const SourceChoice chosen = m_source->choice();
     const bool isWhole = chosen.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()));

@@ -25,7 +25,8 @@ namespace etcdscope {
 CopyJob CopyPage::plannedJob() const
 {
     const Survey &found = *survey();
-    // A resumed job must read the file as the preview did, whatever the default of a later release is.
+    // Store the detected option, so that a resumed job reads the file as the preview did, even if a later
+    // release has another default.
     SourceChoice source = found.choice();
     source.import.removesGuards = found.sourceFacts().import.used.removesGuards;
     return {.source = source,
@@ -42,7 +43,7 @@ CopyJob CopyPage::plannedJob() const
 
 void CopyPage::start(bool isConfirmed)
 {
-    if (!survey()) // the source was closed while the question stood
+    if (!survey()) // the source's tab was closed while the confirmation was open
         return message().showMessage(Severity::Critical,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
     adopt(*m_destination->keys(),
@@ -82,7 +83,8 @@ void CopyPage::showJob(const CopyJob &job, const KeySpace &to)
     m_directories->setChecked(job.choices.keepsDirectories);
 }
 
-/// Clusters that were set up alike have the same id, so the name has to agree too.
+/// Finds the job's source among the open tabs. Clusters with the same setup have the same id, so the
+/// connection name must match too.
 KeySpace *CopyPage::sourceOf(const CopyJob &job) const
 {
     for (const Place &place : m_places.all()) {
@@ -139,7 +141,8 @@ void CopyPage::addUndoButton(const CopyRun &run)
     connect(button, &QPushButton::clicked, this, [this, undo] { Workspace::lead(this, undo); });
 }
 
-/// The source's own tab asks, so that its lock, its confirmation and its undo apply.
+/// Offers to finish a move by deleting the source keys. The source's tab does the deleting, so that its
+/// read-only lock, its confirmation and its undo apply.
 void CopyPage::offerToDeleteOriginals(const CopyRun &run)
 {
     const Journal &journal = m_destination->keys()->journal();
@@ -164,7 +167,8 @@ void CopyPage::offerToDeleteOriginals(const CopyRun &run)
     };
     connect(message().addButton(tr("Delete Originals…"), QStringLiteral("copyDeleteOriginals")),
             &QPushButton::clicked, this, askInSource, Qt::QueuedConnection);
-    if (isVisible() && run.job().leftAlone + run.job().refused == 0) // otherwise the outcome comes first
+    // If some keys had conflicts or were refused, stay here, so that the user first reads the outcome.
+    if (isVisible() && run.job().leftAlone + run.job().refused == 0)
         askInSource();
 }
 
@@ -201,7 +205,8 @@ void CopyPage::followRun()
         message().showMessage(isWhole ? Severity::Note : Severity::Warning, TransferText::outcome(*run));
         addUndoButton(*run);
         endWork();
-        // The comparison afterwards. A copy into its own source would find what it has just written.
+        // Compare again to show the result of the copy. Skip that if the destination lies inside the source,
+        // where the comparison would take the new copies for source keys.
         if (m_source->keys() != m_destination->keys() ||
             !run->job().mapping.to.startsWith(run->job().mapping.from) || m_source->choice().at.isValid())
             startSurvey(Survey::Extent::Source, run->job().mapping.unchangedSince);

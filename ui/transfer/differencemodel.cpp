@@ -25,7 +25,8 @@ std::optional<QByteArray> valueInTarget(const ComparedKey &key)
     return key.target ? std::optional(key.target->value) : std::nullopt;
 }
 
-/// A key that is refused without a start for an edit shows the source's value, so that it can be judged.
+/// The value for the "after" side of the diff. If the key is refused and has no draft, this is the source's
+/// value, so that the user can still see the difference.
 std::optional<QByteArray> valueAfterStaging(const ComparedKey &key, const PromotedValue &promoted)
 {
     return key.source ? std::optional(promoted.value.value_or(key.source->value)) : std::nullopt;
@@ -87,7 +88,8 @@ DifferenceModel::DifferenceModel(QObject *parent)
 
 DifferenceModel::~DifferenceModel()
 {
-    QThreadPool::globalInstance()->start([former = std::move(m_comparison)] {}); // freeing takes long
+    // Destroy the comparison on a worker, because freeing a large one takes long.
+    QThreadPool::globalInstance()->start([former = std::move(m_comparison)] {});
 }
 
 void DifferenceModel::setComparison(CheckedComparison comparison)
@@ -336,7 +338,8 @@ QVariant DifferenceModel::headerData(int section, Qt::Orientation orientation, i
     if (orientation != Qt::Horizontal)
         return {};
     const bool isSorted = section == m_sortColumn;
-    if (role == Qt::InitialSortOrderRole) // the keys are in order before the first click
+    // The rows start out sorted by key, so the first click on the sorted column must reverse the order.
+    if (role == Qt::InitialSortOrderRole)
         return int(isSorted && m_order == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder);
     if (role != Qt::DisplayRole)
         return {};

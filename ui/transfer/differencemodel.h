@@ -16,10 +16,10 @@ namespace etcdscope {
 
 class LineCache;
 
-/// A comparison with the keys that the user has checked. A copy can be used on any thread.
+/// A comparison, and which of its keys the user has checked. A copy of this struct can be used on any thread.
 struct CheckedComparison
 {
-    /// All that filtering and counting need. Reading 100,000 whole keys instead would stall the window.
+    /// A compact copy of what filtering and counting need. Scanning 100,000 ComparedKeys would stall the UI.
     struct State
     {
         ComparedKey::Kind kind = ComparedKey::Kind::Same;
@@ -28,9 +28,9 @@ struct CheckedComparison
     };
 
     std::shared_ptr<const RuledComparison> result = {};
-    std::vector<State> states = {}; ///< by RuledComparison::keys()
+    std::vector<State> states = {}; ///< one for each of RuledComparison::keys()
 
-    /// Checks all that can be staged, except deletions and the keys that the user has unchecked in `former`.
+    /// Checks every stageable key, except deletions and the keys that the user has unchecked in `former`.
     [[nodiscard]] static CheckedComparison of(const std::shared_ptr<const RuledComparison> &result,
                                               const CheckedComparison &former);
 };
@@ -40,7 +40,7 @@ struct PendingInTarget
 {
     enum class State { None, Staged, OtherChange, Edited };
 
-    std::vector<State> states = {};              ///< by RuledComparison::keys()
+    std::vector<State> states = {};              ///< one for each of RuledComparison::keys()
     QHash<QByteArray, PromotedValue> edits = {}; ///< by ComparedKey::name; see RuledComparison::checkEdit()
     QSet<QByteArray> unfilled = {};              ///< the staged keys that still need a value
 
@@ -49,7 +49,7 @@ struct PendingInTarget
                                             const QHash<QByteArray, QByteArray> &drafts);
 };
 
-/// How the keys of a comparison are put into words. Only the target can change.
+/// The names and formats for displaying the sides of a comparison, and whether the target is writable.
 struct ComparisonLook
 {
     QString source = {};
@@ -79,7 +79,7 @@ public:
 
     void setComparison(CheckedComparison comparison);
     [[nodiscard]] const CheckedComparison &comparison() const { return m_comparison; }
-    /// It must have been made for the present comparison.
+    /// `pending` must have been made for the current comparison.
     void setPending(PendingInTarget pending);
     [[nodiscard]] const PendingInTarget &pending() const { return m_pending; }
     /// The user's edit of the key in the target, or else ComparedKey::promoted.
@@ -88,24 +88,24 @@ public:
     [[nodiscard]] const ComparisonLook &look() const { return m_look; }
     void setShownKinds(const Kinds &kinds);
 
-    /// The place of a row's key in RuledComparison::keys(). It does not depend on the filters and the order.
+    /// The index of a row's key in RuledComparison::keys(), which filtering and sorting do not change.
     [[nodiscard]] size_t placeOfRow(int row) const { return m_shown[size_t(row)]; }
-    [[nodiscard]] int rowOfPlace(size_t place) const; ///< -1 if it is not shown
+    [[nodiscard]] int rowOfPlace(size_t place) const; ///< -1 if the key is filtered out
     [[nodiscard]] const ComparedKey &keyAt(int row) const
     {
         return m_comparison.result->keys()[placeOfRow(row)];
     }
     [[nodiscard]] ListCell changeCell(int row) const;
-    /// "Edit for production…"; empty if the key cannot be opened as an edit.
+    /// The text of the key's edit link, such as "Edit for production…"; empty if the key cannot be edited.
     [[nodiscard]] QString editText(const ComparedKey &key) const;
-    /// Returns the key without actions. It must not be of the kind Same.
+    /// Returns the key's diff for the review pane, without buttons. The key's kind must not be Same.
     [[nodiscard]] ReviewItem reviewItem(const RuledComparison &result, const ComparedKey &key) const;
 
-    /// Checks those of the rows that can be staged, or unchecks them if they are all checked. `rows` ascend.
+    /// Checks the stageable rows among `rows`, or unchecks them if all are checked. `rows` must be ascending.
     void toggleChecks(const std::vector<int> &rows);
     void toggleAllChecks();
-    [[nodiscard]] Tally tally() const { return m_tally; } ///< of the shown rows
-    /// Of the shown rows, in no particular order.
+    [[nodiscard]] Tally tally() const { return m_tally; } ///< counts only the shown rows
+    /// The changes of the rows that are shown and checked, in no particular order.
     [[nodiscard]] StagedChanges checkedChanges() const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
@@ -114,7 +114,7 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
-    /// The column Change groups the keys by their kind.
+    /// Sorting by the Change column groups the keys by their kind.
     void sort(int column, Qt::SortOrder order) override;
 
 signals:

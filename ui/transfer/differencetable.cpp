@@ -20,9 +20,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int checkBoxIndent = 9; // beyond the style's margin of 3
+constexpr int checkBoxIndent = 9; // in pixels, added to the style's margin of 3
 
-/// The style puts a check box at the very edge of its cell.
+/// Indents the cell, because the style would put the check box at its very edge.
 QStyleOptionViewItem withIndentedBox(QStyleOptionViewItem option)
 {
     option.rect =
@@ -30,7 +30,8 @@ QStyleOptionViewItem withIndentedBox(QStyleOptionViewItem option)
     return option;
 }
 
-/// The end of a cell of the column Change. The link leaves half of the cell to the reason.
+/// The area of the edit link at the end of a Change cell. It takes at most half of the cell, so that the
+/// reason for the refusal stays visible.
 QRect editLinkRect(const QRect &cell, const QString &link, const QWidget &view)
 {
     const int width =
@@ -71,7 +72,7 @@ protected:
     }
 
 private:
-    /// The folders of a key are muted, and are cut first in a narrow column.
+    /// Paints the key with its folder path in a muted color. A narrow column elides the start of the path.
     void paintKey(QPainter &painter, QStyleOptionViewItem option, const QModelIndex &index) const
     {
         initStyleOption(&option, index);
@@ -108,7 +109,7 @@ private:
     const DifferenceModel &m_model;
 };
 
-/// Its state comes from the rows, so a click does not change it.
+/// The "check all" box. Its state is computed from the rows, so a click does not toggle it directly.
 class AllRowsBox final : public QCheckBox
 {
 public:
@@ -121,14 +122,14 @@ protected:
         QCheckBox::paintEvent(event);
         QStyleOptionButton option;
         initStyleOption(&option);
-        const int inset = hasFocus() ? 2 : 0; // the outline shows the focus
+        const int inset = hasFocus() ? 2 : 0; // keep the focus outline visible
         const QRect box = style()->subElementRect(QStyle::SE_CheckBoxIndicator, &option, this);
         QPainter painter(this);
         paintCheckMark(painter, box.adjusted(inset, inset, -inset, -inset), checkState());
     }
 };
 
-/// Has a check box before the first title.
+/// A header with a check box before the first column's title.
 class CheckableHeader final : public QHeaderView
 {
 public:

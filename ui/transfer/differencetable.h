@@ -10,15 +10,14 @@ namespace etcdscope {
 
 class DifferenceModel;
 
-/// The rows of a DifferenceModel. Space checks the selected rows, and the box in the header all rows. The
-/// current key stays current when the rows are filtered or sorted.
+/// Shows a DifferenceModel. Space toggles the checks of the selected rows, and the box in the header those of
+/// all rows. The current key stays current when the rows are filtered or sorted.
 class DifferenceTable final : public RowTable
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(DifferenceTable)
 
 public:
-    /// `model` is borrowed.
     DifferenceTable(DifferenceModel &model, QWidget *parent);
 
     /// From top to bottom.
@@ -38,8 +37,8 @@ private:
     void restoreCurrentRow();
 
     DifferenceModel &m_model;
-    std::optional<size_t> m_currentPlace; // while the model is reset
-    const void *m_listed = nullptr;       // the comparison in which that place counts; only compared
+    std::optional<size_t> m_currentPlace; // the index of the current key, saved across a model reset
+    const void *m_listed = nullptr;       // the comparison that m_currentPlace refers to; never dereferenced
 };
 
 } // namespace etcdscope

@@ -130,7 +130,7 @@ void DifferenceView::arrangeParts()
     m_empty->setVisible(!hasRows);
     m_table->setVisible(hasRows);
     m_review->setVisible(hasRows);
-    if (!hasRows) // a reset clears the selection without a signal
+    if (!hasRows) // clear the diff too: a model reset drops the selection without a signal
         reviewSelection();
     emit changed();
 }
@@ -147,7 +147,7 @@ void DifferenceView::reviewSelection()
     m_review->setItems(count, [this, result, keys = std::move(keys)](qsizetype at) {
         const ComparedKey *const key = keys[size_t(at)];
         ReviewItem item = m_model->reviewItem(*result, *key);
-        // The section keeps its item, which must not keep a large comparison alive.
+        // The review pane stores the item, so a weak pointer avoids keeping a large comparison alive.
         const auto edit = [this, key, weak = std::weak_ptr(result)] {
             if (const auto alive = weak.lock(); alive && alive == m_model->comparison().result)
                 emit editRequested(*key);
@@ -165,11 +165,11 @@ bool DifferenceView::event(QEvent *event)
     return QWidget::event(event);
 }
 
-/// A narrow window has the diff below the list, unless it is too low for a useful part of both.
+/// In a narrow window the diff goes below the list, unless the window is too short for useful parts of both.
 void DifferenceView::chooseOrientation()
 {
-    constexpr int minWideWidth = 1'040; // a window of 1,100 without its rail
-    constexpr int minStackedRows = 20;  // six keys and three lines of a diff, with their heads and an alert
+    constexpr int minWideWidth = 1'040; // a window of 1,100 pixels minus the rail of page buttons
+    constexpr int minStackedRows = 20;  // six keys and three diff lines, plus their headers and an alert
     const bool isWide = width() >= minWideWidth;
     if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
         fullWidth->setVisible(isWide);

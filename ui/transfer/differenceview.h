@@ -17,7 +17,7 @@ class EmptyView;
 class FrameRow;
 class ReviewPage;
 
-/// The result of a comparison: the filters and the keys, and what the selected keys change in the target.
+/// Shows the result of a comparison: filter buttons, the list of keys, and the selected keys' diffs.
 class DifferenceView final : public QWidget
 {
     Q_OBJECT
@@ -28,21 +28,18 @@ public:
 
     explicit DifferenceView(QWidget *parent);
 
-    /// Shows these sentences in place of a comparison.
     void showNothing(const QString &title, const QString &explanation);
-    /// `counts` also have the keys that are not listed. `title` and `explanation` are shown if no key
-    /// differs.
+    /// `counts` include the keys that are not listed. `title` and `explanation` are shown if no key differs.
     void showComparison(CheckedComparison comparison, const Counts &counts, const QString &title,
                         const QString &explanation);
     void setPending(PendingInTarget pending);
     void setLook(const ComparisonLook &look);
 
     [[nodiscard]] const DifferenceModel &model() const { return *m_model; }
-    /// Null if there is no current row.
     [[nodiscard]] const ComparedKey *currentKey() const;
 
 signals:
-    /// Other keys are shown, checked or current.
+    /// The shown rows, their checks or the current row have changed.
     void changed();
     void editRequested(const etcdscope::ComparedKey &key);
 

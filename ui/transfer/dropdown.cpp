@@ -32,7 +32,7 @@ DropDown::DropDown(const QString &name, const QWidgetList &parts, QWidget &page,
     , m_first(parts.first())
 {
     setObjectName(name);
-    setAutoDefault(true); // Enter presses it while it has the focus
+    setAutoDefault(true); // Enter clicks the button while it has the focus
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_panel->setObjectName(name + QLatin1String("Panel"));
     m_panel->setAttribute(Qt::WA_NoMousePropagation);
@@ -85,10 +85,11 @@ void DropDown::setOpen(bool opens)
     placePanel();
     orderTabsByLayout(*m_panel);
     m_first->setFocus(Qt::OtherFocusReason);
-    qApp->installEventFilter(this); // not every click moves the focus
+    qApp->installEventFilter(this); // to close on a click outside, which does not always move the focus
 }
 
-/// Popups and dialogs of the form are other windows.
+/// Whether `widget` is in this window, but outside the button and its form. The form's own popups and dialogs
+/// are other windows, so they do not count as outside.
 bool DropDown::isElsewhere(const QWidget *widget) const
 {
     return widget && widget->window() == window() && widget != this && !m_panel->isAncestorOf(widget);
@@ -167,7 +168,7 @@ QSize DropDown::sizeHint() const
 
 QSize DropDown::minimumSizeHint() const
 {
-    if (isFlat()) // it has a label, and no name that could be shortened
+    if (isFlat()) // a flat button shows a fixed label, which must not be elided
         return sizeHint();
     return {std::min(sizeHint().width(), badgeWidth() + 70), sizeHint().height()};
 }

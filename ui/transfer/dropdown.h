@@ -11,21 +11,21 @@ namespace etcdscope {
 
 class EnvironmentBadge;
 
-/// A button that names a choice, and opens its form over the page below. The form closes with Escape, and
-/// when the user clicks or tabs elsewhere. It is no popup window, so that its fields can open popups and
-/// dialogs of their own, and the click that closes it still counts.
+/// A button that shows a current choice, and opens a form for it as an overlay on the page. The form closes
+/// with Escape, and when the user clicks or tabs elsewhere. It is not a popup window, so its fields can open
+/// their own popups and dialogs, and the click that closes it still reaches its target.
 class DropDown final : public QPushButton
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(DropDown)
 
 public:
-    /// The `parts` of the form move into `page`, and the first gets the focus. `name` is the object name of
-    /// the button, and with "Panel" that of the form.
+    /// The form holds `parts` and is a child of `page`. The first part gets the focus when the form opens.
+    /// The button's object name is `name`, and the form's is `name` + "Panel".
     DropDown(const QString &name, const QWidgetList &parts, QWidget &page, QWidget *parent);
 
-    /// `role` is for screen readers and the tooltip, and has %1 for the title and the detail. A button that
-    /// is not flat has its title in bold.
+    /// `role` is the text for screen readers and the tooltip. Its %1 is replaced with the title and the
+    /// detail. The title is bold unless the button is flat.
     void setContent(const QString &role, const QString &title, const QString &detail = {},
                     const Environment &environment = {});
     void setOpen(bool opens);

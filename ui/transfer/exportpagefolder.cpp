@@ -47,7 +47,7 @@ void ExportPage::runFolder(FolderExport::Step step)
     const bool compares = step == FolderExport::Step::Compare;
     SourceChoice choice = m_source->choice();
     choice.listsLeftOut = compares;
-    if (!compares) // the writer knows which keys have matched
+    if (!compares) // writing needs no query: the writer remembers the matching keys from Compare
         choice.query = {};
     if (!compares && keys.store().features().history) {
         choice.at = m_compared.position;
@@ -73,7 +73,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
         m_plan->present(plan, path);
         endWork();
         setFormsLocked(true);
-        if (isVisible()) // the focus may still be on its way back from the file dialog
+        if (isVisible()) // check visibility, not focus, which may not be back from the file dialog yet
             m_cancel->setFocus(Qt::OtherFocusReason);
         return;
     }
@@ -109,7 +109,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
                      FolderPlanView::outcome(plan), missing)
                 .trimmed());
     }
-    m_folder.reset(); // the job still has it, and frees it on a worker
+    m_folder.reset(); // the job holds another reference, and frees the writer on a worker
     endWork();
 }
 
@@ -118,7 +118,8 @@ void ExportPage::dropFolder()
     if (!m_folder)
         return;
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
-    QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {}); // freeing takes long
+    // Destroy the writer on a worker, because freeing its many file names takes long.
+    QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {});
     setFormsLocked(false);
     refresh();
     if (hadFocus)

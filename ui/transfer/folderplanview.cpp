@@ -22,9 +22,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxPlannedFiles = 1'000; // that are listed, of each kind
+// The list shows at most this many files to overwrite, and as many files without a key.
+constexpr qsizetype maxPlannedFiles = 1'000;
 
-/// With a last one for "and 5 more".
+/// The number of rows for `paths`, including a last row such as "and 5 more" if there are too many.
 qsizetype rowsOfPlanned(const QByteArrayList &paths)
 {
     return std::min(paths.size(), maxPlannedFiles + 1);
@@ -107,7 +108,8 @@ QString FolderPlanView::outcome(const FolderPlan &plan)
         sentences += tr("Deleted %Ln file(s).", nullptr, int(plan.deleted));
     if (const qint64 kept = plan.unmatched.size() - plan.deleted; kept > 0)
         sentences += tr("Kept %Ln file(s) without a key.", nullptr, int(kept));
-    if (const qint64 gone = plan.writes() - plan.written; gone > 0) // only without a history
+    // Keys can disappear between comparing and writing only in a store without revisions, such as v2.
+    if (const qint64 gone = plan.writes() - plan.written; gone > 0)
         sentences += tr("Skipped %Ln key(s) that disappeared during the export.", nullptr, int(gone));
     if (plan.skipped > 0)
         sentences += tr("Skipped %Ln link(s) or special file(s).", nullptr, int(plan.skipped));

@@ -14,8 +14,8 @@ class GroupedList;
 class NoteLine;
 struct ListCell;
 
-/// Says what an export would do to the files that a folder has already, and asks whether those without a key
-/// are deleted. The object names of its parts are "exportPlan", "exportFiles" and "exportDelete".
+/// Shows what an export would do to a folder's existing files, and lets the user choose whether to delete
+/// files without a key. Its parts have the object names "exportPlan", "exportFiles" and "exportDelete".
 class FolderPlanView final : public QWidget
 {
     Q_OBJECT
@@ -24,18 +24,18 @@ class FolderPlanView final : public QWidget
 public:
     explicit FolderPlanView(QWidget *parent);
 
-    /// Deleting is not chosen afterwards.
+    /// Shows the plan, and unchecks the box for deleting files.
     void present(const FolderPlan &plan, const QString &folder);
     [[nodiscard]] bool deletes() const;
     [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletes(); }
 
-    /// What a finished export has done to the folder, and what the files lack.
+    /// Describes what a finished export has written, deleted and left out.
     [[nodiscard]] static QString outcome(const FolderPlan &plan);
-    /// The state of the folder after an export that was stopped or has failed.
+    /// Describes the state of the folder after an export that was stopped or has failed.
     [[nodiscard]] static QString unfinished(const FolderPlan &plan);
 
 signals:
-    /// The user has chosen whether to delete.
+    /// The user has toggled the box for deleting files.
     void changed();
 
 private:

@@ -32,7 +32,7 @@ namespace {
 constexpr char ignoreRulesGroup[] = "ignoreRules";
 constexpr std::array ignoreListNames{"keys"_L1, "fields"_L1, "words"_L1};
 
-/// Exchanges the words of the pair at `only`, or of all pairs. An entry that is no pair stays as it is.
+/// Swaps the two words of the pair with the index `only`, or of all pairs. Entries that are not pairs stay.
 QString withSwappedWords(const QString &list, std::optional<size_t> only = {})
 {
     QStringList entries = IgnoreRules::entriesOf(list);
@@ -67,7 +67,7 @@ IgnoreForm::IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget
         m_lists[i]->setPlaceholderText(tr("none; for example %1").arg(examples[i]));
         form->addRow(labels[i], m_lists[i]);
         connect(m_lists[i], &QLineEdit::textEdited, this, [this, i] {
-            if (i == Words && m_askedPair) // the pairs may have moved
+            if (i == Words && m_askedPair) // the edit may have reordered the pairs, so ask from the start
                 m_askedPair = 0;
             save();
         });
@@ -147,8 +147,8 @@ QString IgnoreForm::nameOfSide(size_t side) const
                                       : form.title();
 }
 
-/// Names what the words of the source and of the target belong to. Within one connection, that is a prefix.
-/// The name of a folder below that prefix starts with the same text.
+/// Returns ids for the connections that own the source's and the target's words. If both sides are the same
+/// connection, each id also has the API and the prefix, so a subfolder's id begins with its parent's.
 QStringList IgnoreForm::wordOwners() const
 {
     QStringList owners;
@@ -181,7 +181,8 @@ void IgnoreForm::load()
     m_secrets->setChecked(json["secrets"_L1].toBool());
     m_isOn->setChecked(json["on"_L1].toBool(true));
 
-    const QStringList stored = json["owners"_L1].toVariant().toStringList(); // version 1 has none
+    // Version 1 of the stored rules has no "owners".
+    const QStringList stored = json["owners"_L1].toVariant().toStringList();
     const auto hasFirstWords = [&](int side) {
         return stored.size() == 2 && now.owners[side].startsWith(stored[0]) &&
                now.owners[1 - side].startsWith(stored[1]);
@@ -194,7 +195,8 @@ void IgnoreForm::load()
     announce();
 }
 
-/// Rules whose direction is still open are saved as version 1, so that they ask again.
+/// While the user has not said which side each word belongs to, the rules are saved as version 1, without
+/// owners. Loading them then asks again.
 void IgnoreForm::save()
 {
     if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
@@ -208,7 +210,8 @@ void IgnoreForm::save()
         json["owners"_L1] = QJsonArray::fromStringList(wordOwners());
     const QString text = QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
     m_loaded.json = text;
-    for (const size_t side : {0, 1}) { // load() follows each, and prefers the source
+    // Save the source first. Each save triggers load(), which prefers the source's copy of the rules.
+    for (const size_t side : {0, 1}) {
         if (KeySpace *const keys = m_sides[side]->keys())
             keys->preferences().setTableChoice(idOfSide(1 - side), ignoreRulesGroup, text);
     }
@@ -231,7 +234,7 @@ void IgnoreForm::askForDirection()
     }
 }
 
-/// Gives the source the word that stands on this side of the asked pair.
+/// Applies the user's answer: the first (`side` 0) or second word of the asked pair belongs to the source.
 void IgnoreForm::assignWord(size_t side)
 {
     if (!needsDirection())

@@ -20,48 +20,47 @@ class MessageBar;
 class NoteLine;
 class PlaceForm;
 
-/// The fields for the ignore rules of a comparison. It shows the rules of the two chosen connections, and
-/// saves each change in the preferences of both. Each word of a pair belongs to one of them, and the field
-/// has that of the source first.
+/// The form for the ignore rules of a comparison. It shows the rules of the two chosen connections, and saves
+/// each change in the preferences of both. Each word of a pair belongs to one connection, and the field shows
+/// the source's word first.
 class IgnoreForm final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(IgnoreForm)
 
 public:
-    /// Both sides are borrowed.
     IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget *parent);
 
-    /// Gives the two forms of the constructor their roles.
+    /// Sets which of the constructor's two forms is now the source, and which the target.
     void setSides(const PlaceForm &source, const PlaceForm &target);
-    /// Asks to which side a word belongs, if the stored rules do not say. The page gives it a place.
+    /// The bar that asks which side a word belongs to, if the stored rules do not say. The page lays it out.
     [[nodiscard]] MessageBar *question() const { return m_question; }
-    /// "Ignore rules (4)".
+    /// The text for the button that opens this form, such as "Ignore rules (4)".
     [[nodiscard]] QString title() const;
-    /// Empty while they are turned off.
+    /// Empty while the user has turned the rules off.
     [[nodiscard]] IgnoreRules rules() const;
     /// Why the rules cannot be used; empty when they can.
     [[nodiscard]] QString problem() const;
     void showCounts(const RuledComparison::Counts &counts);
 
-    /// These return sentences, or nothing if there is nothing to tell.
+    /// These two return a message for the user, or an empty string if there is nothing to report.
     [[nodiscard]] static QString ignoredText(const RuledComparison::Counts &counts);
     [[nodiscard]] static QString unmatchedText(const QStringList &rules);
 
 signals:
     void changed();
-    /// Enter in a field.
+    /// The user has pressed Enter in a field.
     void entered();
 
 private:
     enum List { Keys, Fields, Words };
 
-    /// What the fields were filled from.
+    /// The data that load() last filled the fields from.
     struct Loaded
     {
         QString json;
         QStringList owners;
-        const KeySpace *source = nullptr; ///< tells two tabs of one name apart; only compared
+        const KeySpace *source = nullptr; ///< distinguishes two tabs with one name; never dereferenced
 
         bool operator==(const Loaded &) const = default;
     };
@@ -85,7 +84,8 @@ private:
     NoteLine *m_ignored;
     MessageBar *m_question;
     Loaded m_loaded;
-    std::optional<size_t> m_askedPair; // this pair and the later ones have no direction yet
+    // The index of the first word pair for which the user has yet to say which word belongs to which side.
+    std::optional<size_t> m_askedPair;
 };
 
 } // namespace etcdscope

@@ -56,7 +56,7 @@ Field *ImportOptions::addField(QBoxLayout &line, const QString &name, const QStr
     }
     if constexpr (std::is_base_of_v<QComboBox, Field>) {
         field->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-        field->setMinimumWidth(7 * fontMetrics().horizontalAdvance(u'0')); // gives way in a full line
+        field->setMinimumWidth(7 * fontMetrics().horizontalAdvance(u'0')); // can shrink in a crowded row
     }
     line.addWidget(field);
     return field;
@@ -122,7 +122,7 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
 
 void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
 {
-    // Another separator or header makes other columns.
+    // Another separator or header row changes the columns, so the chosen columns are reset.
     const auto reshape = [this] {
         m_choice.keyColumn = m_choice.valueColumn = -1;
         accept();
@@ -172,14 +172,14 @@ void ImportOptions::choose(const ImportChoice &choice)
     accept();
 }
 
-/// The character set belongs to the file, and all other options to a format.
+/// Resets all options that depend on the format. The character set and the pasted text stay.
 void ImportOptions::chooseFormat(ImportFormat format)
 {
     m_choice = {.format = format, .charset = m_choice.charset, .pasted = m_choice.pasted};
     m_facts = {};
 }
 
-/// The other column stays as it is shown. Choosing that very column exchanges the two.
+/// Sets one column, and fixes the other at what is shown. If both would be the same column, they are swapped.
 void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column)
 {
     if (m_isArranging)
@@ -200,7 +200,8 @@ void ImportOptions::accept()
     emit changed();
 }
 
-/// What only the whole file has shown must outlast a new look at its start, or the option would vanish.
+/// Facts from the start of the file are merged with earlier facts. Otherwise an option would disappear that
+/// only a later part of the file has made relevant.
 void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
 {
     const ImportFacts before = std::exchange(m_facts, facts);
@@ -217,7 +218,8 @@ void ImportOptions::showFault(const ImportFault &fault)
 {
     if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset)
         m_needsCharset = true;
-    if (fault.cause == ImportFault::Cause::UnclearSeparator) // a guess that is shown could not be chosen
+    // Show no separator. If the guess were shown, selecting it would not count as a change.
+    if (fault.cause == ImportFault::Cause::UnclearSeparator)
         m_facts.used.separator = 0;
     if (fault.cause == ImportFault::Cause::UnclearColumns)
         m_facts.used.keyColumn = m_facts.used.valueColumn = -1;
@@ -255,7 +257,7 @@ void ImportOptions::arrange()
     m_literal->setChecked(m_choice.isLiteral);
     offer(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
     m_ttl->setChecked(m_choice.takesTtl);
-    offer(m_lastWins, m_choice.lastWins); // the message about a repeated key turns it on
+    offer(m_lastWins, m_choice.lastWins); // only the button in the duplicate-key error enables it
     m_lastWins->setChecked(m_choice.lastWins);
     offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
@@ -275,7 +277,7 @@ void ImportOptions::arrangeTable(bool isTable)
     offer(m_headerRow, isTable);
     const qint64 headerRow = m_choice.headerRow >= 0 ? m_choice.headerRow : used.headerRow;
     if (const int shown = int(std::max<qint64>(headerRow, 0)); shown != m_headerRow->value())
-        m_headerRow->setValue(shown); // would disturb the user's typing
+        m_headerRow->setValue(shown); // only if it differs, because setValue() disturbs typing
 
     QStringList names;
     for (const QString &name : std::as_const(m_facts.columns))

@@ -17,9 +17,9 @@ namespace etcdscope {
 
 class CharsetBox;
 
-/// How one file is read. The fields show what the reader has recognised until the user chooses otherwise, and
-/// only those appear that make a difference for this file. They stand in lines as wide as the card, which
-/// leaves a low window room for the preview.
+/// The form for the import options of one file. The fields show the detected values until the user changes
+/// them, and only fields that matter for this file are visible. They are laid out in wide rows, so that a
+/// short window still has space for the preview.
 class ImportOptions final : public QWidget
 {
     Q_OBJECT
@@ -31,20 +31,19 @@ public:
     /// "ValueColumn".
     ImportOptions(const QString &name, QWidget *parent);
 
-    /// Has only what the user chose; the reader recognises the rest again.
+    /// Holds only the options that the user has chosen. The reader detects the others again.
     [[nodiscard]] const ImportChoice &choice() const { return m_choice; }
     /// Forgets all that is known of the file. changed() is not emitted.
     void reset(const ImportChoice &choice = {});
-    /// As if the user had chosen this. changed() is emitted.
+    /// Sets the options as if the user had chosen them, and emits changed().
     void choose(const ImportChoice &choice);
 
-    /// Takes what a reader has found at the start of the file, or with `isComplete` in all of it.
+    /// Shows what a reader has found at the start of the file, or in all of it if `isComplete`.
     void showFacts(const ImportFacts &facts, bool isComplete);
     /// Offers the option that helps against this fault, if there is one.
     void showFault(const ImportFault &fault);
 
 signals:
-    /// The user has changed an option.
     void changed();
 
 private:
@@ -62,7 +61,7 @@ private:
     ImportChoice m_choice;
     ImportFacts m_facts;
     bool m_needsCharset = false;
-    bool m_isArranging = false; // the fields change, but not by the user
+    bool m_isArranging = false; // the program is updating the fields, so their signals are ignored
     QHash<const QWidget *, QLabel *> m_labels;
     QComboBox *m_format = nullptr;
     CharsetBox *m_charset = nullptr;

@@ -127,7 +127,8 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                         "them as quotes, and a shell runs a command.")
                          .arg(formatNumber(facts.backtickLine));
     QStringList columns;
-    for (const int column : facts.unusedColumns) // without a header, `columns` has values
+    // Without a header, `facts.columns` holds values, which must not be shown as column names.
+    for (const int column : facts.unusedColumns)
         columns += columnName(column, facts.used.headerRow > 0 ? facts.columns.value(column) : QString());
     if (!columns.isEmpty())
         sentences += tr("Columns not imported: %1.").arg(columns.join(tr(", ")));

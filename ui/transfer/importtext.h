@@ -9,18 +9,19 @@
 
 namespace etcdscope {
 
-/// The sentences about how a file was read. importFaultText() says why it was not.
+/// The messages about how a file was read. For errors, see importFaultText().
 struct ImportText
 {
     Q_DECLARE_TR_FUNCTIONS(ImportText)
 
 public:
     [[nodiscard]] static QString formatName(ImportFormat format);
-    /// "B: price". The letter is that of a spreadsheet, and tells apart columns without a name.
+    /// Returns a label such as "B: price". The spreadsheet letter also identifies a column without a name.
     [[nodiscard]] static QString columnName(qsizetype column, const QString &name);
-    /// "Read as CSV (gzip, Windows-1252)." and what was rightly left out. Empty for a folder or a key space.
+    /// Returns a text such as "Read as CSV (gzip, Windows-1252).", followed by harmless omissions such as
+    /// title rows and duplicates. Empty for a folder or a key space.
     [[nodiscard]] static QString reading(const ImportFacts &facts);
-    /// What a person should know before importing.
+    /// The warnings that the user should read before importing.
     [[nodiscard]] static QStringList warnings(const ImportFacts &facts);
 };
 

@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Options that only Keys can turn on.
+/// Whether the query has a search option that can only be turned on in the Keys page, such as Match Case.
 bool hasPatternOptions(const QueryText &text)
 {
     return text.pattern.kind != KeyPattern::Kind::Substring || text.pattern.matchCase;
@@ -84,7 +84,7 @@ QString QueryRows::problem() const
 {
     if (!query().mistake())
         return {};
-    if (query().kind() == Query::Kind::Mistaken) // the line has the sentence
+    if (query().kind() == Query::Kind::Mistaken) // m_line already explains the mistake
         return tr("Correct the query first.");
     return tr("Finish the query first. %1").arg(queryMistakeSentence(query()));
 }
@@ -100,7 +100,7 @@ bool QueryRows::eventFilter(QObject *, QEvent *event)
 void QueryRows::takeQuery()
 {
     const bool isEmpty = query().text().isEmpty();
-    if (std::exchange(m_hadText, !isEmpty) && isEmpty) // options end with their text
+    if (std::exchange(m_hadText, !isEmpty) && isEmpty) // clearing the text also resets the options
         m_field->setOptions({});
     showOptions();
     showTally(std::nullopt);
@@ -148,7 +148,7 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
                       .asText = findsNothing && query().couldBeText() ? tr("Search as text") : QString()});
     if (tally && tally->seen.sampled() > 0)
         m_field->setCatalog(tally->seen);
-    if (tally) { // later, because the page is in the middle of showing this result
+    if (tally) { // queued, because the page is still in the middle of showing this result
         QMetaObject::invokeMethod(
             this,
             [this, text = query().text(), hasMatches = tally->matches > 0] {
@@ -158,7 +158,8 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
     }
 }
 
-/// A reading stays once the user has acted on it: while the form is locked, or a file is being chosen.
+/// If nothing matched, the ReadingLine may try another interpretation of the text. That is not allowed once
+/// the user has acted on the query: while the form is locked, or a modal dialog is open.
 void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
 {
     const bool isInUse = !m_field->isEnabled() || QApplication::activeModalWidget() != nullptr;
@@ -168,7 +169,8 @@ void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
 
 void QueryRows::sample(SourceChoice choice, KeySpace *keys)
 {
-    choice.query = {.pattern = {QStringLiteral("has name")}}; // any field has the values decoded
+    // Any condition on a field makes the source decode the values, which collects their field names.
+    choice.query = {.pattern = {QStringLiteral("has name")}};
     choice.namesOnly = true;
     m_hasSample = true;
     m_sampled = KeySource::open(choice, keys);

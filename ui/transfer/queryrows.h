@@ -25,8 +25,8 @@ class QueryField;
 class QueryLine;
 class ReadingLine;
 
-/// The rows of a form that narrow a source by a query: the field, how plain text is searched, and what was
-/// searched and skipped.
+/// The form rows that filter a source by a query: the query field, its search options, and a line that says
+/// what was searched and skipped.
 class QueryRows final : public QObject
 {
     Q_OBJECT
@@ -37,33 +37,34 @@ public:
     QueryRows(const QString &name, FormLayout &form, QWidget *parent);
     ~QueryRows() override;
 
-    /// Adds the star. `preferences` is borrowed.
+    /// Adds the star button for saved queries, which are stored in `preferences`. `preferences` is borrowed.
     void keepQueriesIn(Preferences &preferences);
-    /// The line says this sentence whenever there is a query.
+    /// Sets a sentence that is shown below the field whenever there is a query.
     void setRemark(const QString &remark) { m_remark = remark; }
 
     [[nodiscard]] const Query &query() const;
     void setQuery(const QueryText &text);
-    /// Why no action can take the query, as a sentence; empty when it can.
+    /// A message that says why the query cannot be used; empty if it is valid.
     [[nodiscard]] QString problem() const;
-    /// Says what a whole reading has searched and skipped; std::nullopt = there is none. If nothing has
-    /// matched, the text may be read in another way afterwards: changed() and entered() follow.
+    /// Shows how many keys a finished read has searched and skipped; std::nullopt = no such read. If nothing
+    /// matched, the field may then interpret its text differently, and emit changed() and entered().
     void showTally(const std::optional<QueryTally> &tally);
 
-    /// Completes with the fields of the first values of this source. `keys` is as for KeySource::open().
+    /// Reads the first values of this source, and offers their field names as completions. `keys` is as for
+    /// KeySource::open().
     void sample(SourceChoice choice, KeySpace *keys);
-    /// The source is another one now.
+    /// Discards the completions. Call this when the source changes.
     void forgetSample();
 
 signals:
     void changed();
-    /// Enter in the field, a saved query was chosen, or the text is read in another way.
+    /// The user has pressed Enter or chosen a saved query, or the text is now interpreted differently.
     void entered();
-    /// Answer with sample().
+    /// The field needs completions. The receiver should call loadCompletionSample().
     void sampleWanted();
 
 protected:
-    /// Escape goes to the page and leaves the text. An empty field would mean all keys.
+    /// Passes Escape on to the page instead of clearing the field, since an empty query selects all keys.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

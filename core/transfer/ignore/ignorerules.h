@@ -10,16 +10,17 @@
 
 namespace etcdscope {
 
-/// What is meant to differ between the sides of a comparison.
+/// The differences between the two sides of a comparison that the user wants to ignore.
 struct IgnoreRules
 {
-    FormatRules keys = {}; ///< only their patterns count
+    FormatRules keys = {}; ///< patterns of the keys to ignore; the formats of these rules are unused
     QList<FieldPath> fields = {};
     WordPairs words = {};
     bool secrets = false;
-    QString mistake = {}; ///< an entry that is not understood; the rules must not be used then
+    QString mistake = {}; ///< an entry that cannot be parsed; if set, the rules must not be used
 
-    /// Each text is a list with commas: of patterns as in FormatRule, of paths as in a query, and of `a=b`.
+    /// Parses three comma-separated lists: key patterns as in FormatRule, field paths as in a query, and word
+    /// pairs such as `stg=prod`.
     [[nodiscard]] static IgnoreRules read(const QString &keys, const QString &fields, const QString &words,
                                           bool secrets);
     [[nodiscard]] static QStringList entriesOf(const QString &list);

@@ -15,7 +15,7 @@ qsizetype startOfLine(const QByteArray &text, qsizetype at)
     return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
 }
 
-/// The place of the line break, or the end of the text.
+/// The offset of the next line break from `at` on, or the size of the text.
 qsizetype endOfLine(const QByteArray &text, qsizetype at)
 {
     return std::find_if(text.cbegin() + at, text.cend(),
@@ -28,7 +28,7 @@ QByteArray parentOfMember(const QByteArray &id)
     return id.left(std::max<qsizetype>(id.lastIndexOf('\n'), 0));
 }
 
-/// The member with its name and its value, and in XML with its tags or its closing quote.
+/// Widens the span of an XML member to include its tags, or an attribute's closing quote.
 SecretSpan wholeMember(const RuledValue &value, SecretSpan span)
 {
     const QByteArray &text = value.text();
@@ -39,7 +39,7 @@ SecretSpan wholeMember(const RuledValue &value, SecretSpan span)
     return {span.begin - 1, std::max(span.end, text.indexOf('>', span.end - 1) + 1)};
 }
 
-/// Copies one member of the target to places in the source.
+/// Makes variants of the source's text, each with one member of the target inserted at a different offset.
 class MemberInserter
 {
 public:
@@ -63,7 +63,8 @@ public:
             insertInline(neighbor, isAfter);
     }
 
-    /// For a map without a suitable member: between its brackets, in its start tag, or below its heading.
+    /// Inserts the member directly into `map`: before its closing brace, in or after its XML start tag, or
+    /// below its section heading. This is the fallback for a map with no member to insert beside.
     void insertInto(SecretSpan map)
     {
         if (isXml()) {
@@ -80,7 +81,8 @@ public:
     [[nodiscard]] const QByteArrayList &texts() const { return m_texts; }
 
 private:
-    /// A line of .env may have `export` before the name, and in YAML a dash belongs to the list.
+    /// The offset at which an entry begins. That is the start of its line after the indentation, to include
+    /// `export` in .env. In YAML it is the name, because a dash before the name belongs to the list.
     static qsizetype startOfEntry(const RuledValue &value, qsizetype nameBegin)
     {
         if (value.syntax() == TextSyntax::Yaml)

@@ -7,9 +7,9 @@
 
 namespace etcdscope {
 
-/// Returns texts of `source` into which the member `id` of `target` is copied, the best first: it stands
-/// beside the same neighbors if it can. Each text is only a proposal, which the caller has to parse and
-/// check. `id` is that of a RuledValue::Part.
+/// Returns variants of the text of `source` with the member `id` of `target` inserted. The best variants come
+/// first: they put the member beside the same neighbors as in `target`. A variant may be invalid, so the
+/// caller must parse and check it. `id` is a RuledValue::Part::id.
 [[nodiscard]] QByteArrayList textsWithMember(const RuledValue &source, const RuledValue &target,
                                              const QByteArray &id, const WordPairs &words);
 

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether `extended` has the members of `source`, and no others outside of the member `id`.
+/// Whether `extended` has exactly the members of `source`, plus the member `id` and its children.
 bool addsOnlyMember(const RuledValue &source, const RuledValue &extended, const QByteArray &id,
                     const WordPairs &words)
 {
@@ -30,7 +30,7 @@ bool addsOnlyMember(const RuledValue &source, const RuledValue &extended, const 
            std::ranges::equal(others, source.members(), areEqual);
 }
 
-/// Adds a field that only the target has to the source. Returns false if it has no place there.
+/// Copies the ignored field `id`, which only the target has, into the source's value. False if that fails.
 bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
 {
     RuledValue &source = sides.values[1 - to];
@@ -45,7 +45,7 @@ bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
     return false;
 }
 
-/// Empty if the target has a value for each ignored part of the source.
+/// Returns a refusal if the source has ignored parts for which the target has no value.
 std::optional<PromotionRefusal> missingValues(const RuledValue &source, const RuledValue &target)
 {
     QByteArrayList fields;
@@ -66,7 +66,8 @@ bool isPartFilled(const RuledValue &value, const RuledValue::Part &part)
     return !bytes.isEmpty() && bytes != "\"\"" && bytes != "''";
 }
 
-/// Whether `result` is the source's value, except for the words and the ignored parts of the target.
+/// Verifies a promoted value. `result` must equal the source's value, except that it has the target's words
+/// and the target's ignored parts.
 bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
 {
     const RuledValue target = std::exchange(sides.values[to], result);
@@ -83,7 +84,7 @@ bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
 
 std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, const RuledValue &result)
 {
-    if (!result.isText()) // its lines on screen are not those of the value
+    if (!result.isText()) // notes refer to line numbers, and a binary format has other lines on screen
         return {};
     const RuledValue &source = sides.values[1 - to];
     std::map<qsizetype, PromotionNote> byPlace;
@@ -160,14 +161,16 @@ PromotedValue RuledSides::promote(size_t to) const
     if (!promoted.value)
         return {.refusal = PromotionRefusal{Unverified}};
     const RuledValue result = read(to, *promoted.value);
-    // Such a value may have ignored parts of the source in places that were not found, so it is not offered.
+    // A result that fails this check may still contain ignored parts of the source, such as a password that
+    // was not found. So the refusal has no value that the user could edit.
     if (!promoted.refusal && !isFaithful(extended, to, result))
         return {.refusal = PromotionRefusal{Unverified}};
     promoted.notes = notesOfPromotion(*this, to, result);
     return promoted;
 }
 
-/// Parts are counted by field, because an edit may change their ids, such as the user before a password.
+/// Parts are counted by field path and not by id, because an edit can change an id. For example, the id of a
+/// password in a URL contains the user name before it.
 std::optional<PromotionRefusal> RuledSides::unfilledParts(size_t to, const QByteArray &edit) const
 {
     const RuledValue edited = read(to, edit);

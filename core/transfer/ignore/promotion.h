@@ -13,14 +13,14 @@ namespace etcdscope {
 struct PromotionRefusal
 {
     enum class Cause {
-        NeedsValue,    ///< the target has no value for the ignored parts `detail`, which may be empty
-        CannotKeep,    ///< the source has no place for the target's ignored part `detail`, which may be empty
-        Unreadable,    ///< a value may have ignored parts that cannot be found
-        AmbiguousWord, ///< `detail` is the word
-        UnknownName,   ///< the key's counterpart under other words was not compared, or is not certain
-        Unverified,    ///< the value cannot be written, or would not be what was intended
-        HasIgnoredParts, ///< a deletion would lose them
-        MayBeLost,       ///< a salvaged side may just have lost the key
+        NeedsValue, ///< the target lacks the ignored fields that `detail` names, if they have names
+        CannotKeep, ///< the target's ignored field `detail` (may be empty) cannot be inserted into the source
+        Unreadable, ///< a value may have ignored parts that cannot be found
+        AmbiguousWord,   ///< it is unclear whether the word `detail` should be replaced
+        UnknownName,     ///< the key may exist on the other side under a name with the paired words
+        Unverified,      ///< the new value cannot be encoded, or fails the check after encoding
+        HasIgnoredParts, ///< deleting the key would lose its ignored fields or secrets
+        MayBeLost,       ///< the key is not deleted, because a damaged database may have lost it
         Unfit,           ///< one side cannot store the name or the value
         LeaseEnded,
     };
@@ -29,23 +29,25 @@ struct PromotionRefusal
     QByteArray detail = {};
 };
 
-/// What an ignore rule has done in a line of a promoted value.
+/// What an ignore rule has done in one line of a PromotedValue: replaced a word, or kept the target's value.
 struct PromotionNote
 {
-    qsizetype line = 0;         ///< from 0
-    QByteArray inSource = {};   ///< the replaced word; or the number or boolean that was not copied, if any
-    QByteArray targetWord = {}; ///< empty = the line keeps an ignored part of the target
+    qsizetype line = 0; ///< from 0
+    /// The source's word that was replaced. For a kept value, the source's number or boolean, if it has one.
+    QByteArray inSource = {};
+    QByteArray targetWord = {}; ///< the new word; empty if the line keeps an ignored part of the target
 };
 
 /// The value that the target of a comparison gets under the ignore rules.
 struct PromotedValue
 {
-    /// With a refusal, this is a start for an edit, if there is one. Ignored parts that the target lacks are
-    /// empty in it.
+    /// If `refusal` is set, this is at most a draft that the user can complete. Ignored parts that the target
+    /// lacks are empty in that draft.
     std::optional<QByteArray> value = {};
     std::optional<PromotionRefusal> refusal = {};
     std::vector<PromotionNote> notes = {};
-    std::optional<QByteArray> beforeGap = {}; ///< the text of `value` up to its first empty part
+    /// The text of `value` up to its first empty part, where the editor puts the cursor.
+    std::optional<QByteArray> beforeGap = {};
 };
 
 /// The values of one key on both sides of a comparison. Use it on a worker.
@@ -55,16 +57,16 @@ struct RuledSides
     std::array<Encoding, 2> encodings;
     std::array<RuledValue, 2> values = {};
 
-    /// Reads a value as one of this side.
+    /// Parses `value` with the encoding of `side`.
     [[nodiscard]] RuledValue read(size_t side, const QByteArray &value) const;
     [[nodiscard]] std::array<QByteArray, 2> outlines() const;
-    /// Whether a part of this kind has other bytes on the other side, or is missing there.
+    /// Whether the two sides differ in their secrets (`secrets` is true) or in their ignored fields (false).
     [[nodiscard]] bool differIn(bool secrets) const;
-    /// Returns the other side's value with the words and the ignored parts of the side `to`. The result is
-    /// read back and checked.
+    /// Returns the value to write to the side `to`. That is the other side's value, but with the paired words
+    /// and the ignored parts of `to`. The result is parsed again and verified.
     [[nodiscard]] PromotedValue promote(size_t to) const;
-    /// Names the ignored parts that `edit`, a value for the side `to`, leaves empty or lacks. Empty if there
-    /// are none, or if `edit` cannot be parsed.
+    /// Returns a refusal that names the ignored parts which are empty or missing in `edit`, the user's value
+    /// for the side `to`. Returns std::nullopt if there are none, or if `edit` cannot be parsed.
     [[nodiscard]] std::optional<PromotionRefusal> unfilledParts(size_t to, const QByteArray &edit) const;
 };
 

@@ -11,7 +11,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Null if that side lacks the key.
 const Entry *entryOfSide(const KeyPair &row, size_t side)
 {
     return side == size_t(row.isReversed) ? &row.source : row.there ? &*row.there : nullptr;
@@ -67,7 +66,7 @@ PromotedValue RuledComparison::checkEdit(const ComparedKey &key, const QByteArra
     return {.value = value, .refusal = sidesOf(*key.pair).unfilledParts(m_input.target, value)};
 }
 
-/// Without its prefix.
+/// The key of the row without the prefix of its side.
 QByteArray RuledComparison::nameOf(const KeyPair &row) const
 {
     return row.source.key.sliced(m_input.prefixes[row.isReversed].size());
@@ -79,7 +78,7 @@ ComparedKey::Kind RuledComparison::kindOf(const KeyPair &row) const
     return row.there ? Different : entryOfSide(row, m_input.target) ? OnlyInTarget : OnlyInSource;
 }
 
-/// A format that was chosen on one side holds for both.
+/// If `side` has no format rule for the key, the format that was chosen on the other side applies.
 Encoding RuledComparison::encodingOf(size_t side, const std::array<QByteArray, 2> &keys) const
 {
     const Encoding own = m_input.formats[side].ruleOf(keys[side]).encoding;
@@ -96,8 +95,9 @@ RuledSides RuledComparison::sidesOf(const KeyPair &row) const
     return sides;
 }
 
-/// Gives a key that only one side has its name in the other side's words, and its counterpart there. Returns
-/// null for that counterpart.
+/// Matches keys whose names differ only in paired words, such as `stg/db` and `prod/db`. For a key that only
+/// one side has, this returns a copy of the row with the translated name, merged with the row of that name if
+/// it exists. It returns null for the second row of such a merged pair.
 SharedPair RuledComparison::renamed(const SharedPair &row, const QHash<QByteArray, SharedPair> &byName)
 {
     const WordPairs &words = m_input.rules.words;
@@ -153,7 +153,7 @@ ComparedKey RuledComparison::applyRules(const SharedPair &row)
     return key;
 }
 
-/// Also counts the match.
+/// Whether a key pattern ignores this row. Also counts the row, and marks the patterns as matched.
 bool RuledComparison::matchesPattern(const KeyPair &row)
 {
     if (m_input.rules.keys.all().isEmpty())
@@ -188,7 +188,7 @@ void RuledComparison::markMatchedRules(const KeyPair &row, const RuledSides &sid
     }
 }
 
-/// For a key that both sides have. Also counts what is ignored in it.
+/// Both sides must have the key. Also adds the row's ignored differences to m_counts.
 bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides)
 {
     const WordPairs &words = m_input.rules.words;

@@ -22,16 +22,17 @@ struct ComparedKey
     static constexpr size_t kindCount = 4;
 
     Kind kind = Kind::Same;
-    QByteArray name = {};          ///< in the target, without its prefix
-    SharedPair pair = {};          ///< null if both sides are equal without any rule
-    const Entry *source = nullptr; ///< both point into `pair`; null = that side lacks the key
+    QByteArray name = {};          ///< the key's name in the target, without the prefix
+    SharedPair pair = {};          ///< null if the sides are equal even without ignore rules
+    const Entry *source = nullptr; ///< this and `target` point into `pair`; null if that side lacks the key
     const Entry *target = nullptr;
     SharedChange change = {}; ///< null if the key is the Same or has a refusal
     PromotedValue promoted = {};
 };
 
-/// The keys of a Survey under IgnoreRules, prepared for staging on one side. The side 0 is the survey's
-/// source. Make it on a worker. It never changes afterwards.
+/// Applies IgnoreRules to the rows of a Survey, and prepares for each key the change that staging would make
+/// in the target. Side 0 is the survey's source, and side 1 its destination. Construct it on a worker. It is
+/// immutable afterwards.
 class RuledComparison final
 {
 public:
@@ -41,25 +42,26 @@ public:
         IgnoreRules rules = {}; ///< the second word of each pair is that of the target
         std::array<QByteArray, 2> prefixes = {};
         std::array<FormatRules, 2> formats = {};
-        bool hasAllKeys = true; ///< no query, selection or limit has kept a differing key out of `rows`
+        bool hasAllKeys = true; ///< false if a query, a selection or a limit has kept keys out of `rows`
         bool comparesExpiry = true;
         size_t target = 1;
         QByteArrayList sameNames = {};
         ValueOrigin origin = ValueOrigin::File;
-        bool mayLackKeys = false; ///< a side is salvaged, so nothing is deleted
+        bool mayLackKeys = false; ///< one side is a damaged database, so no deletion is offered
     };
     struct Counts
     {
-        /// What to add to the counts of the survey, by ComparedKey::Kind. Counterparts count once.
+        /// The numbers to add to the survey's counts, by ComparedKey::Kind. They may be negative: for
+        /// example, two keys that are matched through a word pair count as one.
         std::array<qint64, ComparedKey::kindCount> corrections = {};
-        // Keys with an ignored difference of each kind, whether or not they have other differences.
+        // How many keys have an ignored difference of each kind, even if they have other differences too.
         qint64 byPattern = 0;
         qint64 inFields = 0;
         qint64 inSecrets = 0;
         qint64 inWords = 0;
     };
 
-    /// The result is useless once `isCancelled` is true.
+    /// Setting `isCancelled` ends the work early and leaves the object incomplete.
     explicit RuledComparison(Input input, const std::atomic<bool> &isCancelled = false);
 
     /// In the natural order of their names. Keys whose names differ only in paired words are one key here.
@@ -67,11 +69,10 @@ public:
     [[nodiscard]] const Counts &counts() const { return m_counts; }
     /// The name of a key in the target, with its prefix.
     [[nodiscard]] QByteArray targetKey(const ComparedKey &key) const;
-    /// Returns the user's own `value` for a key that has a refusal and a start for an edit. The result has a
-    /// refusal if the key still needs a value. Call it on a worker.
+    /// Checks `value`, which the user has made by editing the draft of a refused key (PromotedValue::value).
+    /// The result holds `value`, and a refusal if an ignored part is still empty. Call it on a worker.
     [[nodiscard]] PromotedValue checkEdit(const ComparedKey &key, const QByteArray &value) const;
-    /// The key patterns, fields and word pairs that match nothing in any row of the input, as they are
-    /// written.
+    /// The key patterns, fields and word pairs that match nothing in any row, as the user wrote them.
     [[nodiscard]] QStringList unmatchedRules() const;
 
 private:
@@ -93,7 +94,7 @@ private:
     std::set<SharedPair> m_uncertainNames;
     FormatRules m_unmatchedPatterns;
     QList<FieldPath> m_unmatchedFields;
-    std::vector<WordPairs::Pair> m_unmatchedWords; // as they are written
+    std::vector<WordPairs::Pair> m_unmatchedWords; // in the order that the user wrote, without swapSides()
 };
 
 } // namespace etcdscope

@@ -30,7 +30,7 @@ void visitIgnoredFields(const DecodedValue &value, const IgnoreRules &rules, Vis
     }
 }
 
-/// The tree of the text in which the editor shows a binary format.
+/// Parses the text that the editor shows for a binary format, so that the tree has offsets in that text.
 Datum treeOfText(const ValueText &shown)
 {
     Coding coding(shown.text);
@@ -47,7 +47,7 @@ bool quotesEmptyText(TextSyntax syntax)
 
 } // namespace
 
-/// Collects the parts of one text. They may overlap.
+/// Collects the ignored parts of one value's text. They may overlap.
 class RuledValue::Finder
 {
 public:
@@ -58,14 +58,14 @@ public:
     std::vector<Part> parts = {};
     std::vector<Member> members = {};
 
-    /// With `isIgnored`, all of `node` is.
+    /// Collects the parts and members of `node`, recursively. With `isIgnored`, all of `node` is ignored.
     void walk(const Datum &node, Part place, bool isIgnored)
     {
         isIgnored = isIgnored || fields.contains(&node);
         place.span = {node.begin, node.end};
         while (place.span.end > node.begin &&
                QByteArrayView(" \r\n").contains(shown.text[place.span.end - 1]))
-            --place.span.end; // a block of YAML reaches to the next token
+            --place.span.end; // trim the white space that a YAML block has up to the next token
         const bool hasName = place.nameBegin >= 0;
         const qsizetype begin = hasName ? place.nameBegin : place.span.begin;
         members.push_back({place.id, {begin, std::max(begin, place.span.end)}, hasName, node.text});
@@ -92,7 +92,8 @@ public:
         }
     }
 
-    /// A secret inside a text is known by the word before it.
+    /// Adds a secret that is only a piece of a string or comment. Its id includes the word before it, such as
+    /// `password=`, to find the same secret on the other side.
     void addPiece(SecretSpan span, const Part &place)
     {
         const QByteArray &text = shown.text;
@@ -105,7 +106,8 @@ public:
     }
 
 private:
-    /// A section of INI or TOML has the place of its heading, and the repeated elements of XML may lie apart.
+    /// Whether the node's span covers all of its content. The span of an INI or TOML section is only its
+    /// heading, and repeated XML elements may have other elements between them.
     [[nodiscard]] bool isInOnePiece(const Datum &node) const
     {
         if (shown.syntax == TextSyntax::Toml)
@@ -125,19 +127,22 @@ private:
         const char first = node.begin < node.end ? shown.text[node.begin] : '\0';
         const qsizetype quotes = first == '"' || first == '\'' ? 1 : 0;
         for (const SecretSpan span : secretsOf(node)) {
-            const auto isBlank = [this](qsizetype begin, qsizetype end) { // the masker leaves these out
+            // A secret's span excludes quotes and blanks. Skip them to see whether it is the whole scalar.
+            const auto isBlank = [this](qsizetype begin, qsizetype end) {
                 return asStdView(shown.text).find_first_not_of(" \t\r\n\"'|", size_t(begin)) >= size_t(end);
             };
             if (isBlank(place.span.begin, span.begin) && isBlank(span.end, place.span.end))
                 return parts.push_back({place.span, place.field, place.id, true, -1, node});
-            // The same bytes mean something else in other quotes, or with another indentation.
+            // The id includes the quote and the indentation, because the secret's bytes can only be copied to
+            // a place with the same quoting and indentation.
             const bool hasLines = shown.text.sliced(span.begin, span.end - span.begin).contains('\n');
             const qsizetype indent = hasLines ? span.begin - shown.text.lastIndexOf('\n', span.begin) : 0;
             addPiece(span, {place.span, place.field, place.id + QByteArray(quotes + indent, first)});
         }
     }
 
-    /// An item of a list may have moved. So it is known by its name, or else by its other strings.
+    /// Identifies a list item across both sides, where its position may differ. The label is the item's
+    /// `name` or `id`, or else its other strings, and only without these its position.
     [[nodiscard]] QByteArray labelOf(const Datum &list, size_t index) const
     {
         const auto textOf = [this](const Datum *member) {
@@ -170,7 +175,8 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     m_isText = decoder.isText;
     if (!m_isText) {
         m_shown = textOfValue(value, encoding);
-        if (m_shown.syntax == TextSyntax::Notation) // its line breaks would depend on the ignored parts
+        // Use one line, because the editor's line breaks depend on the length of the ignored parts.
+        if (m_shown.syntax == TextSyntax::Notation)
             m_shown.text = notationLine(decoded.datum);
         decoded.datum = treeOfText(m_shown);
     }
@@ -190,7 +196,8 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     const bool hasTree = !decoded.error && !decoded.datum.isScalar();
     if (hasTree)
         finder.walk(decoded.datum, {}, false);
-    for (const SecretSpan span : finder.secrets) // in comments, and in a text without fields
+    // Also add the secrets that are in no field: those in comments, and those in unstructured text.
+    for (const SecretSpan span : finder.secrets)
         finder.addPiece(span, {});
 
     m_members = std::move(finder.members);
@@ -245,7 +252,7 @@ QByteArray RuledValue::outline(const RuledValue &other) const
             result += part.datum && m_shown.syntax != TextSyntax::Xml ? "\"‹ignored›\"" : "‹ignored›";
             continue;
         }
-        // A member takes the separator before it along, and the first member the one after it.
+        // Remove the separator before the field too. For the first field of a map, remove the one after it.
         qsizetype end = result.size();
         while (end > 0 && separators.contains(result[end - 1]))
             --end;

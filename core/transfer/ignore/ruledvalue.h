@@ -14,33 +14,33 @@
 
 namespace etcdscope {
 
-/// A value as a text, with the places of its ignored fields and secrets. The text of a binary format is that
-/// of the editor. Make it on a worker.
+/// The text of a value, with the positions of its ignored parts: ignored fields and secrets. For a binary
+/// format, this is the text that the editor shows. Construct it on a worker.
 class RuledValue final
 {
 public:
     struct Part
     {
         SecretSpan span = {};
-        QByteArray field = {}; ///< its path, for messages
-        QByteArray id = {};    ///< is the same for its counterpart in another value
+        QByteArray field = {}; ///< the field path, for messages
+        QByteArray id = {};    ///< equal for the corresponding part in the other side's value
         bool isSecret = false;
-        qsizetype nameBegin = -1;        ///< of a field that is a member of a map
-        std::optional<Datum> datum = {}; ///< empty for a piece of a string
-        bool canBeNamed = false;         ///< it is a number or a boolean, and no secret
+        qsizetype nameBegin = -1;        ///< the offset of the field's name; -1 unless it is a map member
+        std::optional<Datum> datum = {}; ///< empty if the part is only a piece of a string
+        bool canBeNamed = false;         ///< messages may show it: a number or a boolean that is no secret
     };
-    /// The whole value or anything in it, except what lies inside of a Part.
+    /// A node of the value's tree: the root, a map member or a list item. Nodes inside a Part are not listed.
     struct Member
     {
-        QByteArray id = {};   ///< as Part::id, but with the words of its side
-        SecretSpan span = {}; ///< from its name, if it has one
+        QByteArray id = {};   ///< like Part::id, but paired words are not made neutral
+        SecretSpan span = {}; ///< begins at the member's name, if it has one
         bool hasName = false;
         std::string scalar = {};
     };
 
-    /// A key that does not exist.
+    /// Represents a key that does not exist.
     RuledValue() = default;
-    /// Whatever `encoding` or `ofOtherSide` calls a secret is one. Both need their Encoding::secrets.
+    /// The secret rules of both sides apply, so both encodings must have their Encoding::secrets.
     RuledValue(const QByteArray &value, const Encoding &encoding, const Encoding &ofOtherSide,
                const IgnoreRules &rules);
 
@@ -55,17 +55,19 @@ public:
     /// False if the value may have ignored parts that parts() lacks.
     [[nodiscard]] bool isUnderstood() const { return m_isUnderstood; }
     [[nodiscard]] QString format() const { return encodingName(m_shown.value.encoding); }
-    /// The sorted values of the ignored fields as a query sees them, also behind aliases and in nested JSON.
+    /// The sorted values of the ignored fields. Like a query, this follows YAML aliases and JSON in strings.
     [[nodiscard]] const QByteArrayList &fieldValues() const { return m_fieldValues; }
     /// Whether the value has this field of IgnoreRules::fields.
     [[nodiscard]] bool hasField(const FieldPath &path) const { return m_foundFields.contains(path); }
 
-    /// The text with a mark in place of each part. Fields that `other` lacks are left out.
+    /// Returns the text with a placeholder for each ignored part, for comparing the sides. Ignored fields
+    /// that `other` lacks are removed completely.
     [[nodiscard]] QByteArray outline(const RuledValue &other) const;
-    /// Returns the value with another text. Empty if the format cannot be written.
+    /// Encodes `text` in this value's format. Returns std::nullopt if that is not possible.
     [[nodiscard]] std::optional<QByteArray> encoded(const QByteArray &text) const;
-    /// Returns encoded() with the parts of `target` and the words of its side. A part that has no counterpart
-    /// there becomes empty. `beforeGap`, if given, gets the new text up to the first such part.
+    /// Returns this value, encoded, with each ignored part replaced by that of `target` and each paired word
+    /// by that of `side`. A part that `target` lacks becomes empty. `beforeGap`, if given, receives the new
+    /// text up to the first such part.
     [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
                                                     size_t side,
                                                     std::optional<QByteArray> *beforeGap = nullptr) const;

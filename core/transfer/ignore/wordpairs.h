@@ -9,20 +9,20 @@
 
 namespace etcdscope {
 
-/// Words that stand for each other on the sides 0 and 1 of a comparison, such as `stg` and `prod`. Each word
-/// belongs to one side. Case matters. A word has no letter or digit next to it, so `db_prod` has the word
-/// `prod`, and `product` has not.
+/// Pairs of words that count as equal on the sides 0 and 1 of a comparison, such as `stg` and `prod`. Each
+/// word belongs to one side. Case matters. A word matches only without a letter or digit next to it: `prod`
+/// matches in `db_prod`, but not in `product`.
 class WordPairs final
 {
 public:
     using Pair = std::array<QByteArray, 2>; ///< by side
 
-    /// A word in a text. It is valid until the pairs change.
+    /// An occurrence of a word in a text. It is valid until the pairs change.
     struct Match
     {
         qsizetype at = 0;
         const Pair *pair = nullptr;
-        size_t side = 0; ///< to which the word belongs
+        size_t side = 0; ///< the side that the word belongs to
 
         [[nodiscard]] const QByteArray &text() const { return (*pair)[side]; }
     };
@@ -35,13 +35,13 @@ public:
 
     [[nodiscard]] std::vector<Match> find(const QByteArray &text) const;
     [[nodiscard]] QByteArray translated(const QByteArray &text, size_t toSide) const;
-    /// Has "stg↔prod" in place of both words.
+    /// Replaces both words of each pair with one token: "stg" and "prod" each become "stg↔prod".
     [[nodiscard]] QByteArray neutral(const QByteArray &text) const;
-    /// Whether the texts are equal, except where each has its own side's word.
+    /// Whether the texts are equal, except where texts[0] has a word of side 0 and texts[1] its paired word.
     [[nodiscard]] bool areAlike(const std::array<QByteArray, 2> &texts) const;
     [[nodiscard]] bool hasOnlyOwnWords(size_t side, const QByteArray &text) const;
-    /// Returns a word of the text of `from` that may be meant as it stands, because that text has both words
-    /// or the other text has the same one. Empty if there is none.
+    /// Returns a word in `texts[from]` that perhaps should not be replaced, because that text has both words
+    /// of the pair, or the other side's text has the same word. Empty if there is none.
     [[nodiscard]] QByteArray ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const;
 
 private:

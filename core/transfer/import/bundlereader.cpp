@@ -5,7 +5,8 @@ namespace etcdscope {
 
 namespace {
 
-/// dbx and TableCraft write one object with a list, in which keys and values are `{"encoding", "data"}`.
+/// Reads the exports of the tools dbx and TableCraft: one object with a list, in which each key and value is
+/// `{"encoding", "data"}`.
 class BundleReader final : public JsonKeyReader
 {
 public:
@@ -92,7 +93,7 @@ private:
         return key;
     }
 
-    /// Of the present member; nothing for null.
+    /// Decodes the current member, a string or `{"encoding", "data"}`. Returns std::nullopt for JSON null.
     static std::optional<QByteArray> bytesOf(JsonStream &json)
     {
         if (json.kind() == JsonStream::Kind::Null)
@@ -109,8 +110,8 @@ private:
         return encoding == "utf8" ? record.text("data") : record.decoded("data");
     }
 
-    /// A program that has rewritten the file may have put the namespace after the keys. If the scout meets a
-    /// fault, so will `m_json`.
+    /// Finds the bundle's "namespace" with a second stream, because a tool such as `jq -S` may have moved it
+    /// after the keys. Errors of that stream are ignored, since `m_json` will report them.
     QByteArray namespaceAhead()
     {
         QByteArray found;

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 struct ColumnWords
 {
     QStringList certain;
-    QStringList likely; ///< these also occur in other columns, and as data
+    QStringList likely; ///< weaker evidence: these words also name other columns, or occur as data
 };
 
 const ColumnWords &keyWords()
@@ -67,7 +67,7 @@ QByteArrayView firstText(const CsvRow &row)
     return row.cell(column).trimmed();
 }
 
-/// Not "Report 1/2", a date or a URL.
+/// Whether the first non-blank cell looks like a key (`/a`, `a/b`), not "Report 1/2", a date or a URL.
 bool beginsWithPath(const CsvRow &row)
 {
     const QByteArrayView text = firstText(row);
@@ -76,7 +76,6 @@ bool beginsWithPath(const CsvRow &row)
                           (text[0] < '0' || text[0] > '9'));
 }
 
-/// The first rows with text.
 std::vector<CsvRow> sampleRows(QByteArray start, char separator)
 {
     constexpr size_t maxRows = 50;
@@ -89,8 +88,8 @@ std::vector<CsvRow> sampleRows(QByteArray start, char separator)
     return sample;
 }
 
-/// A row with both names is the header. Without one, the first row of several cells may be. A
-/// row that begins with a path is no title.
+/// Returns the index of the first row below any title: the header that names the key and value columns, or
+/// else the first row that has several cells or begins with a path. Sets `hasNames` if it is a header.
 size_t firstTableRow(const std::vector<CsvRow> &rows, bool &hasNames)
 {
     const size_t firstWide =
@@ -116,7 +115,8 @@ size_t firstTableRow(const std::vector<CsvRow> &rows, bool &hasNames)
 struct RatedLayout
 {
     CsvLayout layout;
-    std::tuple<bool, qsizetype, qsizetype> rating; ///< named; rows of several cells; rows like the first
+    /// Higher is better: {has a header, rows with several cells, rows with as many cells as the first}.
+    std::tuple<bool, qsizetype, qsizetype> rating;
 };
 
 RatedLayout layoutWith(const QByteArray &start, char separator, bool hasSeparatorLine)
@@ -180,7 +180,7 @@ CsvLayout csvLayoutOf(const QByteArray &start, char separator, const QString &fi
 
 QStringList columnNames(const CsvRow &row)
 {
-    constexpr qsizetype maxBytes = 200; // a row of data may stand in for the names
+    constexpr qsizetype maxBytes = 200; // `row` may be data, with long values
     QStringList names;
     for (qsizetype column = 0, width = row.width(); column < width; ++column) {
         const QByteArrayView cell = row.cell(column).trimmed();

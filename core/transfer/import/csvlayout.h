@@ -9,30 +9,31 @@
 
 namespace etcdscope {
 
-/// What the first rows of a table show.
+/// The layout of a CSV file, as detected from its first rows.
 struct CsvLayout
 {
     char separator = ',';
-    QByteArray rivals = {};        ///< several separators that fit equally well; else empty
+    QByteArray rivals = {};        ///< if several separators fit equally well, all of them; else empty
     bool hasSeparatorLine = false; ///< Excel's `sep=;` is the first line with text
-    /// The line of the first row that is no title: the header, or else the first row of data. 0 = none.
+    /// The line of the first row below any title: the header, or else the first row of data. 0 = none.
     qint64 firstLine = 0;
-    bool hasTitle = false;  ///< some row above it has text
-    bool hasNames = false;  ///< that row has the usual name of a key or value column
-    bool hasPaths = false;  ///< that row and all below begin with something like a key
-    bool isRegular = false; ///< most rows from there on have several cells
-    bool isPadded = false;  ///< spaces follow each separator, and so are no part of the cells
+    bool hasTitle = false;  ///< a row above `firstLine` has text
+    bool hasNames = false;  ///< the row at `firstLine` is a header with the usual column names
+    bool hasPaths = false;  ///< all rows from `firstLine` on begin with something like a key
+    bool isRegular = false; ///< most rows from `firstLine` on have several cells
+    bool isPadded = false;  ///< a space follows each separator, and is not part of the cell
 };
 
-/// `start` is the beginning of the text. `separator` 0 = find it.
+/// `start` is the beginning of the file's text. If `separator` is 0, it is detected.
 [[nodiscard]] CsvLayout csvLayoutOf(const QByteArray &start, char separator, const QString &fileName);
 
-/// The cells up to the last with text, without blanks around them.
+/// Returns the trimmed cells of the row, without the blank ones at its end.
 [[nodiscard]] QStringList columnNames(const CsvRow &row);
-/// Both go by the usual names in English, German and Chinese. -1 = no column has one, or several do.
+/// These two find the column by its usual names in English, German and Chinese. -1 = no match, or several.
 [[nodiscard]] int keyColumnOf(const QStringList &names);
 [[nodiscard]] int valueColumnOf(const QStringList &names);
-/// Whether a space follows each separator that an unquoted cell with text follows, and there is such a cell.
+/// Whether the row is written like `a, b, c`, with a space after each separator. Quoted and blank cells do
+/// not count, and there must be at least one other cell after the first.
 [[nodiscard]] bool isPaddedRow(const CsvRow &row);
 
 } // namespace etcdscope

@@ -73,7 +73,7 @@ private:
         if (layout.hasSeparatorLine && !readRow())
             return false;
 
-        // Who says that there is no header means all rows.
+        // If the user has chosen "no header" (headerRow 0), no row is skipped as a title.
         const qint64 firstLine = used.headerRow < 0 ? layout.firstLine : used.headerRow;
         for (; readRow() && m_row.line < firstLine; ++m_facts.titleRows) {
             if (m_row.flaw == CsvRow::Flaw::OpenQuote)
@@ -94,7 +94,7 @@ private:
         if (hasHeader)
             m_header = m_facts.columns;
         while (m_facts.columns.size() < 2 && m_facts.columns.size() < m_count)
-            m_facts.columns += QString(); // the first value is empty
+            m_facts.columns += QString(); // the first row is data, and its value is empty
         return chooseColumns();
     }
 
@@ -104,7 +104,8 @@ private:
         int &value = m_facts.used.valueColumn;
         const int namedKey = keyColumnOf(m_header);
         const int namedValue = valueColumnOf(m_header);
-        // A column that is called otherwise, such as "description", is not taken for the values.
+        // Two columns are taken as key and value only if neither has a known name. So in "key, description",
+        // the description is not imported as the value.
         const bool isBarePair = m_facts.columns.size() == 2 && namedKey < 0 && namedValue < 0;
         if (key < 0)
             key = !isBarePair ? namedKey : value == 0 ? 1 : 0;
@@ -135,7 +136,7 @@ private:
         return true;
     }
 
-    /// Skips rows without text.
+    /// Reads the next row that is not blank into m_row.
     bool readRow()
     {
         bool isRead = m_rows->next(m_row);
@@ -160,7 +161,7 @@ private:
                                                           .limit = CsvRow::maxCells});
     }
 
-    /// As in files that were joined.
+    /// Whether this row repeats the header, as happens when CSV files are concatenated.
     [[nodiscard]] bool isRepeatedHeader() const
     {
         return !m_header.isEmpty() && !m_row.cell(m_facts.used.keyColumn).startsWith('/') &&
@@ -196,7 +197,8 @@ private:
         const qint64 line = m_row.line;
         if (!isSoundRow())
             return std::nullopt;
-        // A spreadsheet gives each row the same number of cells, and there a column needs no name.
+        // Text beyond the named columns is an error only if the row also has more cells than the first row. A
+        // spreadsheet writes the same number of cells in each row, even for a column without a name.
         if (m_row.count > m_count && m_row.width() > m_width)
             return fail(
                 {.cause = Cause::TooManyCells, .line = line, .size = m_row.width(), .limit = m_width});
@@ -213,7 +215,7 @@ private:
             if (!restoreExported(key, format) && (m_isExport || isDecodedFormat(format)))
                 return fail({Cause::DecodedValue, line, QString::fromUtf8(format).left(80)});
         }
-        // Only our export has leases that have ended, which it writes as 0, or whose time is unknown.
+        // In our export, TTL 0 is an expired lease, and "unknown" is allowed. Elsewhere, 0 means no TTL.
         const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
         const bool hasTtl = !ttl.isEmpty() && (m_isExport || ttl != QByteArrayView("0"));
         if (hasTtl && (!restoreTtl(key, ttl, m_facts.unknownTtls) || (!m_isExport && key.seconds < 0)))

@@ -90,7 +90,8 @@ void CsvRows::readCell(CsvRow &row)
             break;
     }
     if (isQuoted && row.bytes.size() > closed && row.flaw == CsvRow::Flaw::None) {
-        // A quote that is not closed takes the opening quote of a later row for its end.
+        // Text follows the closing quote. If the cell spans lines, the likely cause is a quote that was never
+        // closed, so that the opening quote of a later row was read as its end.
         row.flaw = line == m_line ? CsvRow::Flaw::TextAfterQuote : CsvRow::Flaw::OpenQuote;
         row.flawLine = line;
     }

@@ -14,7 +14,7 @@ struct CsvRow
 {
     struct Cell
     {
-        size_t end = 0; ///< in `bytes`
+        size_t end = 0; ///< the offset in `bytes` at which the cell ends
         bool isQuoted = false;
     };
 
@@ -27,12 +27,12 @@ struct CsvRow
 
     static constexpr qsizetype maxCells = 16'384; ///< as in a spreadsheet; further cells are only counted
 
-    std::string bytes = {}; ///< of all cells, without their quotes
+    std::string bytes = {}; ///< the text of all cells, without their quotes
     std::vector<Cell> cells = {};
-    qsizetype count = 0; ///< of the cells, including those beyond maxCells
+    qsizetype count = 0; ///< the number of cells, including those beyond maxCells
     qint64 line = 0;     ///< where the row begins, from 1
     Flaw flaw = Flaw::None;
-    qint64 flawLine = 0; ///< where the quote opens
+    qint64 flawLine = 0; ///< the line in which the faulty quote opens
 
     /// Empty beyond the last cell.
     [[nodiscard]] QByteArrayView cell(qsizetype column) const;
@@ -64,7 +64,7 @@ private:
     const std::function<QByteArray()> m_read;
     const char m_separator;
     QByteArray m_piece;
-    const char *m_at = nullptr; // in m_piece
+    const char *m_at = nullptr; // the read position in m_piece
     const char *m_end = nullptr;
     qint64 m_line = 1;
     bool m_atEnd = false;

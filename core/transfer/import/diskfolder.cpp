@@ -28,7 +28,7 @@ Error diskError(const std::error_code &code)
 Error diskError(std::errc code)
 {
 #ifdef Q_OS_WIN
-    if (code == std::errc::operation_not_supported) // msvcrt has no words for it
+    if (code == std::errc::operation_not_supported) // msvcrt has no message for this code
         return Error::local(QStringLiteral("Operation not supported"));
 #endif
     return diskError(std::make_error_code(code));
@@ -45,7 +45,7 @@ Result<void> openInFolder(QFile &file, const std::filesystem::path &path, bool i
 {
     const QIODevice::OpenMode mode =
         QIODevice::Unbuffered | (isNew ? QIODevice::WriteOnly : QIODevice::ReadOnly);
-    // The file may have become a link or a pipe since it was listed.
+    // O_NOFOLLOW and O_NONBLOCK: the file may have become a link or a pipe since it was listed.
     const int handle =
         ::open(path.c_str(),
                O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK | (isNew ? O_WRONLY | O_CREAT | O_EXCL : O_RDONLY), 0600);
@@ -92,7 +92,7 @@ Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
 {
     const std::filesystem::path full = fullPath(path);
 #ifdef Q_OS_LINUX
-    // Unlike the time of the content, that of the inode cannot be set back, as `cp -p` does.
+    // Use the ctime to detect changes. Unlike the mtime, it cannot be set back by tools such as `cp -p`.
     struct stat facts = {};
     if (::lstat(full.c_str(), &facts) != 0)
         return errno == ENOENT ? Result<Status>(Status()) : diskError(std::errc(errno));
@@ -142,7 +142,7 @@ Result<void> DiskFolder::makeFolder(const QByteArray &path) const
     std::filesystem::create_directory(fullPath(path), code);
     if (code)
         return diskError(code);
-    // Not every file system has rights.
+    // Errors are ignored, because not every file system has permissions.
     std::filesystem::permissions(fullPath(path), std::filesystem::perms::owner_all, code);
     return {};
 }
@@ -152,13 +152,14 @@ Result<void> DiskFolder::writeNew(const QByteArray &path, QByteArrayView bytes, 
     QFile file;
     if (const Result<void> opened = openInFolder(file, fullPath(path), true); !opened)
         return opened.error();
-    while (!bytes.isEmpty()) { // a write that fills the disk is only short; the next one tells the reason
+    // A write that fills the disk succeeds with fewer bytes. Only the next write reports the error.
+    while (!bytes.isEmpty()) {
         const qint64 written = file.write(bytes.data(), bytes.size());
         if (written <= 0)
             return Error::local(file.errorString());
         bytes = bytes.sliced(written);
     }
-    if (isExecutable) // git keeps this one right
+    if (isExecutable) // keep the executable bit, because git tracks it
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return {};
 }
@@ -218,7 +219,8 @@ Result<void> DiskFolder::write(const QByteArray &path, const QByteArray &bytes, 
         return former.error();
     if (former->type != Type::Missing && (existing == Existing::Refuse || former->type != Type::File))
         return diskError(std::errc::file_exists);
-    // If a crash leaves this file behind, its damaged mark keeps it from being read as a key.
+    // Write to a temporary file and rename it. The temporary name is invalid as an encoded key name, so an
+    // import refuses the file if a crash leaves it behind.
     const QByteArray unfinished = path.left(path.lastIndexOf('/') + 1) + "%key=%unfinished-" +
                                   QByteArray::number(QRandomGenerator::global()->generate64(), 16);
     Result<void> written = writeNew(unfinished, bytes, former->isExecutable);

@@ -12,10 +12,10 @@
 
 namespace etcdscope {
 
-/// The files below one folder. Paths are relative bytes with '/', because a name need not be UTF-8; the empty
-/// path is the folder itself. That may be a link, but no link inside it is followed, and no pipe or device is
-/// read. On Windows a junction is a link, and a name with a backslash or a colon is refused. All functions
-/// block. The detail of an error is the reason, without the path.
+/// Reads and writes the files below one folder. Paths are relative, use '/', and are bytes because a name
+/// need not be UTF-8. The empty path is the folder itself, which may be a link. No link inside the folder is
+/// followed, and no pipe or device is read. On Windows a junction counts as a link, and a name with a
+/// backslash or a colon is refused. All functions block. An error's detail has the reason, without the path.
 class DiskFolder final
 {
 public:
@@ -25,20 +25,19 @@ public:
     {
         Type type = Type::Missing;
         qint64 size = 0;
-        qint64 changed = 0; ///< a time that only serves to be compared
+        qint64 changed = 0; ///< the time of the last change, in a system-specific unit; only for comparing
         bool isExecutable = false;
     };
 
     explicit DiskFolder(const QString &root);
 
-    /// In byte order. Stops after `maxNames`.
+    /// Lists the names in `folder`, at most `maxNames`, sorted in byte order.
     [[nodiscard]] Result<QByteArrayList> names(const QByteArray &folder, qsizetype maxNames) const;
     [[nodiscard]] Result<Status> status(const QByteArray &path) const;
-    /// Reads at most `maxBytes`.
     [[nodiscard]] Result<QByteArray> read(const QByteArray &path, qint64 maxBytes) const;
 
     enum class Existing { Refuse, Replace };
-    /// Writes the file whole or not at all, and makes the folders above it, all for the owner alone.
+    /// Writes the file atomically, and creates missing parent folders, all with owner-only permissions.
     [[nodiscard]] Result<void> write(const QByteArray &path, const QByteArray &bytes,
                                      Existing existing) const;
     /// Deletes a regular file if it is there, and the folders that this leaves empty.
@@ -53,7 +52,7 @@ private:
 
     [[nodiscard]] Result<void> checkFoldersAbove(const QByteArray &path, bool makesThem) const;
 
-    // Each system has its own version of these, and of the constructor, names() and status().
+    // The functions below, the constructor, names() and status() have separate POSIX and Windows versions.
     [[nodiscard]] FullPath fullPath(const QByteArray &path) const;
     [[nodiscard]] Result<QByteArray> readFile(const QByteArray &path, qint64 maxBytes) const;
     [[nodiscard]] Result<void> makeFolder(const QByteArray &path) const;

@@ -27,7 +27,8 @@ Error folderError(DWORD code = ::GetLastError())
     return Error::local(qt_error_string(int(code)));
 }
 
-/// A name may have half of a surrogate pair. That gets the three bytes of its number, and comes back.
+/// Converts a name to UTF-8. A Windows name may have an unpaired surrogate, which is encoded in three bytes
+/// (WTF-8), so that nameOfBytes() can restore it.
 QByteArray bytesOfName(const QString &name)
 {
     QByteArray bytes;
@@ -45,7 +46,8 @@ QByteArray bytesOfName(const QString &name)
     return bytes;
 }
 
-/// Empty if the name could lead to another file: into a folder, out of one, or into a stream.
+/// The inverse of bytesOfName(). Returns an empty name for one that could reach another file: "." and "..", a
+/// name with a backslash, or one with a colon (an NTFS stream).
 std::wstring nameOfBytes(const QByteArray &bytes)
 {
     if (bytes == "." || bytes == ".." || bytes.contains('\\') || bytes.contains(':') || bytes.contains('\0'))
@@ -67,7 +69,7 @@ std::wstring nameOfBytes(const QByteArray &bytes)
     return name;
 }
 
-/// Files of OneDrive and deduplicated files are reparse points too, and must be read like any other.
+/// Not all reparse points are links: OneDrive files and deduplicated files get the type `ordinary`.
 DiskFolder::Type typeOfReparsePoint(const std::wstring &path, DiskFolder::Type ordinary)
 {
     const HANDLE file = ::CreateFileW(
@@ -79,10 +81,10 @@ DiskFolder::Type typeOfReparsePoint(const std::wstring &path, DiskFolder::Type o
         ::CloseHandle(file);
     }
     const DWORD tag = facts.ReparseTag;
-    if (tag == 0 || IsReparseTagNameSurrogate(tag)) // a symbolic link or a junction, or it does not tell
+    if (tag == 0 || IsReparseTagNameSurrogate(tag)) // a symbolic link, a junction, or an unreadable tag
         return DiskFolder::Type::Link;
     constexpr DWORD appAlias = 0x8000001b;
-    constexpr DWORD unixSocket = 0x80000023; // the pipes and devices of WSL follow
+    constexpr DWORD unixSocket = 0x80000023; // the tags from here to blockDevice are WSL's special files
     constexpr DWORD blockDevice = 0x80000026;
     return tag == appAlias || (tag >= unixSocket && tag <= blockDevice) ? DiskFolder::Type::Special
                                                                         : ordinary;
@@ -100,7 +102,7 @@ DiskFolder::DiskFolder(const QString &root)
 {
 }
 
-/// Windows refuses the path that stands for a bad name.
+/// If `path` has an invalid name, this returns a path with '<', so that every Windows call on it fails.
 DiskFolder::FullPath DiskFolder::fullPath(const QByteArray &path) const
 {
     constexpr auto refused = L"\\\\?\\<";
@@ -135,7 +137,7 @@ Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
     if (!std::ranges::all_of(path.split('/'), [](const QByteArray &part) {
             return part.isEmpty() || !nameOfBytes(part).empty();
         }))
-        return folderError(ERROR_INVALID_NAME); // it must not pass for missing
+        return folderError(ERROR_INVALID_NAME); // an invalid name must be an error, not Type::Missing
     const std::wstring full = fullPath(path);
     WIN32_FILE_ATTRIBUTE_DATA facts;
     if (!::GetFileAttributesExW(full.c_str(), GetFileExInfoStandard, &facts)) {
@@ -144,7 +146,7 @@ Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
                                                                             : folderError(code);
     }
     const Type type = facts.dwFileAttributes & FILE_ATTRIBUTE_DIRECTORY ? Type::Folder : Type::File;
-    // The time of the last change of attributes would also move when OneDrive fetches a file that is read.
+    // Use the last write time. The change time would also move when reading makes OneDrive download the file.
     return Status{facts.dwFileAttributes & FILE_ATTRIBUTE_REPARSE_POINT ? typeOfReparsePoint(full, type)
                                                                         : type,
                   joinedHalves(facts.nFileSizeHigh, facts.nFileSizeLow),
@@ -153,7 +155,8 @@ Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
 
 Result<QByteArray> DiskFolder::readFile(const QByteArray &path, qint64 maxBytes) const
 {
-    // FILE_FLAG_OPEN_REPARSE_POINT would keep out links too, but could give the stub of a file in the cloud.
+    // Exclude links by checking the type first. Opening with FILE_FLAG_OPEN_REPARSE_POINT would exclude them
+    // too, but could return the placeholder of a cloud file instead of its content.
     const Result<Status> found = status(path);
     if (!found)
         return found.error();

@@ -8,7 +8,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Answers to a range request, as etcdctl and the JSON gateway print them, or only their `kvs`.
+/// Reads range responses as etcdctl and the JSON gateway print them, or only the items of their `kvs`.
 class EtcdctlReader final : public JsonKeyReader
 {
 public:
@@ -56,7 +56,7 @@ private:
             m_isAnswer = true;
             JsonRecord header(m_json, {"cluster_id", "revision"});
             if (header.read() && m_facts.head.revision == 0) {
-                // An id that jq has rounded is that of no cluster, which is as good as unknown.
+                // jq may have rounded the 64-bit id. That is harmless: it then matches no cluster.
                 m_facts.head.clusterId = header.text("cluster_id").toULongLong();
                 m_facts.head.revision = wholeJsonNumber(header.text("revision")).value_or(0);
             }
@@ -65,8 +65,8 @@ private:
         }
     }
 
-    /// `count` is that of the whole range. So the next page has what this one owes, or one more if it begins
-    /// with the last key of this one.
+    /// Detects missing pages of a paged dump. A response's `count` includes the keys beyond its limit. So the
+    /// next response must count the keys that were left out (m_owed), or one more if it repeats the last key.
     void endAnswer()
     {
         const qint64 count = std::max<qint64>(wholeJsonNumber(m_top.text("count")).value_or(0), 0);
@@ -99,8 +99,9 @@ private:
         return key;
     }
 
-    /// An empty value looks like one that `--keys-only` has left out, unless another key of the answer has a
-    /// value. The scout only goes forward, so the file is read twice at most.
+    /// Whether a later key of this response has a value. If none has, the response probably comes from
+    /// `--keys-only`, and its values are missing rather than empty. A second reader looks ahead. It only
+    /// moves forward, so the file is read at most twice.
     bool findValueAhead()
     {
         if (!m_scout) {
@@ -122,14 +123,16 @@ private:
     enum class Place { Outside, InAnswer, InKeys };
 
     const bool m_isScout;
-    JsonRecord m_top = recordOf(m_json); // an answer, or a key that jq has taken out of one
+    JsonRecord m_top = recordOf(m_json); // the top-level object: a response, or one key extracted by jq
     JsonRecord m_pair = recordOf(m_json);
     Place m_place = Place::Outside;
     bool m_isAnswer = false;
-    qint64 m_answer = 0; // grows before and after each; keys that stand between two count as one answer
+    // Numbers the responses. It grows at the start and the end of each, so that loose keys between two
+    // responses share a number of their own.
+    qint64 m_answer = 0;
     qint64 m_answerWithValue = -1;
     qint64 m_keysOfAnswer = 0;
-    qint64 m_owed = 0; // keys that the last answer has left out
+    qint64 m_owed = 0; // how many keys the last response left out because of its limit
     std::unique_ptr<EtcdctlReader> m_scout;
 };
 

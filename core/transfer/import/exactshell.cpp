@@ -20,13 +20,13 @@ bool isAnyOf(char c, QByteArrayView characters)
     return characters.contains(c);
 }
 
-/// The quotes U+2018 to U+201E, which word processors write.
+/// Whether the text begins with one of the curly quotes U+2018 to U+201E, which word processors write.
 bool startsWithCurlyQuote(QByteArrayView text)
 {
     return text.size() > 2 && text.startsWith("\xe2\x80") && uchar(text[2]) >= 0x98 && uchar(text[2]) <= 0x9e;
 }
 
-/// One character for each byte, so that a match has the length of its bytes.
+/// Matches the bytes as Latin-1, so that the length of a match is its length in bytes.
 QRegularExpressionMatch matchAt(const QRegularExpression &pattern, const QByteArray &text, qsizetype place,
                                 qsizetype maxLength)
 {
@@ -68,7 +68,6 @@ bool ExactShell::skipContinuation()
     return skip(m_isPowerShell ? "`\n" : "\\\n");
 }
 
-/// Also skips comments.
 void ExactShell::skipBlanks(bool skipsLineEnds)
 {
     do {
@@ -79,7 +78,8 @@ void ExactShell::skipBlanks(bool skipsLineEnds)
     } while (skip(" ") || skip("\t") || skipContinuation() || (skipsLineEnds && skip("\n")));
 }
 
-/// Only called where a command may begin, so it never takes a line out of a value.
+/// Skips a prompt, etcdctl's "OK", or a setup line written by our Copy As command. This is only called where
+/// a command may begin, so it never removes a line from a value.
 bool ExactShell::skipDecoration()
 {
     static const QRegularExpression decoration(
@@ -104,7 +104,7 @@ qint64 ExactShell::lineAt(qsizetype place)
     return m_line;
 }
 
-/// The fault quotes the `length` bytes at `place`.
+/// Records the first fault. Its detail is the `length` bytes at `place`.
 void ExactShell::refuse(ImportFault::Cause cause, qsizetype place, qsizetype length)
 {
     if (!m_fault)
@@ -119,7 +119,7 @@ ExactShell::Command ExactShell::next()
     m_commandLine = lineAt(m_place);
     const Command command = readPipeline();
     if (isReading() && (command.words.isEmpty() || !(skip("\n") || skip(";") || skip("&&"))))
-        refuse(ImportFault::Cause::ShellSpecial, m_place, 1); // a shell reports a syntax error
+        refuse(ImportFault::Cause::ShellSpecial, m_place, 1); // a real shell would report a syntax error here
     return m_fault ? Command() : command;
 }
 
@@ -141,12 +141,14 @@ ExactShell::Command ExactShell::readPipeline()
 QList<ExactShell::Word> ExactShell::readCommand()
 {
     QList<Word> words;
-    if (!m_isPowerShell && skip("{ ")) { // the group stands for one command that prints the same
+    // Replace a group `{ …; }` with one printf command that has the same output.
+    if (!m_isPowerShell && skip("{ ")) {
         words = {{"printf"}, {"%s"}, {readOutput('}', ImportFault::Cause::ShellPipe)}};
         skipBlanks();
         return words;
     }
-    // Copy As protects the last line break of a key or value with a dot: (a=$(printf 'k\012.'); … "${a%.}")
+    // `$(…)` drops trailing line breaks, so our Copy As command appends a dot and removes it again:
+    // (a=$(printf 'k\012.'); … "${a%.}")
     const bool isSubshell = !m_isPowerShell && skip("(a=$(");
     const auto assign = [this](const QByteArray &expansion) {
         const QByteArray text = readSubstitution();
@@ -170,7 +172,7 @@ QList<ExactShell::Word> ExactShell::readCommand()
     return words;
 }
 
-/// Returns what the commands up to `closing` print. If that is unknown, `cause` is the fault.
+/// Returns the output of the commands up to `closing`. Fails with `cause` if that output cannot be known.
 QByteArray ExactShell::readOutput(char closing, ImportFault::Cause cause)
 {
     constexpr int maxDepth = 8;
@@ -188,7 +190,7 @@ QByteArray ExactShell::readOutput(char closing, ImportFault::Cause cause)
     return output;
 }
 
-/// The inside of $(…). bash would drop a NUL, and zsh would keep it.
+/// Reads the inside of $(…) and returns its output. A NUL is refused, because bash drops it and zsh keeps it.
 QByteArray ExactShell::readSubstitution()
 {
     const qsizetype start = m_place;
@@ -202,7 +204,8 @@ QByteArray ExactShell::readSubstitution()
 
 ExactShell::Word ExactShell::readWord()
 {
-    // Copy As leaves these parts of the connection to variables. They do not change what is written.
+    // Our Copy As command writes variables for these connection options. They are accepted, because they do
+    // not affect keys or values.
     static const QRegularExpression connection(
         uR"re(^(--(endpoints|cacert|cert|key)|ETCDCTL_\w+)="(\w+://)?\$\{\w+:\?[\w ]*\}")re"_s);
     const qsizetype start = m_place;
@@ -236,7 +239,7 @@ void ExactShell::readUnquoted(Word &word)
     if (startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place)))
         return refuse(ShellSpecial, m_place, 3);
     const bool isEscape = c == '\\' && !m_isPowerShell;
-    // A shell would drop the backslash of C:\dir or a\nb, which is never what the author meant.
+    // Refuse an unquoted C:\dir or a\nb. A shell would drop the backslash, which the author never intends.
     const bool isLostBackslash = isEscape && (std::isalnum(uchar(peek(1))) != 0 || peek(1) == '\n');
     if (isLostBackslash || isAnyOf(c, QByteArrayView("&(\0", 3)))
         return refuse(ShellSpecial, m_place, 1);
@@ -257,10 +260,11 @@ void ExactShell::readQuoted(QByteArray &text)
             if (!m_isPowerShell || peek() != quote)
                 return;
             text += m_text[m_place++];
-        } else if (m_hasPrompts && peek() == '\n' && peek(1) == '>') { // the terminal's prompt, or the value?
+        } else if (m_hasPrompts && peek() == '\n' && peek(1) == '>') { // '>' may be a continuation prompt
             refuse(ImportFault::Cause::ShellRedirection, m_place + 1);
         } else if (m_isPowerShell && startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place))) {
-            refuse(ImportFault::Cause::ShellSpecial, m_place, 3); // PowerShell may end the string there
+            // PowerShell may treat a curly quote as the end of the string.
+            refuse(ImportFault::Cause::ShellSpecial, m_place, 3);
         } else if (quote == '"') {
             readInDoubleQuotes(text);
         } else {
@@ -288,7 +292,8 @@ void ExactShell::readInDoubleQuotes(QByteArray &text)
 
 void ExactShell::readDollar(QByteArray &text, bool isQuoted)
 {
-    // Copy As writes these for the characters that a console would drop. Two may be a surrogate pair.
+    // For PowerShell, our Copy As command writes a character that a console would drop as $([char]0x1b).
+    // Consecutive ones are converted together, because two may form a surrogate pair.
     static const QRegularExpression character(uR"(^\$\(\[char\]0x([\da-f]{1,4})\))"_s);
     QString characters;
     while (m_isPowerShell && isQuoted) {
@@ -304,7 +309,8 @@ void ExactShell::readDollar(QByteArray &text, bool isQuoted)
         text += readSubstitution();
     else if (const QByteArray name = m_text.mid(m_place, 6);
              isQuoted && m_expansions.contains(name) && skip(name))
-        text += m_expansions.take(name); // only once, so that a short text cannot fill the memory
+        // Each variable expands only once, so that a short text cannot expand until it fills the memory.
+        text += m_expansions.take(name);
     else if (isAnyOf(peek(1), isQuoted ? " \t\n\"'),./|}" : " \t\n"))
         text += m_text[m_place++];
     else
@@ -312,7 +318,7 @@ void ExactShell::readDollar(QByteArray &text, bool isQuoted)
                m_place);
 }
 
-/// The inside of $'…'. The result of `\u` depends on the locale, and a NUL would end the argument.
+/// Reads the inside of $'…'. Refuses the locale-dependent `\u`, and NUL, which would end the argument.
 void ExactShell::readEscapedString(QByteArray &text)
 {
     const qsizetype start = m_place;

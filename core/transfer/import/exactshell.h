@@ -12,12 +12,13 @@
 
 namespace etcdscope {
 
-/// Splits commands into exactly the bytes that a POSIX shell would pass to a program. After a prompt or a
-/// statement of PowerShell, it follows PowerShell instead. It runs nothing, and fails at anything whose
-/// result only a shell could know. Pipes and `"$(…)"` are read if shellOutputOf() knows what they print.
+/// Splits commands into exactly the arguments that a POSIX shell would pass to a program. Once it has seen a
+/// PowerShell prompt or statement, it uses the rules of PowerShell. It runs nothing, and fails at anything
+/// whose result only a real shell could know. It accepts pipes and `"$(…)"` if shellOutputOf() knows their
+/// output.
 ///
-/// ShellText, which reads connection settings, repairs quotes, dashes and backslashes. That would change
-/// values.
+/// ShellText, the parser for connection settings, is not used here. It repairs quotes, dashes and
+/// backslashes, which would change values.
 class ExactShell final
 {
 public:
@@ -30,20 +31,20 @@ public:
     struct Command
     {
         QList<Word> words = {};
-        std::optional<QByteArray> input = {}; ///< what a pipe gives to it
+        std::optional<QByteArray> input = {}; ///< the standard input, if the command follows a pipe
     };
 
     /// `text` has LF for every line end.
     explicit ExactShell(QByteArray text);
 
-    /// The next command; it has no words at the end and after a fault. Skips prompts, comments, etcdctl's
-    /// answer "OK", and the lines that Copy As puts around its commands.
+    /// Returns the next command. It has no words at the end of the text and after a fault. Skips prompts,
+    /// comments, etcdctl's "OK", and the setup lines that our Copy As command writes.
     [[nodiscard]] Command next();
     [[nodiscard]] qint64 line() const { return m_commandLine; } ///< where the last command began, from 1
     [[nodiscard]] qsizetype bytesRead() const { return m_place; }
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
 
-    /// A regular expression for a prompt with its space. A `#` alone begins a comment, so it is none.
+    /// A regular expression for a shell prompt and the space after it. A lone `#` is a comment, not a prompt.
     [[nodiscard]] static QString promptPattern();
 
 private:
@@ -70,11 +71,12 @@ private:
 
     const QByteArray m_text;
     qsizetype m_place = 0;
-    qsizetype m_counted = 0; // the place up to which m_line counts
+    qsizetype m_counted = 0; // the offset up to which m_line has counted the lines
     qint64 m_line = 1;
     qint64 m_commandLine = 1;
-    int m_depth = 0;                            // of readOutput()
-    QHash<QByteArray, QByteArray> m_expansions; // of the current subshell, by their text, such as "${a%.}"
+    int m_depth = 0; // the recursion depth of readOutput()
+    // The variables of the current subshell, by the text that expands them, such as "${a%.}".
+    QHash<QByteArray, QByteArray> m_expansions;
     bool m_isPowerShell = false;
     bool m_hasPrompts = false;
     std::optional<ImportFault> m_fault;

@@ -8,7 +8,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Heads and keys in any order and layout.
+/// Reads our own JSON export. Header objects and key objects may come in any order, in arrays or not.
 class ExportReader final : public JsonKeyReader
 {
 public:
@@ -22,7 +22,7 @@ private:
     {
         while (nextRecord(m_json) && m_record.read()) {
             const bool isFirst = std::exchange(m_isAtStart, false);
-            // `jq '{key, value}'` leaves only nulls of the head.
+            // Skip an empty first object: `jq '{key, value}'` turns the header into an object of nulls.
             if (isFirst && m_record.unused().isEmpty())
                 continue;
             if (m_record.find("key") || m_record.find("keyBase64") ||
@@ -55,7 +55,7 @@ private:
     std::optional<ImportedKey> readKey()
     {
         using enum ImportFault::Cause;
-        // PowerShell and the `env` of Kubernetes say "name".
+        // PowerShell's JSON and the `env` list of Kubernetes call the key "name".
         const char *const keyName = m_record.find("key") || m_record.find("keyBase64") ? "key" : "name";
         const JsonRecord::Member *const plainKey = m_record.find(keyName);
         if (plainKey && plainKey->kind != JsonStream::Kind::String &&
@@ -102,7 +102,7 @@ private:
         }
     }
 
-    /// Nothing if both members are absent.
+    /// Returns the plain member or the decoded Base64 member, or std::nullopt if both are absent.
     std::optional<QByteArray> bytesOf(const char *plainName, const char *encodedName)
     {
         const JsonRecord::Member *const plain = m_record.find(plainName);
@@ -111,7 +111,7 @@ private:
             return plain ? std::optional(plain->text) : std::nullopt;
         if (plain)
             return m_record.fail(ImportFault::Cause::MemberTwice, plainName);
-        // The name of the member leaves no doubt, so the padding may be missing.
+        // Missing padding is accepted here, because the member's name says that it is Base64.
         const QByteArray &text = encoded->text;
         std::optional<QByteArray> bytes = fromPaddedBase64(text + QByteArray(-text.size() & 3, '='));
         if (!bytes || text.size() % 4 == 1 || encoded->kind != JsonStream::Kind::String)
@@ -129,7 +129,7 @@ private:
     bool m_hasHead = false;
 };
 
-/// `consul kv export`, and the answer of Consul's HTTP API, which has the same names with capitals.
+/// Reads `consul kv export`, and responses of Consul's HTTP API, which have the same names capitalized.
 class ConsulReader final : public JsonKeyReader
 {
 public:
@@ -150,7 +150,8 @@ private:
             return m_record.fail(ImportFault::Cause::BadMember, "key");
         if (const QByteArray flags = m_record.text("flags"); !flags.isEmpty() && flags != "0")
             noteUnused({QStringLiteral("flags")});
-        if (!m_record.find("value") && !m_record.unused().isEmpty()) // an empty value is null in the API
+        // Consul's API writes an empty value as null, so only fail if an unknown member suggests a typo.
+        if (!m_record.find("value") && !m_record.unused().isEmpty())
             return m_record.failWithout("value");
         noteUnused(m_record.unused());
         return ImportedKey{.key = name->text, .value = m_record.decoded("value"), .line = m_record.line()};
@@ -161,7 +162,7 @@ private:
                         {"LockIndex", "CreateIndex", "ModifyIndex", "Session", "namespace", "partition"}};
 };
 
-/// Answers of APISIX 3's Admin API: an item with a key and its value, or a `list` of items.
+/// Reads responses of APISIX 3's Admin API: an item with a key and its value, or a `list` of items.
 class ApisixReader final : public JsonKeyReader
 {
 public:
@@ -191,7 +192,7 @@ private:
                 m_total = std::max(m_total, wholeJsonNumber(m_answer.text("total")).value_or(0));
             } else if (m_json.name() == "list") {
                 m_hasList = true;
-                // Lua writes an empty list as an object.
+                // APISIX, which is written in Lua, encodes an empty list as `{}`.
                 const bool isEmpty = m_json.kind() == JsonStream::Kind::Object && m_json.take() == "{}";
                 m_place = !isEmpty && enterList() ? Place::InList : Place::InAnswer;
             } else {

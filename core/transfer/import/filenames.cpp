@@ -26,13 +26,14 @@ bool isHexOfName(char c)
     return std::string_view("0123456789abcdefABCDEF").find(c) != std::string_view::npos;
 }
 
-/// As a file system that ignores case and normalisation sees a path. Windows compares in upper case.
+/// Folds a path so that two results are equal if a file system that ignores case and Unicode normalization
+/// would confuse them. toUpper() is needed because Windows compares in upper case.
 QByteArray foldedPath(const QByteArray &path)
 {
     return wholeText(path).normalized(QString::NormalizationForm_D).toUpper().toCaseFolded().toUtf8();
 }
 
-/// The devices of Windows, with any ending, and the names that mean something to git.
+/// Whether the name is a Windows device (with any extension), is special to git, or begins with our `%key`.
 bool isReservedName(const QByteArray &name)
 {
     static constexpr std::array<std::string_view, 5> ofGit{".git", "git~1", ".gitignore", ".gitattributes",
@@ -43,8 +44,8 @@ bool isReservedName(const QByteArray &name)
            isWindowsDeviceName(name) || lower.startsWith(nameMark);
 }
 
-/// Windows gives a file with a long name a second one, such as `SETTIN~1.JSO`. A key of that name would mean
-/// the other file. No short name has the '=' of a mark.
+/// Whether the name looks like the 8.3 alias that Windows gives a long name, such as `SETTIN~1.JSO`. Writing
+/// to it could hit that other file. An encoded name is safe, because no alias contains '='.
 bool mayBeShortName(const QByteArray &name)
 {
     static const QRegularExpression form(
@@ -52,11 +53,12 @@ bool mayBeShortName(const QByteArray &name)
     return name.contains('~') && wholeText(name).contains(form);
 }
 
-/// Percent-encodes what some file system refuses or changes, and '%' itself if asked to.
+/// Percent-encodes the bytes that some file system would refuse or change, and '%' if `escapesPercent`.
 QByteArray escapedSegment(const QByteArray &segment, bool escapesPercent)
 {
     const QString text = wholeText(segment);
-    const bool isComposed = text == text.normalized(QString::NormalizationForm_C); // git on macOS composes
+    // Git on macOS converts names to NFC, so the non-ASCII characters of any other name are escaped.
+    const bool isComposed = text == text.normalized(QString::NormalizationForm_C);
     QByteArray name;
     for (qsizetype at = 0; at < segment.size();) {
         char32_t character = 0;
@@ -146,7 +148,8 @@ QByteArrayList FileNames::assign(const QByteArrayList &keys)
 
 std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
 {
-    constexpr qsizetype maxDepth = 32; // each folder above a file is checked whenever the file is used
+    // A deeper key gets a hashed name, because each access to a file checks all folders above it.
+    constexpr qsizetype maxDepth = 32;
     if (key.size() > maxPath || key.count('/') > maxDepth)
         return std::nullopt;
     QByteArray folder;

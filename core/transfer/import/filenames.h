@@ -12,39 +12,40 @@
 
 namespace etcdscope {
 
-// Keys as paths in a folder; docs/file-formats.md describes the names. Keys and paths are relative, and paths
-// have '/' between their names. A name stands for itself, unless it begins with a mark such as `%key=`.
+// Maps keys to relative paths in a folder, with '/' between the names; see docs/file-formats.md. A file name
+// equals its segment of the key, unless it begins with a marker such as `%key=`: then it is percent-encoded.
 
-/// The part of a key between two '/' that a name stands for. Nothing if it has a mark but is damaged.
+/// Returns the key segment for a file name, or std::nullopt if it has the marker but is not validly encoded.
 [[nodiscard]] std::optional<QByteArray> segmentOfName(const QByteArray &name);
 
-/// A key that is too long for a path has its value in a file of this name, and itself in nameFileOf() that.
+/// The file name `%key-HASH` for a key that is too long for a path. That file holds the value, and a second
+/// file, named by nameFileOf(), holds the key.
 [[nodiscard]] QByteArray hashedNameOf(const QByteArray &key);
 [[nodiscard]] bool isHashedName(const QByteArray &name);
 [[nodiscard]] QByteArray nameFileOf(const QByteArray &hashedName);
 [[nodiscard]] bool isNameFile(const QByteArray &name);
 
-/// Gives keys paths that Linux, macOS, Windows and git can hold. No path is `..` or `.git` in any part, and
-/// no two differ only in case or normalisation.
+/// Assigns paths to keys so that Linux, macOS, Windows and git can all store them. No path has a segment `..`
+/// or `.git`, and no two paths differ only in case or Unicode normalization.
 class FileNames final
 {
 public:
     static constexpr qsizetype maxName = 255;
-    static constexpr qsizetype maxPath = 900; ///< macOS has 1,024 bytes, with the folder's own path
+    static constexpr qsizetype maxPath = 900; ///< macOS allows 1,024 bytes, including the folder's own path
 
-    /// On Windows, a name that could be the short name of another file gets a mark too.
+    /// With the rules of Windows, a name that looks like an 8.3 alias (`SETTIN~1.JSO`) is encoded too.
     explicit FileNames(PathRules rules = systemPathRules)
         : m_rules(rules)
     {
     }
 
-    /// Something is there already, so no key gets this path or one below it.
+    /// Marks `path` as already in use, so that no key gets this path or one below it.
     void reserve(const QByteArray &path);
-    /// A folder is there already, and takes the keys that begin with `prefix`, which ends with '/'.
+    /// Registers an existing folder, which is then used for the keys below `prefix`. `prefix` ends with '/'.
     void reserveFolder(const QByteArray &path, const QByteArray &prefix);
 
-    /// A new path for each of these different keys. Of a key `a` beside `a/b`, the folder gets the plain
-    /// name.
+    /// Returns an unused path for each key. The keys must be distinct. If both `a` and `a/b` are keys, the
+    /// folder is called `a`, and the file `%key=a`.
     [[nodiscard]] QByteArrayList assign(const QByteArrayList &keys);
 
 private:
@@ -52,9 +53,10 @@ private:
     [[nodiscard]] std::optional<QByteArray> takePath(const QByteArray &folder, const QByteArray &segment);
 
     PathRules m_rules;
-    QHash<QByteArray, QByteArray> m_folders; // paths by prefixes; both end with '/'
-    QSet<QByteArray> m_taken;                // folded paths
-    QHash<QByteArray, int> m_lastNumber;     // by the folded path with the first mark
+    QHash<QByteArray, QByteArray> m_folders; // the folder's path for each key prefix; both end with '/'
+    QSet<QByteArray> m_taken;                // the paths in use, after foldedPath()
+    // The last N used in `%keyN=name` to make a name unique, by the folded path of `%key=name`.
+    QHash<QByteArray, int> m_lastNumber;
 };
 
 } // namespace etcdscope

@@ -30,7 +30,8 @@ std::optional<ImportFault> readHashedKey(const DiskFolder &folder, const QByteAr
     return std::nullopt;
 }
 
-/// `above` has the path and the key of the folder that has the name, each empty or with a '/' at its end.
+/// Adds the entry `name` of a folder to `listing`. `above` has that folder's path and key. Both are empty for
+/// the top folder, and otherwise end with '/'.
 std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListing::Item &above,
                                     const QByteArray &name, const FolderListing::Filter &isLeftOut,
                                     FolderListing &listing)

@@ -13,11 +13,11 @@
 
 namespace etcdscope {
 
-/// What a folder has, and the keys that it stands for. No value is read.
+/// The files and folders below a folder, each with the key that it maps to. File contents are not read.
 struct FolderListing
 {
     static constexpr qsizetype maxEntries = 100'000;     ///< files and folders
-    static constexpr qint64 maxBytes = 64 * 1024 * 1024; ///< of a value, and of a key
+    static constexpr qint64 maxBytes = 64 * 1024 * 1024; ///< the maximum size of one value, and of one key
 
     struct Item
     {
@@ -28,19 +28,18 @@ struct FolderListing
 
     using Filter = std::function<bool(const Item &)>;
 
-    /// Blocks. Once `isCancelled` is set, it ends soon with a fault. What `isLeftOut` accepts is `skipped`
-    /// too.
+    /// Lists the folder recursively, and blocks. Once `isCancelled` is set, it soon returns with a fault.
+    /// Items for which `isLeftOut` returns true go into `skipped`.
     [[nodiscard]] static FolderListing of(const DiskFolder &folder,
                                           const std::atomic<bool> *isCancelled = nullptr,
                                           const Filter &isLeftOut = {});
 
     std::vector<Item> files;          ///< in byte order of their keys, which all differ
-    std::vector<Item> folders;        ///< each before those inside it
+    std::vector<Item> folders;        ///< parents come before their subfolders
     std::vector<Item> skipped;        ///< links, pipes, devices, and whatever is called `.git`
-    std::optional<ImportFault> fault; ///< then the lists are incomplete
+    std::optional<ImportFault> fault; ///< if set, the lists are incomplete
 };
 
-/// Returns the fault for a file or folder that cannot be read.
 [[nodiscard]] ImportFault unreadableInFolder(const QByteArray &path, const Error &error);
 
 } // namespace etcdscope

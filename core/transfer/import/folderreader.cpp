@@ -34,7 +34,7 @@ public:
         Result<QByteArray> value = m_folder.read(file.path, FolderListing::maxBytes + 1);
         if (!value)
             return fail(unreadableInFolder(file.path, value.error()));
-        if (value->size() > FolderListing::maxBytes) // it has grown
+        if (value->size() > FolderListing::maxBytes) // the file has grown since it was listed
             return fail(tooLarge(file.path, -1));
         m_facts.bytesRead += value->size();
         return ImportedKey{file.key, std::move(*value)};

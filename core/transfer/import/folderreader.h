@@ -10,12 +10,12 @@
 
 namespace etcdscope {
 
-/// Gives a key for each regular file below `path`, in byte order of the keys, with the file's exact bytes.
-/// The keys are relative (`a/b`), and the prefix of the folder is empty. Whatever is called `.git`, links,
-/// pipes and devices are passed over and listed in ImportFacts::skipped, which is complete with the last key.
+/// Returns a reader with one key for each regular file below `path`, in byte order. The keys are relative
+/// (`a/b`), and the values are the files' exact bytes. Links, pipes, devices and anything called `.git` are
+/// skipped and listed in ImportFacts::skipped.
 [[nodiscard]] std::unique_ptr<KeyReader> folderReader(const QString &path, const ImportChoice &choice);
 
-/// Changes when any file of the folder does, except below `.git`. It blocks, and looks at every file.
+/// Returns a fingerprint that changes when any file outside `.git` changes. It blocks, and checks each file.
 [[nodiscard]] QByteArray folderStamp(const QString &path);
 
 } // namespace etcdscope

@@ -12,18 +12,18 @@
 
 namespace etcdscope {
 
-/// The layouts of files that hold keys. A CopyJob stores their numbers, so the order stays.
+/// The file formats that can be imported. A saved CopyJob stores their numbers, so the order must not change.
 enum class ImportFormat {
-    Export,       ///< our own, in any form that jq or an editor leaves
+    Export,       ///< our own JSON export, also after jq or an editor has reformatted it
     EtcdctlJson,  ///< `etcdctl get -w json`
-    EtcdctlPlain, ///< only recognised, in order to say that it is ambiguous
+    EtcdctlPlain, ///< etcdctl's text output; detected only to refuse it as ambiguous
     V2Dump,       ///< the answer to a recursive GET of the v2 API
     Consul,       ///< `consul kv export`
     Dbx,
     TableCraft,
     Workbench, ///< etcd-workbench's `.ewkv`
     Json,      ///< names and values, flat or nested
-    Yaml,      ///< the same; also our own YAML export
+    Yaml,      ///< like Json; also our own YAML export
     Csv,       ///< with any separator; also our own CSV export
     Env,
     Properties,
@@ -34,36 +34,37 @@ enum class ImportFormat {
     EtcdctlPuts, ///< `etcdctl put` commands for a POSIX shell or PowerShell
 };
 
-/// How a file is read. What is not chosen is recognised; ImportFacts::used says as what.
+/// The options for reading a file. Unset options are detected, and ImportFacts::used has the result.
 struct ImportChoice
 {
     std::optional<ImportFormat> format = {};
     std::optional<Charset> charset = {};
 
-    // Json, Yaml, Toml and Ini.
+    // For the formats Json, Yaml, Toml and Ini.
     bool splitsNested = true; ///< a key for each leaf; false = one key for each name of the top level
-    char joiner = '/';        ///< between the names on the way to a leaf
+    char joiner = '/';        ///< joins nested names into a key: {"a": {"b": 1}} gives `a/b`
 
-    // Csv.
+    // For the format Csv.
     char separator = 0;    ///< 0 = recognise it
     qint64 headerRow = -1; ///< the line with the columns' names, from 1; 0 = none; -1 = recognise it
     int keyColumn = -1;    ///< from 0; -1 = recognise it
     int valueColumn = -1;  ///< likewise
-    /// Removes the apostrophe before a cell that a spreadsheet would take for a formula. Unless it is chosen,
-    /// that is done for our own export, which has added the apostrophe, and for no other file.
+    /// Whether to remove the apostrophe that protects a cell such as `'=1+1` from being run as a formula. If
+    /// this is not set, it is removed only in our own export, which has added it.
     std::optional<bool> removesGuards = {};
-    bool unescapes = false; ///< with tabs: `\n`, `\t`, `\r` and `\\` are escapes, as jq and MySQL write them
+    bool unescapes = false; ///< for TSV: `\n`, `\t`, `\r` and `\\` are escapes, as jq and MySQL write them
 
-    /// Env: ` #` does not end a value, and `\n` is no line end, as for `docker run` and not for Compose.
+    /// For Env: read values literally, as `docker run` does. Otherwise ` #` begins a comment and `\n` is a
+    /// line break, as in Docker Compose.
     bool isLiteral = false;
 
-    /// EtcdctlJson: where no key has a value, empty values are written all the same. Otherwise such keys are
-    /// only created where they are missing.
+    /// For EtcdctlJson in which no key has a value, as after `--keys-only`: overwrite existing keys with
+    /// empty values. If false, missing keys are created, and existing keys keep their values.
     bool emptiesKeys = false;
     /// Csv: the column "ttl" has the seconds after which each key expires. That must be chosen, because the
     /// column may mean something else, such as the TTL of a DNS record.
     bool takesTtl = false;
-    bool lastWins = false; ///< a repeated key gets its last value, and is no fault
+    bool lastWins = false; ///< a key that appears twice gets its last value instead of failing the import
 
     /// Text that is read in place of the file, whose path is then only a name. It may have secrets, so it is
     /// never stored.
@@ -77,105 +78,106 @@ struct SkippedFile
 {
     enum class Reason { Git, Link, Special };
 
-    QString path; ///< below the folder
+    QString path; ///< relative to the folder
     Reason reason = Reason::Special;
-    QByteArray key = {}; ///< that it would stand for; if it leads to a folder, more keys are below that one
+    QByteArray key = {}; ///< the key that this path maps to; a linked folder may have more keys below it
 };
 
-/// What a file says about where its keys come from; see SourceFacts.
+/// What a file's header says about the origin of its keys; see SourceFacts.
 struct FileHead
 {
     bool isV2 = false;
     quint64 clusterId = 0;
     qint64 revision = 0;
-    QByteArray prefix = {}; ///< shrinks when a key is read that does not begin with it
-    qint64 keys = -1;       ///< of all heads together
-    Completeness completeness = Completeness::Complete; ///< the worst of all heads
+    QByteArray prefix = {}; ///< the keys' common prefix; shortened when a key does not begin with it
+    qint64 keys = -1;       ///< the announced number of keys, summed over all headers; -1 = unknown
+    Completeness completeness = Completeness::Complete; ///< the worst value in any header
 };
 
-/// What a reader has found out. Counts and flags grow until the last key is read.
+/// What a reader has found out about a file. Counts and flags are final only after the last key.
 struct ImportFacts
 {
-    ImportChoice used = {}; ///< with everything filled in that applies to the format
+    ImportChoice used = {}; ///< the options in effect, whether chosen or detected
     TextFacts text = {};
     bool hasNested = false;        ///< ImportChoice::splitsNested makes a difference
-    QStringList columns = {};      ///< Csv: the names of the columns, or the first row where there are none
+    QStringList columns = {};      ///< Csv: the column names, or the first row if there is no header
     qint64 titleRows = 0;          ///< Csv: rows with text above the header, which are not imported
     qint64 guardedCells = 0;       ///< Csv: cells for which ImportChoice::removesGuards makes a difference
     bool hasTtlColumn = false;     ///< Csv: ImportChoice::takesTtl makes a difference
-    QList<int> unusedColumns = {}; ///< Csv: those with text that is not imported, from 0; at most 10
-    /// The first line for which ImportChoice::unescapes or isLiteral makes a difference; 0 = none. Ini: the
-    /// first value that has a comment after it, or continues in the next line.
+    QList<int> unusedColumns = {}; ///< Csv: indexes of columns whose text is not imported; at most 10
+    /// The first line that other programs may read differently; 0 = none. For Csv and Env,
+    /// ImportChoice::unescapes or isLiteral changes its value. For Ini, its value has a comment after it or
+    /// continues in the next line.
     qint64 doubtfulLine = 0;
-    qint64 backtickLine = 0; ///< Env: the first with a backtick outside of quotes; 0 = none
-    /// EtcdctlJson: an answer is as from `--keys-only`. Known before the first key of that answer is given.
+    qint64 backtickLine = 0; ///< Env: the first line with a backtick outside of quotes; 0 = none
+    /// EtcdctlJson: no key of a response has a value, as with `--keys-only`. This is set before the first key
+    /// of that response is returned.
     bool hasNoValues = false;
-    /// jq may have decoded only the keys or only the values of etcdctl's JSON. Export without a head: all
-    /// values so far are Base64. EtcdctlJson: all are words that decode to no text, such as `8080` and
-    /// `true`.
+    /// The user may have decoded only the keys or only the values of etcdctl's Base64 with jq. For Export
+    /// without a header, all values so far look like Base64. For EtcdctlJson, all values look like plain
+    /// words such as `8080` or `true`, and some decode to binary.
     bool mayBeHalfDecoded = false;
-    bool isPartial = false; ///< EtcdctlJson: an answer says that there are more keys, as with `--limit`
-    /// Keys with a lease whose time is not in the file. They are KeyPair::Sort::Ended: only copied for ever.
+    bool isPartial = false; ///< pages are missing, as after etcdctl's `--limit`; also for Apisix
+    /// How many keys have a lease whose TTL is not in the file. They count as KeyPair::Sort::Ended, so they
+    /// can only be imported without an expiry.
     qint64 unknownTtls = 0;
-    qint64 repeatedKeys = 0; ///< passed over, because the same key with the same value stood before
-    qint64 replacedKeys = 0; ///< passed over, because the key comes again and ImportChoice::lastWins is set
+    qint64 repeatedKeys = 0; ///< skipped, because the same key and value appeared before
+    qint64 replacedKeys = 0; ///< skipped, because the key appears again and ImportChoice::lastWins is set
     FileHead head = {};
-    QStringList unusedMembers = {};  ///< names of members that were passed over; at most 10
+    QStringList unusedMembers = {};  ///< names of JSON members that were not imported; at most 10
     QList<SkippedFile> skipped = {}; ///< Folder: at most 1,000
     qint64 skippedCount = 0;
     qint64 bytesRead = 0; ///< for progress
-    qint64 bytes = 0;     ///< of the file; 0 = unknown
+    qint64 bytes = 0;     ///< the size of the file; 0 = unknown
 };
 
-/// Why a file gives no more keys. A reader that needs another cause adds it here, and its sentence to
-/// ui/text/importfaulttext.cpp.
+/// Why a file cannot be read any further. A new cause needs a message in ui/text/importfaulttext.cpp.
 struct ImportFault
 {
     enum class Cause {
-        Text,          ///< see `text`
+        Text,          ///< the file cannot be read as text; see `text`
         Empty,         ///< the file has no text
         UnknownFormat, ///< it looks like none of the formats
-        PlainOutput,   ///< of etcdctl, where a line may be a key or belong to a value
+        PlainOutput,   ///< etcdctl's text output, in which keys and lines of values look alike
 
         LongTtl, ///< more than ImportedKey::maxTtl seconds
-        // JSON. `detail` is empty unless it is named.
-        JsonSyntax,    ///< the character `detail` cannot stand here, as when a comma or a bracket is missing
-        JsonCutOff,    ///< the file ends inside of a string, an object or an array
-        TrailingComma, ///< nothing follows a comma, or it stands between two records outside of an array
-        JsonComment,   ///< JSON has none; `detail` is its first character, `#` or `/`
-        WrongQuotes,   ///< a name or a text has single quotes, curly quotes or none
-        RawControl,    ///< a line end, a tab or the like is in a string; often the closing quote is missing
-        BadEscape,     ///< a backslash begins no escape of JSON, as in a Windows path
-        HalfCharacter, ///< the escape `detail`, such as `\ud83d`, is half of a surrogate pair
-        BadNumber,     ///< JSON does not write a number so, as 007 or 1.2.3; it needs quotes
-        JsonTooDeep,   ///< more than `limit` levels
-        LongValue,     ///< a name or a value has more than `limit` bytes
-        NoObject,      ///< an array, a text or a number stands where the format has an object
-        MissingMember, ///< the object that begins in `line` lacks the member `detail`
-        UnknownMember, ///< it lacks its key or its value, and has the unknown member `detail`: a typing
-                       ///< error?
-        MemberTwice,   ///< it has `detail` twice, perhaps once in Base64
-        BadMember,     ///< the member `detail` has a wrong type or is out of range, as a negative "ttl"
-        BadBase64,     ///< the member `detail` is not Base64
-        UnknownEncoding, ///< of a key or value of dbx or TableCraft; `detail` is its name
+        // JSON. `detail` is empty unless the comment mentions it.
+        JsonSyntax,      ///< the character `detail` is unexpected, as when a comma or a bracket is missing
+        JsonCutOff,      ///< the file ends inside of a string, an object or an array
+        TrailingComma,   ///< nothing follows a comma, or there is one between two top-level values
+        JsonComment,     ///< a comment, which JSON forbids; `detail` is its first character, `#` or `/`
+        WrongQuotes,     ///< a name or a string has single quotes, curly quotes or none
+        RawControl,      ///< a line end, a tab or the like is in a string; often the closing quote is missing
+        BadEscape,       ///< a backslash begins no escape of JSON, as in a Windows path
+        HalfCharacter,   ///< the escape `detail`, such as `\ud83d`, is half of a surrogate pair
+        BadNumber,       ///< an invalid number, such as 007 or 1.2.3, which needs quotes
+        JsonTooDeep,     ///< more than `limit` levels
+        LongValue,       ///< a name or a value has more than `limit` bytes
+        NoObject,        ///< the format needs an object here, but the file has another type
+        MissingMember,   ///< the object that begins in `line` lacks the member `detail`
+        UnknownMember,   ///< the key or value is missing, and the member `detail` may be a typo for it
+        MemberTwice,     ///< the object has the member `detail` twice, perhaps once in Base64
+        BadMember,       ///< the member `detail` has a wrong type or is out of range, as a negative "ttl"
+        BadBase64,       ///< the member `detail` is not Base64
+        UnknownEncoding, ///< a dbx or TableCraft file has a key or value with the encoding `detail`
         UnknownVersion,  ///< the file has the version `detail` of its format; only 1 is read
 
-        // YAML. `detail` is empty unless it is named.
+        // YAML. `detail` is empty unless the comment mentions it.
         YamlSyntax,    ///< `detail` is what libyaml says, in English
-        NoMapping,     ///< the document is a list or a text, and has no names
-        ComplexName,   ///< a list or a mapping stands in place of a name
-        NameTwice,     ///< the name `detail` stands twice in one mapping; first in line `size`
+        NoMapping,     ///< the document is a list or a scalar, not a mapping
+        ComplexName,   ///< a mapping has a list or a mapping as its key
+        NameTwice,     ///< the name `detail` appears twice in one mapping, first in line `size`
         UnknownAlias,  ///< no anchor `detail` is complete before its alias
-        AliasOutside,  ///< a value keeps its text, but has an alias of the anchor `detail` outside of it
-        UnknownTag,    ///< only its own program knows what the tag `detail` stands for, such as "!include"
+        AliasOutside,  ///< a value imported as YAML text uses the anchor `detail`, which is outside of it
+        UnknownTag,    ///< the tag `detail` is application-specific, such as "!include"
         BadBinary,     ///< a `!!binary` value is not Base64
         YamlTooDeep,   ///< more than `limit` levels
-        YamlExpansion, ///< the aliases, or the names before the leaves, make `size` bytes, beyond `limit`
+        YamlExpansion, ///< aliases or repeated key prefixes expand to `size` bytes, more than `limit`
 
-        // Tables.
-        UnclearSeparator, ///< each of the characters of `detail` fits; choose one
-        UnclearColumns,   ///< choose the key and value columns; ImportFacts::columns and `used` are valid
-        UnclearHeader,    ///< `line` may have the columns' names, or a key; choose. The facts are valid too.
+        // CSV.
+        UnclearSeparator, ///< each character of `detail` could be the separator; the user must choose
+        UnclearColumns,   ///< the user must choose the columns; ImportFacts::columns and `used` are valid
+        UnclearHeader,    ///< `line` may be a header or data; the user must choose. ImportFacts is valid.
         OpenQuote,        ///< the quote that opens in `line` is never closed; also in .env
         TextAfterQuote,   ///< text follows the closing quote of a value; also in .env
         TooManyCells,     ///< the row has `size` cells, and the table `limit` columns
@@ -183,10 +185,10 @@ struct ImportFault
         RowWithoutKey,    ///< the row has text, but none in the key column; in .properties, an empty name
         BadTtl,           ///< the cell of the column `detail` is no whole number of seconds
         LongRow,          ///< the row has more than `limit` bytes
-        DecodedValue,     ///< our CSV or YAML export shows this value decoded from the format `detail`
+        DecodedValue,     ///< our CSV or YAML export has this value only decoded from the format `detail`
         OldYamlExport,    ///< an earlier release's YAML export, which does not tell text from decoded values
 
-        // Settings and etcd-workbench.
+        // .env, .properties, TOML, INI and etcd-workbench.
         NoAssignment,     ///< the line of a .env file is not NAME=value
         EnvOrProperties,  ///< .env and .properties read `line` differently; choose the format
         BadUnicodeEscape, ///< `\u` without four hex digits, or half a character
@@ -194,29 +196,29 @@ struct ImportFault
         NotHex,           ///< the line is not pairs of hex digits
         KeyWithoutValue,  ///< the file ends after the line of a key
 
-        // Commands. Only a shell could tell what the first four give to etcdctl.
+        // etcdctl commands. The first four causes are constructs whose result only a real shell could know.
         ShellSubstitution, ///< `$(…)` or backticks
         ShellVariable,
         ShellPipe,
         ShellRedirection,
         ShellSpecial, ///< the character `detail` is not quoted, and shells treat it differently or expand it
-        OtherCommand, ///< it is not `etcdctl put`
+        OtherCommand, ///< the command is not `etcdctl put`
         PutArguments, ///< the command does not have exactly a key and a value
         PutOption,    ///< an option is unknown, lacks its value, or cannot be imported
 
         // Folders. `detail` is the path below the folder; empty for the folder itself.
         FolderUnreadable, ///< a file or folder cannot be read; the system's reason is in `systemReason`
-        FileTooLarge,     ///< for a value; see `size` and `limit`
-        NameTooLong,      ///< the key of a file; see `size` and `limit`
-        SameKey,          ///< the file `otherPath` stands for the same key
+        FileTooLarge,     ///< the file is too large for a value; see `size` and `limit`
+        NameTooLong,      ///< the key stored in a `.name` file is too long; see `size` and `limit`
+        SameKey,          ///< the file `otherPath` maps to the same key
         TooManyFiles,     ///< more files and folders than `limit`; `size` is -1
-        BadFileName,      ///< it has the mark of an encoded name, but is not one that an export writes
+        BadFileName,      ///< the name begins with the marker `%key`, but is not validly encoded
     };
 
     Cause cause = Cause::UnknownFormat;
-    qint64 line = 0;     ///< from 1; 0 = of no line
-    QString detail = {}; ///< the name or the text that is meant; never a whole value, which may be a secret
-    qint64 size = 0;     ///< where a limit is the cause
+    qint64 line = 0;     ///< from 1; 0 if the fault has no line
+    QString detail = {}; ///< the offending name or text; never a whole value, which may be a secret
+    qint64 size = 0;     ///< the size that exceeds or misses `limit`
     qint64 limit = 0;
     TextFault text = {};
     QString otherPath = {};

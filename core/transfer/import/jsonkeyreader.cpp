@@ -49,7 +49,7 @@ bool JsonKeyReader::nextRecord(JsonStream &json)
                 return false;
         } else if (json.kind() == JsonStream::Kind::Array) {
             json.enter();
-        } else if (json.kind() != JsonStream::Kind::Null) { // which jq prints for a list that is absent
+        } else if (json.kind() != JsonStream::Kind::Null) { // skip the null that jq prints for a missing list
             return json.kind() == JsonStream::Kind::Object || json.fail(ImportFault::Cause::NoObject);
         }
     }
@@ -88,7 +88,7 @@ void JsonKeyReader::noteUnused(const QStringList &names)
 
 void JsonKeyReader::setLease(ImportedKey &key, const QByteArray &id)
 {
-    // Without a time the id is never used, so one that jq has rounded or that is too large does no harm.
+    // The file has no TTL, so it only matters whether the id is 0. A rounded or oversized id does no harm.
     key.lease = id.isEmpty() ? 0 : wholeJsonNumber(id).value_or(1);
     if (key.lease != 0) {
         key.seconds = ended;

@@ -9,7 +9,6 @@
 
 namespace etcdscope {
 
-/// What the readers of the JSON formats share.
 class JsonKeyReader : public KeyReader
 {
 public:
@@ -17,28 +16,28 @@ public:
 
 protected:
     static constexpr qint64 maxTtl = ImportedKey::maxTtl;
-    static constexpr qint64 ended = -1; ///< as SourcePart::ended
+    static constexpr qint64 ended = -1; ///< the same value as SourcePart::ended
 
     JsonKeyReader(JsonOrigin origin, const ImportChoice &choice);
 
-    /// The next key of `m_json`. A fault goes to the stream, and then the result does not count.
+    /// Reads the next key from `m_json`. Report errors with JsonStream::fail(); the result is then ignored.
     [[nodiscard]] virtual std::optional<ImportedKey> read() = 0;
 
-    /// The same text from its start, for looking ahead.
+    /// Opens the file's text again from its start, for a second stream that looks ahead.
     [[nodiscard]] std::unique_ptr<TextInput> openText() const;
-    /// Goes to the next object at the top of `json`, or in arrays there.
+    /// Advances to the next object that is at the top level of `json` or inside top-level arrays.
     [[nodiscard]] static bool nextRecord(JsonStream &json);
-    /// Opens the present member, which has to be an array. False for null.
+    /// Enters the current member, which must be an array. Returns false if it is null or has another type.
     [[nodiscard]] bool enterList();
 
-    /// Only the first one counts, and only before the first key.
+    /// Sets FileHead::prefix. Only the first call has an effect, and only before the first key is returned.
     void proposePrefix(const QByteArray &prefix);
     void noteUnused(const QStringList &names);
-    /// For a format that has the decimal id of a lease, and not its time.
+    /// Sets the lease for a format that stores its decimal id but not its TTL. The TTL counts as unknown.
     void setLease(ImportedKey &key, const QByteArray &id);
 
-    /// For each value that is not empty; see ImportFacts::mayBeHalfDecoded. `fits` has to hold for all, and
-    /// `isTelling` for one.
+    /// Updates ImportFacts::mayBeHalfDecoded; call it for each non-empty value. The flag is set if `fits` was
+    /// true for all values and `isTelling` for at least one.
     void noteHalfDecoded(bool fits, bool isTelling);
     [[nodiscard]] bool canBeHalfDecoded() const { return m_canBeHalfDecoded; }
 
@@ -51,13 +50,12 @@ private:
     bool m_hasEnded = false;
 };
 
-// jsonReader() chooses among these.
 [[nodiscard]] std::unique_ptr<KeyReader> exportReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> consulReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> etcdctlReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> v2DumpReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> apisixReader(const JsonOrigin &origin, const ImportChoice &choice);
-/// Of dbx or of TableCraft, as ImportChoice::format says.
+/// Reads an export of dbx or TableCraft, depending on ImportChoice::format.
 [[nodiscard]] std::unique_ptr<KeyReader> bundleReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> plainJsonReader(const JsonOrigin &origin,
                                                          const ImportChoice &choice);

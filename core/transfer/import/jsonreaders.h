@@ -15,19 +15,19 @@ namespace etcdscope {
 /// The path of a file, or its bytes.
 using JsonOrigin = std::variant<QString, QByteArray>;
 
-/// The reader of a format that is JSON; null for another. docs/file-formats.md has their rules. Memory does
-/// not grow with the file. None reads before its first next(), and none looks for a key that stands twice.
+/// Returns the reader for a JSON format (see docs/file-formats.md), or null for another format. Memory use
+/// does not grow with the file. A reader opens the file at its first next(), and does not detect duplicates.
 [[nodiscard]] std::unique_ptr<KeyReader> jsonReader(ImportFormat format, const JsonOrigin &origin,
                                                     const ImportChoice &choice);
 
 struct JsonRecognition
 {
     ImportFormat format = ImportFormat::Json;
-    bool isWellFormed = false; ///< as far as the text goes; otherwise it may be YAML or a table
+    bool isWellFormed = false; ///< `start` is valid JSON up to its end; if not, the file may be YAML or CSV
 };
 
-/// Nothing unless the text begins like an object or an array, perhaps after comments. `start` is the first
-/// 64 KiB or so of a file, in UTF-8.
+/// Detects the JSON format from `start`, about the first 64 KiB of a file in UTF-8. Returns std::nullopt
+/// unless the text begins like an object or an array, perhaps after comments.
 [[nodiscard]] std::optional<JsonRecognition> recogniseJson(const QByteArray &start);
 
 } // namespace etcdscope

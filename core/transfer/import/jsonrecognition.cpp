@@ -14,12 +14,11 @@ namespace etcdscope {
 
 namespace {
 
-/// The members of an object down to a few levels, by paths in lower case such as "kvs > key". An array adds
-/// nothing to a path, and the first of its items counts.
+/// The members of a JSON object down to a few levels, for detecting the format. They are looked up by
+/// lower-case paths such as "kvs > key". Arrays add nothing to a path; the first match in an array is used.
 class JsonShape final
 {
 public:
-    /// Reads the present object of `json`.
     explicit JsonShape(JsonStream &json) { read(json, {}, 4); }
 
     [[nodiscard]] bool has(const char *path) const { return m_members.contains(path); }
@@ -31,7 +30,7 @@ public:
     {
         return has(path) ? m_members.at(path).text : QByteArray();
     }
-    /// Whether the top level has no other names.
+    /// Whether the top-level object has no members other than `names`.
     [[nodiscard]] bool hasOnly(std::initializer_list<QByteArrayView> names) const
     {
         return std::ranges::all_of(
@@ -56,7 +55,8 @@ private:
             if (isObject && path.isEmpty())
                 m_names += name;
             const QByteArray text = isNested ? QByteArray() : json.take();
-            m_members.insert({inner, {kind, json.fault() ? QByteArray() : text}}); // not half of a string
+            // Store no text after a fault, because the string may be cut off.
+            m_members.insert({inner, {kind, json.fault() ? QByteArray() : text}});
             if (isNested && levels > 1)
                 read(json, inner, levels - 1);
         }
@@ -71,7 +71,8 @@ bool hasEtcdRevisions(const JsonShape &shape)
     return shape.has("mod_revision") || shape.has("create_revision");
 }
 
-/// Whether these are the `kvs` of etcdctl, still in Base64. A path such as "/app/one" is Base64 too.
+/// Whether the objects are items of etcdctl's `kvs`, still in Base64. A key that begins with '/' counts as
+/// plain, although "/app/one" happens to be valid Base64.
 bool areEncodedPairs(const std::vector<JsonShape> &shapes)
 {
     return std::ranges::all_of(shapes,
@@ -117,11 +118,11 @@ bool isApisixShape(const JsonShape &shape)
     if (shape.has("list") && shape.hasOnly({"list", "total"}))
         return shape.has("list > key") ? shape.text("list > key").startsWith('/') && shape.has("list > value")
                                        : shape.text("total") == "0";
-    // The value of a v2 node is a string.
+    // A v2 node has the same members, but its value is a string and not an object.
     return shape.has("key") && shape.is("value", JsonStream::Kind::Object) && shape.has("modifiedindex");
 }
 
-/// A name alone proves nothing: settings may be called "key", "node" or "header" too.
+/// Each format needs several matching members, because ordinary settings may also be called "key" or "node".
 ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
 {
     using enum ImportFormat;
@@ -135,7 +136,8 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
     if (format == "tablecraft-keyspace" ||
         (first.has("records > key > data") && first.has("records > key > encoding")))
         return TableCraft;
-    if (std::ranges::any_of(shapes, isRangeAnswer)) // etcdctl's warnings before it are JSON too
+    // Look at all objects, because etcdctl may print warnings as JSON before the response.
+    if (std::ranges::any_of(shapes, isRangeAnswer))
         return EtcdctlJson;
     if (isApisixShape(first))
         return Apisix;
@@ -189,7 +191,7 @@ std::optional<JsonRecognition> recogniseJson(const QByteArray &start)
     }
     const bool isWellFormed = (!json.fault() || json.fault()->cause == ImportFault::Cause::JsonCutOff) &&
                               text.size() + 1 >= QByteArrayView(start).trimmed().size();
-    if (shapes.empty() && !isWellFormed) // a section of settings, or a line of a log
+    if (shapes.empty() && !isWellFormed) // not JSON after all, such as an INI section or a log line
         return std::nullopt;
     const bool isList = text.startsWith('[') || shapes.size() > 1;
     return JsonRecognition{shapes.empty() ? ImportFormat::Export : formatOfShapes(shapes, isList),

@@ -13,43 +13,43 @@
 
 namespace etcdscope {
 
-/// The members of one object of a known layout, in whatever order they stand. Case does not matter in their
-/// names, and null counts as absent. What is wrong becomes a fault of the stream.
+/// Collects the members of one JSON object with known member names, in any order. Names are case-insensitive,
+/// and null counts as absent. Errors are reported through JsonStream::fail().
 class JsonRecord final
 {
 public:
     struct Member
     {
         QByteArrayView name;
-        QByteArray text = {}; ///< see JsonStream::take()
+        QByteArray text = {}; ///< as JsonStream::readValue() returns it
         JsonStream::Kind kind = JsonStream::Kind::Null;
         bool isUsed = false;
     };
 
-    /// Only the values of `names` are kept. `ignored` are known, and of no use. Both must be literals.
+    /// Stores the values of the members in `names`. The members in `ignored` are dropped, and unused() does
+    /// not list them. All names must be string literals.
     JsonRecord(JsonStream &json, std::initializer_list<const char *> names,
                std::initializer_list<const char *> ignored = {});
 
-    /// Opens the present value of the stream, and forgets the former object. False if it is no object.
+    /// Enters the stream's current value, and forgets the previous object. False if it is not an object.
     bool begin();
-    /// Takes the present member of the stream.
+    /// Reads the stream's current member into this record.
     void add();
-    /// begin(), and add() for each member. False after a fault.
+    /// Reads the whole object with begin() and add(). Returns false after a fault.
     bool read();
 
-    /// Null if the member is absent. It counts as used from now on.
+    /// Returns the member and marks it as used, or returns null if it is absent.
     [[nodiscard]] const Member *find(QByteArrayView name);
-    /// Empty if the member is absent.
     [[nodiscard]] QByteArray text(QByteArrayView name);
-    /// The bytes of a string in Base64. Empty if the member is absent.
+    /// Decodes the member from Base64. Empty if the member is absent.
     [[nodiscard]] QByteArray decoded(QByteArrayView name);
-    /// The names of up to 10 members that were not asked for, fit for a message.
+    /// The names of up to 10 members that are unknown or were never looked up, prepared for a message.
     [[nodiscard]] QStringList unused() const;
     [[nodiscard]] qint64 line() const { return m_line; }
 
-    /// These return std::nullopt for `return` in a reader.
+    /// Reports a fault of this object. Returns std::nullopt, so that a reader can return the result.
     std::nullopt_t fail(ImportFault::Cause cause, QByteArrayView name);
-    /// Names an unused member if there is one, because that may be the missing one with a typing error.
+    /// Reports that `name` is missing. An unknown member is reported instead, because it may be a typo.
     std::nullopt_t failWithout(QByteArrayView name);
 
 private:
@@ -60,11 +60,11 @@ private:
     qint64 m_line = 0;
 };
 
-/// A name from a file, short and printable.
+/// Shortens a member name and makes it printable, for a message.
 [[nodiscard]] QString shownMember(QByteArrayView name);
-/// Nothing unless `text` is Base64 with its padding. Many plain words would pass without that rule.
+/// Decodes Base64, but only with correct padding. Without that rule, many plain words would pass as Base64.
 [[nodiscard]] std::optional<QByteArray> fromPaddedBase64(const QByteArray &text);
-/// Also with a fraction of zero or an exponent, as jq writes large numbers.
+/// Parses an integer. Also accepts forms such as 5.0 and 1e+17, because jq writes large numbers that way.
 [[nodiscard]] std::optional<qint64> wholeJsonNumber(const QByteArray &text);
 
 } // namespace etcdscope

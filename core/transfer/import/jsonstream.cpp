@@ -62,7 +62,7 @@ bool JsonStream::fail(const ImportFault &fault)
     return false;
 }
 
-/// `character` is the next byte, which cannot stand here; -1 = the end.
+/// Fails because the next byte, `character`, is not allowed here. -1 means the end of the input.
 bool JsonStream::failAt(int character)
 {
     using enum ImportFault::Cause;
@@ -79,7 +79,7 @@ bool JsonStream::failAt(int character)
     return fail(code == '#' || code == '/' ? JsonComment : JsonSyntax, shown, m_line);
 }
 
-/// Appends what was read since `from`.
+/// Appends the bytes from `from` up to the read position to `text`, unless `text` is null.
 bool JsonStream::keep(QByteArray *text, const char *from)
 {
     if (text && text->size() + (m_at - from) > maxValueBytes)
@@ -143,7 +143,8 @@ bool JsonStream::next()
 
 bool JsonStream::nextText()
 {
-    // Joined files keep their byte order marks, `jq --seq` writes RS, and `copy` of Windows ends with SUB.
+    // Skip what tools put between JSON texts: byte order marks of concatenated files, RS (0x1e) from `jq
+    // --seq`, and SUB (0x1a) from the `copy` command of Windows.
     constexpr QByteArrayView mark("\xef\xbb\xbf");
     int c = peekAfterSpace();
     for (; c == 0x1e || c == 0x1a || QByteArrayView(m_at, m_end).startsWith(mark); c = peekAfterSpace())
@@ -205,7 +206,7 @@ bool JsonStream::readWord()
     return m_kind == Kind::Null || m_word == "true" || m_word == "false" || fail(WrongQuotes, {}, m_line);
 }
 
-/// From the opening quote on. `text` may be null.
+/// Reads a string, starting at its opening quote. If `text` is null, the string is only checked.
 bool JsonStream::readString(QByteArray *text)
 {
     for (++m_at; peek() >= 0;) {
@@ -221,7 +222,8 @@ bool JsonStream::readString(QByteArray *text)
         const char c = *m_at++;
         if (c == '"')
             return true;
-        if (c != '\\') // an editor adds a line end to a file that was cut off
+        // A control character. A final line break means a truncated file, to which an editor has added it.
+        if (c != '\\')
             return c == '\n' && peek() < 0 ? failAt(-1) : fail(ImportFault::Cause::RawControl, {}, m_line);
         if (!readEscape(text))
             return false;
@@ -244,7 +246,8 @@ bool JsonStream::readEscape(QByteArray *text)
         return true;
     }
     const std::optional<char16_t> unit = readHex();
-    if (!unit || !text) // a value that keeps its escapes loses nothing by half a character
+    // A string that is skipped or copied with its escapes is not decoded, so it may have a lone surrogate.
+    if (!unit || !text)
         return unit.has_value();
     char32_t code = *unit;
     const auto takes = [this](char wanted) { return peek() == wanted && *m_at++ == wanted; };
@@ -314,7 +317,7 @@ QByteArray JsonStream::take()
     if (m_fault)
         return text;
     if (!m_isUnread) {
-        text.append(QByteArrayView(m_word)); // a copy, so that m_word keeps its memory
+        text.append(QByteArrayView(m_word)); // copy instead of sharing, so that m_word can reuse its buffer
     } else if (m_kind == Kind::String) {
         m_isUnread = false;
         readString(&text);

@@ -14,16 +14,16 @@
 
 namespace etcdscope {
 
-/// Walks through any number of JSON texts (RFC 8259), one after the other. Unlike JsonScanner it never has
-/// the whole input: memory grows only with a value that is asked for. Numbers stay text.
+/// A pull parser for any number of consecutive JSON texts (RFC 8259). Unlike JsonScanner, it never holds the
+/// whole input: memory grows only with a value that the caller reads. Numbers stay text.
 ///
-///     while (json.next()) {       // each text of the input
+///     while (json.next()) {       // each top-level value
 ///         json.enter();
-///         while (json.next())     // each member; a value that is not taken is checked and passed over
-///             use(json.name(), json.take());
+///         while (json.next())     // each member; a value that is not read is checked and skipped
+///             use(json.name(), json.readValue());
 ///     }
 ///
-/// The first fault is kept, and next() is false from then on.
+/// The first fault is kept, and next() returns false from then on.
 class JsonStream final
 {
     Q_DISABLE_COPY_MOVE(JsonStream)
@@ -39,19 +39,20 @@ public:
 
     /// Goes to the next value of the innermost open object or array. At its end, closes it and returns false.
     [[nodiscard]] bool next();
-    /// Opens the present value. Precondition: it is an object or an array, and was not taken.
+    /// Enters the current value, which must be an object or an array that has not been read yet.
     void enter();
-    /// The text of the present string, or the exact bytes of another value.
+    /// Reads the current value: a string's unescaped text, or the exact source bytes of any other value.
     [[nodiscard]] QByteArray take();
 
     [[nodiscard]] Kind kind() const { return m_kind; }
-    [[nodiscard]] const QByteArray &name() const { return m_name; } ///< of the present member
-    [[nodiscard]] qint64 line() const { return m_itemLine; } ///< where the present member or value begins
+    [[nodiscard]] const QByteArray &name() const { return m_name; } ///< the name of the current member
+    [[nodiscard]] qint64 line() const { return m_itemLine; } ///< where the current member or value begins
     [[nodiscard]] qsizetype depth() const { return qsizetype(m_open.size()); }
-    [[nodiscard]] const TextInput &input() const { return *m_input; } ///< after the first next()
+    /// Call this only after the first next().
+    [[nodiscard]] const TextInput &input() const { return *m_input; }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
-    /// Also for what the caller finds wrong. `line` 0 = that of the present value. Returns false.
+    /// Records a fault and returns false; callers use it too. `line` 0 means the current value's line.
     bool fail(ImportFault::Cause cause, const QString &detail = {}, qint64 line = 0, qint64 limit = 0);
     bool fail(const ImportFault &fault);
 
@@ -79,17 +80,17 @@ private:
     const std::function<std::unique_ptr<TextInput>()> m_openInput;
     std::unique_ptr<TextInput> m_input;
     QByteArray m_piece;
-    const char *m_at = nullptr; // in m_piece
+    const char *m_at = nullptr; // the read position in m_piece
     const char *m_end = nullptr;
     qint64 m_line = 1;
     qint64 m_itemLine = 1;
     std::vector<Level> m_open;
     Kind m_kind = Kind::Null;
     QByteArray m_name;
-    QByteArray m_word;                // the present number or literal
-    QByteArray *m_copy = nullptr;     // gets all that is read while take() passes an object or an array
-    const char *m_copyFrom = nullptr; // in m_piece
-    bool m_isUnread = false;          // m_at is at the start of the present string, object or array
+    QByteArray m_word;                // the current number or literal
+    QByteArray *m_copy = nullptr;     // while readValue() passes an object or an array, receives its bytes
+    const char *m_copyFrom = nullptr; // the first byte in m_piece that m_copy has not received yet
+    bool m_isUnread = false;          // m_at is at the start of the current string, object or array
     bool m_isSkipping = false;
     std::optional<ImportFault> m_fault;
 };

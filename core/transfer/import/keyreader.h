@@ -13,31 +13,30 @@ namespace etcdscope {
 
 struct ImportedKey
 {
-    static constexpr qint64 maxTtl = 9'000'000'000; ///< seconds; etcd grants no longer lease
+    static constexpr qint64 maxTtl = 9'000'000'000; ///< in seconds; the longest lease that etcd grants
 
     QByteArray key = {};
     QByteArray value = {};
-    bool isDirectory = false; ///< an empty one of v2; its key ends with '/'
+    bool isDirectory = false; ///< an empty v2 directory; its key ends with '/'
     qint64 lease = 0;
-    qint64 seconds = 0;      ///< as SourcePart::seconds
+    qint64 seconds = 0;      ///< the TTL, as in SourcePart::seconds
     qint64 line = 0;         ///< where it begins, from 1; 0 in a folder
     bool lacksValue = false; ///< the file does not say what the value is; see ImportChoice::emptiesKeys
 };
 
-/// Why `seconds` was refused as a TTL: LongTtl, or else `otherwise`.
+/// The cause to report for an invalid TTL: LongTtl if it is too large, and `otherwise` if not.
 [[nodiscard]] inline ImportFault::Cause causeOfBadTtl(const QByteArray &seconds, ImportFault::Cause otherwise)
 {
     return seconds.toDouble() > double(ImportedKey::maxTtl) ? ImportFault::Cause::LongTtl : otherwise;
 }
 
-/// Opens ImportChoice::pasted, or else the file.
 inline void openImportedText(std::optional<TextInput> &input, const QString &path, const ImportChoice &choice,
                              const TextOptions &options)
 {
     choice.pasted.isEmpty() ? input.emplace(path, options) : input.emplace(choice.pasted, options);
 }
 
-/// Reads the keys of one file or folder, as they stand. It blocks; one worker at a time uses it.
+/// Reads the keys of one file or folder, in the file's order. It blocks; use it on one worker at a time.
 class KeyReader
 {
     Q_DISABLE_COPY_MOVE(KeyReader)
@@ -45,10 +44,10 @@ class KeyReader
 public:
     virtual ~KeyReader() = default;
 
-    /// Nothing at the end, and after a fault.
+    /// Returns std::nullopt at the end and after a fault.
     [[nodiscard]] virtual std::optional<ImportedKey> next() = 0;
 
-    /// Before the first next(). Once the flag is set, a long next() ends soon, with any fault.
+    /// Call this before the first next(). Once `flag` is set, a running next() soon ends with some fault.
     void cancelBy(std::shared_ptr<std::atomic<bool>> flag) { m_isCancelled = std::move(flag); }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
@@ -57,14 +56,13 @@ public:
 protected:
     explicit KeyReader(const ImportChoice &choice) { m_facts.used = choice; }
 
-    /// For `return fail(…)` in next().
     std::nullopt_t fail(ImportFault fault)
     {
         m_fault = std::move(fault);
         return std::nullopt;
     }
 
-    /// All of ImportChoice::pasted, or else of the file, up to `limit` bytes.
+    /// Reads the whole text of ImportChoice::pasted, or else of the file, up to `limit` bytes.
     [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit) const
     {
         const ImportChoice &used = m_facts.used;

@@ -88,10 +88,11 @@ private:
     const bool m_isChosen;
     QByteArray m_text;
     std::optional<SettingsText> m_settings;
-    std::optional<SettingsText> m_other; // by the rules of the other format, where nothing decides
+    // If the file could be .env or .properties: a parser for the other one, to find a line that differs.
+    std::optional<SettingsText> m_other;
 };
 
-/// TOML and INI, through the decoders of values. Tables and sections nest like the objects of JSON.
+/// Reads TOML and INI with the value decoders. Tables and sections become nested keys, like JSON objects.
 class SectionsReader final : public KeyReader
 {
 public:
@@ -132,14 +133,14 @@ public:
     }
 
 private:
-    /// An item takes two bytes at least, so such a file stays within DecodingLimits.
+    /// An item takes at least two bytes, so a file of this size stays within DecodingLimits.
     static constexpr qint64 maxFileBytes = qint64(5) * 1024 * 1024;
 
     struct Level
     {
         const Datum *table = nullptr;
         QByteArray path = {};
-        size_t next = 0; ///< of its items
+        size_t next = 0; ///< the index of the next item of `table`
     };
 
     void begin()
@@ -190,7 +191,7 @@ private:
     std::vector<Level> m_levels;
 };
 
-/// Lines of hex: a key, its value, the next key. An empty value is an empty line.
+/// Reads etcd-workbench's `.ewkv`: alternating lines of keys and values in hex. A value line may be empty.
 class WorkbenchReader final : public KeyReader
 {
 public:

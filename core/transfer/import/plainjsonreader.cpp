@@ -7,7 +7,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Objects of names and values. Whatever is no string and is not split keeps its exact bytes.
+/// Reads JSON objects of names and values. A string is unescaped. Any other value that is not split into
+/// nested keys keeps its exact source bytes.
 class PlainJsonReader final : public JsonKeyReader
 {
 public:
@@ -36,7 +37,7 @@ private:
         return std::nullopt;
     }
 
-    /// Goes down to the first leaf.
+    /// Returns the key for the current member. If nested objects are split, this descends to the first leaf.
     ImportedKey readMember()
     {
         for (;;) {
@@ -69,7 +70,7 @@ private:
     }
 
     QByteArray m_path;
-    std::vector<qsizetype> m_pathSizes; // of the open objects below the top
+    std::vector<qsizetype> m_pathSizes; // the length of m_path for each open nested object
 };
 
 } // namespace

@@ -16,7 +16,7 @@ namespace {
 
 using ShellWords = QList<ExactShell::Word>;
 
-/// Matches the start of a word, because a value may be megabytes long.
+/// Matches only the first bytes of a word, because a value may be megabytes long.
 bool wordMatches(const ExactShell::Word &word, const QRegularExpression &pattern)
 {
     return pattern.match(QString::fromLatin1(word.text.left(300))).hasMatch();
@@ -42,7 +42,7 @@ ShellWords etcdctlArguments(const ShellWords &words)
     return wordMatches(words.value(at), program) ? words.mid(at + 1) : ShellWords();
 }
 
-/// The arguments of etcdctl, sorted as its flag parser does.
+/// The arguments of etcdctl, split into options and operands as its flag parser does.
 struct PutArguments
 {
     explicit PutArguments(const ShellWords &words)
@@ -131,7 +131,7 @@ private:
             if (word.wildcard != 0)
                 return fail({Cause::ShellSpecial, line, QString(QLatin1Char(word.wildcard))});
         }
-        // etcdctl does not accept an empty input as a value.
+        // The value is either the third operand or the piped input. etcdctl rejects an empty piped input.
         const bool hasOneValue =
             input ? put.operands.size() == 2 && !input->isEmpty() : put.operands.size() == 3;
         if (!hasOneValue || put.operands[1].text.isEmpty())

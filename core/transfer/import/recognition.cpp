@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Stands for a file that no reader can take.
+/// The reader for a file that cannot be imported. It returns no keys, and only reports its fault.
 class RefusedFile final : public KeyReader
 {
 public:
@@ -85,12 +85,13 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
 {
     const QString name = unpackedName(path);
     const std::optional<JsonRecognition> json = recogniseJson(start);
-    if (!(json && json->isWellFormed) && hasEtcdctlCommands(start, name)) // a prompt may begin with a bracket
+    // A shell prompt like `[user@host ~]$` begins like JSON, so look for commands unless the JSON is valid.
+    if (!(json && json->isWellFormed) && hasEtcdctlCommands(start, name))
         return ImportFormat::EtcdctlPuts;
     if (!json)
         return recogniseTextFormat(start, name);
-    // Faulty JSON gets the message that names its fault, unless the file is something else by its name. YAML
-    // has braces too, and a setting or a cell may begin with a bracket.
+    // Invalid JSON still goes to a JSON reader, which reports the exact error. The exception is a file with
+    // the extension of another format, because YAML, a setting or a CSV cell may also begin with a bracket.
     const QString ending = QFileInfo(name).suffix().toLower();
     const bool isNamedOtherwise = ending == u"yaml" || ending == u"yml" || ending == u"csv" ||
                                   ending == u"tsv" || ending == u"env" || ending == u"properties" ||

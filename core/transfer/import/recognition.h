@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// The format of a text that begins with `start`: its first 64 KiB or so, in UTF-8, as TextInput gives them.
-/// The name of the file only decides between formats that the content fits.
+/// Detects the format from `start`, about the first 64 KiB of the file in UTF-8, as TextInput returns them.
+/// The file name only decides between formats that fit the content.
 [[nodiscard]] std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QString &path);
 
 /// EtcdctlPuts, Env or Properties if the text of the clipboard is one of these. Any other text is more likely

@@ -21,14 +21,14 @@ class RepeatCheck final
 public:
     enum class Verdict {
         New,
-        Repeated,    ///< with the same value and expiry, as in two joined exports
-        Conflicting, ///< with others; see firstLine()
+        Repeated,    ///< the key appeared before with the same value and expiry, as in two joined exports
+        Conflicting, ///< the key appeared before with another value or expiry; see firstLine()
     };
 
     /// `reopen` returns a reader that gives the same keys from the start.
     explicit RepeatCheck(std::function<std::unique_ptr<KeyReader>()> reopen);
 
-    /// Call it for each key in turn.
+    /// Call this for each key, in the order of the file.
     [[nodiscard]] Verdict note(const ImportedKey &key);
     [[nodiscard]] qint64 firstLine() const { return m_firstLine; }
 
@@ -48,7 +48,8 @@ private:
     qint64 m_noted = 0;
     qint64 m_firstLine = 0;
     std::optional<QByteArray> m_last;
-    std::vector<Hashes> m_slots; // open addressing; a power of two, or empty while the keys are ascending
+    // A hash table with open addressing. Its size is a power of two, or 0 while the keys are ascending.
+    std::vector<Hashes> m_slots;
     size_t m_used = 0;
 };
 

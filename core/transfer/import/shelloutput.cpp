@@ -12,7 +12,7 @@ namespace {
 
 std::optional<QByteArray> printfOutput(const QByteArray &format, QByteArrayList arguments)
 {
-    // The format is repeated for further arguments. A long one could fill the memory.
+    // printf repeats its format while arguments remain. Repeating a long one could fill the memory.
     const bool mayRepeat = format.size() < 100;
     QByteArray output;
     qsizetype left = 0;
@@ -37,7 +37,7 @@ std::optional<QByteArray> printfOutput(const QByteArray &format, QByteArrayList 
 std::optional<QByteArray> echoOutput(QByteArrayList arguments)
 {
     static const QRegularExpression option(uR"(^-[neE]*\z)"_s);
-    static const QRegularExpression octal(uR"(\\\d)"_s); // echo counts its digits in another way
+    static const QRegularExpression octal(uR"(\\\d)"_s); // echo and printf read octal escapes differently
     const bool hasOptions = QByteArrayList{"-n", "-e", "-ne", "-en"}.contains(arguments.value(0));
     const QByteArray options = hasOptions ? arguments.takeFirst() : QByteArray();
     QByteArray text = arguments.join(' ') + (options.contains('n') ? "" : "\n");
@@ -46,7 +46,8 @@ std::optional<QByteArray> echoOutput(QByteArrayList arguments)
         options.contains('e') ? QString::fromLatin1(text).contains(octal) : text.contains('\\');
     if (isAmbiguous || QString::fromLatin1(arguments.value(0)).contains(option))
         return std::nullopt;
-    return printfOutput("%s" + text.replace('%', "%%"), {}); // with %s first, a dash is no option
+    // The empty %s keeps a leading dash from being an option.
+    return printfOutput("%s" + text.replace('%', "%%"), {});
 }
 
 } // namespace

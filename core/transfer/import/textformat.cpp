@@ -19,7 +19,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// The first lines of a text, and what they look like.
+/// The first lines of a text, for matching against the patterns that detect its format.
 class FirstLines
 {
 public:
@@ -48,7 +48,7 @@ public:
     }
 
     QStringList all;
-    QStringList content; ///< without empty lines, comments and the markers of YAML
+    QStringList content; ///< the lines without empty ones, comments, `---` and YAML directives
 
 private:
     static inline const QRegularExpression m_noContent{uR"(^(\s*([#!]|$)|---\s*(#|$)|%(YAML|TAG) ))"_s};
@@ -92,7 +92,8 @@ std::optional<ImportFormat> formatNamedBy(const QString &fileName)
     return name.startsWith(".env."_L1) ? std::optional(Env) : std::nullopt;
 }
 
-/// Short words such as "cafe" are hex by chance.
+/// Whether all lines are hex, and the first decodes to at least three bytes and begins with printable ones.
+/// The second test excludes words such as "cafe", which are hex by chance.
 bool isWorkbenchText(const FirstLines &lines)
 {
     const QByteArray key = QByteArray::fromHex(lines.all.first().toLatin1());
@@ -100,7 +101,8 @@ bool isWorkbenchText(const FirstLines &lines)
            !printable(key.left(16)).left(3).contains(u'\\');
 }
 
-/// Keys without a slash, each with a value of one line.
+/// Whether every other line is a single word. That is how etcdctl prints keys without a slash, if each value
+/// has one line.
 bool hasWordsInTurn(const FirstLines &lines)
 {
     for (qsizetype i = 0; i < lines.all.size(); i += 2) {
@@ -120,7 +122,7 @@ std::optional<ImportFormat> certainSettings(const FirstLines &lines, std::option
     return isEnv ? std::optional(ImportFormat::Env) : std::nullopt;
 }
 
-/// TOML or INI. Many files are both, and unless the name decides, they count as TOML.
+/// Detects TOML or INI. Many files are valid as both, and count as TOML unless the file name says INI.
 std::optional<ImportFormat> formatOfSections(QByteArrayView start, const FirstLines &lines,
                                              std::optional<ImportFormat> named)
 {
@@ -135,13 +137,13 @@ std::optional<ImportFormat> formatOfSections(QByteArrayView start, const FirstLi
     if (named || lines.count(is.section) == 0 || lines.count(is.assignment) == 0 ||
         (lines.begins(is.assignment) && certainSettings(lines, named)))
         return std::nullopt;
-    constexpr qsizetype cutSize = 60'000; // a longer start may end anywhere
+    constexpr qsizetype cutSize = 60'000; // an error after this offset may be due to `start` being cut off
     Coding coding(start.toByteArray());
     tomlDecoder.decode(coding);
     return coding.ok() || coding.error->offset > cutSize ? Toml : Ini;
 }
 
-/// YAML or settings, by the first line with content.
+/// Detects YAML, .env or .properties, mainly from the first line with content.
 std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional<ImportFormat> named)
 {
     using enum ImportFormat;
@@ -150,7 +152,7 @@ std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional
         return certainSettings(lines, named).value_or(lines.count(is.dottedName) > 0 ? Properties : Env);
     if (!lines.begins(is.yamlEntry))
         return std::nullopt;
-    // `name: value` is also a property.
+    // `name: value` is valid in .properties too.
     if (named == Properties) {
         const bool isNested = lines.content.first().trimmed().endsWith(u':') &&
                               is.indented.match(lines.content.value(1)).hasMatch();
@@ -170,7 +172,8 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
                                    uR"(([\w./\\~-]*[/\\])?etcdctl(\.exe)? )"_s;
     static const QRegularExpression indented(u"^\\s*"_s + command);
     static const QRegularExpression unindented(u'^' + command);
-    // A value that is printed first may have many lines, and may push etcdctl out of `start`.
+    // Matches a command that prints a value for etcdctl, such as `echo`. The value may be so long that the
+    // word etcdctl only comes after `start`.
     static const QRegularExpression printing(
         u"^("_s + ExactShell::promptPattern() +
         uR"()?((\{ |\(a=\$\()?(echo|printf) [^=:]|\(\[ -n "\$\{ETCDCTL_PASSWORD))"_s);
@@ -180,7 +183,8 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
     if (formatNamedBy(fileName) || isOurScript)
         return false;
     const FirstLines lines(start);
-    // Commands other than put describe a connection.
+    // Text without `etcdctl put` is not for import; other etcdctl commands only describe a connection. The
+    // exception is a long value that has pushed the put command out of `start`.
     if (!start.contains("etcdctl") || !QString::fromLatin1(start).contains(put))
         return isCut && (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.begins(printing));
     return lines.begins(indented) || lines.begins(printing) ||
@@ -198,7 +202,7 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
         return EtcdctlPlain;
     if (isWorkbenchText(lines))
         return Workbench;
-    // Our export as a script, unlike a .env file, has commands.
+    // Our export as a shell script cannot be imported. It must not be mistaken for a .env file.
     if (start.startsWith("#!") && start.contains(yamlHeadStart))
         return std::nullopt;
 
@@ -206,24 +210,24 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     const bool hasHeader = table.hasSeparatorLine || (table.hasNames && table.isRegular);
     if (hasHeader && (table.hasSeparatorLine || !table.hasTitle || named == Csv))
         return Csv;
-    if (start.contains('\0')) // of the text formats, only a table may have one
+    if (start.contains('\0')) // of the text formats, only CSV may contain a NUL
         return std::nullopt;
     if (const auto bySections = hasHeader && !named ? std::nullopt : formatOfSections(start, lines, named))
         return bySections;
     const std::optional<ImportFormat> byNames = formatOfNames(lines, named);
     if (byNames && byNames == named)
         return byNames;
-    // A title such as "Exported: today" looks like YAML.
+    // Prefer CSV to flat YAML here, because a title row such as "Exported: today" looks like YAML.
     if (hasHeader && (!byNames || (byNames == Yaml && lines.count(linePatterns().indented) == 0)))
         return Csv;
     if (byNames && !(named == Csv && table.isRegular))
         return byNames;
     if (named == Properties && !lines.content.value(0).startsWith(u'/'))
-        return named; // nearly every text is one
+        return named; // trust the extension, because nearly any text is valid .properties
     const bool isTable = table.isRegular && (table.hasPaths || named == Csv);
     if (!isTable && (lines.begins(linePatterns().path) || (!named && hasWordsInTurn(lines))))
         return EtcdctlPlain;
-    // With the name alone, its reader says which line is wrong.
+    // If the content fits no format, go by the extension. That format's reader then reports the bad line.
     return isTable || (table.isRegular && !table.hasTitle && !named) ? Csv : named;
 }
 

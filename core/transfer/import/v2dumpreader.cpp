@@ -9,8 +9,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Answers of the v2 API, or only their nodes. V2NodeScanner needs the whole answer in memory, and names no
-/// cause.
+/// Reads responses of the v2 API, or only their nodes. V2NodeScanner is not used, because it needs the whole
+/// response in memory and does not say what is wrong with it.
 class V2DumpReader final : public JsonKeyReader
 {
 public:
@@ -26,9 +26,9 @@ private:
     struct Node
     {
         JsonRecord record;
-        qint64 number = 0;       ///< of the nodes before it
+        qint64 number = 0;       ///< the node's position in the file, counted from 0
         qint64 inherited = 0;    ///< the shortest time to live of the directories above
-        qint64 secondsBelow = 0; ///< what the nodes below it inherit
+        qint64 secondsBelow = 0; ///< the TTL that this node's children inherit
         bool isInNodes = false;
         bool hasChildren = false;
     };
@@ -127,7 +127,8 @@ private:
         return shorter(node.inherited, seconds > 0 ? *seconds : ended);
     }
 
-    /// With sorted members, as from `jq -S`, the "ttl" of a directory follows the keys that inherit it.
+    /// Returns the TTL of a directory whose "ttl" member comes after its "nodes", as `jq -S` sorts them. The
+    /// children inherit that TTL, so the first call reads the whole file with a second reader.
     qint64 lateSeconds(qint64 node)
     {
         if (!m_hasScouted) {
@@ -146,7 +147,7 @@ private:
 
     std::deque<Node> m_open;
     qint64 m_nodes = 0;
-    std::map<qint64, qint64> m_lateSeconds; // by Node::number
+    std::map<qint64, qint64> m_lateSeconds; // the results of findLateTtl(), by Node::number
     bool m_hasScouted;
     const bool m_isScout;
 };

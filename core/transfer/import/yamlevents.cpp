@@ -60,7 +60,8 @@ std::optional<YamlEvent> YamlEvents::parse()
 
     const bool opens = event.type == Mapping || event.type == List;
     if (opens) {
-        // libyaml begins it at its anchor or tag. The mark of a list that is not indented is after the dash.
+        // Let the collection begin at its bracket or first entry, not at its anchor or tag as in libyaml. The
+        // event ends there, or one byte later if it includes the bracket or the dash of an unindented list.
         const bool isAfterSign = event.isPlain || (event.end > 0 && m_text[event.end - 1] == '-');
         event.begin = std::max<qsizetype>(event.end - (isAfterSign ? 1 : 0), 0);
         node.hasBrackets = event.isPlain;

@@ -12,30 +12,31 @@
 
 namespace etcdscope {
 
-/// Here a collection begins at its bracket or its first entry, and its End repeats `isPlain`.
+/// Unlike in YamlParser::Event, `begin` of a collection is its bracket or first entry, and the End event has
+/// the same `isPlain` as the start event.
 struct YamlEvent : YamlParser::Event
 {
-    size_t anchored = 0; ///< Alias: see YamlEvents::replay()
+    size_t anchored = 0; ///< for an Alias, the index of its anchor's first stored event
 };
 
-/// The events of a YamlParser within the limits of an import, with aliases that can be replayed.
+/// The events of a YamlParser, checked against the limits of an import. replay() expands an alias.
 class YamlEvents final
 {
     Q_DISABLE_COPY_MOVE(YamlEvents)
 
 public:
     static constexpr qsizetype maxDepth = 300;
-    /// What anchors may hold and aliases may repeat in one file. Each node counts 64 bytes more than its
-    /// text.
+    /// The limit for the total size of anchored nodes and their expansions in one file. Each node counts as
+    /// its text plus 64 bytes.
     static constexpr qint64 maxAliasBytes = 16 * 1024 * 1024;
 
     explicit YamlEvents(QByteArray utf8);
 
-    /// Nothing at the end and after a fault.
+    /// Returns std::nullopt at the end and after a fault.
     [[nodiscard]] std::optional<YamlEvent> next();
-    /// next() gives the node that the alias stands for, before it goes on.
+    /// Expands an alias: next() returns the events of the anchored node, and then continues with the file.
     void replay(const YamlEvent &alias);
-    /// Where the node of an alias begins in the text.
+    /// The offset in the text of the node that `alias` refers to.
     [[nodiscard]] qsizetype beginOf(const YamlEvent &alias) const { return m_kept[alias.anchored].begin; }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
@@ -63,13 +64,14 @@ private:
     std::optional<ImportFault> m_fault;
     std::vector<Open> m_open;
     qsizetype m_openAnchors = 0;
-    QHash<QByteArray, size_t> m_anchors; // index in m_kept
+    QHash<QByteArray, size_t> m_anchors; // for each anchor, the index of its first event in m_kept
     std::vector<YamlEvent> m_kept;
     std::vector<Replay> m_replays;
     qint64 m_aliasBytes = 0;
 };
 
-/// The start of an alias or a tag, for a message. It may be a password that lacks its quotes.
+/// Returns only the first characters of an alias or a tag, for a message. An unquoted password that begins
+/// with '*' or '!' is parsed as one.
 [[nodiscard]] QString shortYamlName(const QByteArray &name);
 
 } // namespace etcdscope

@@ -62,13 +62,13 @@ private:
     struct Level
     {
         QByteArray path = {};
-        /// With their lines. A merged mapping shares them with the one that it is merged into.
+        /// The names seen so far, with their lines. A mapping merged with `<<` shares its parent's table.
         std::shared_ptr<QHash<QByteArray, qint64>> names = std::make_shared<QHash<QByteArray, qint64>>();
         bool isTop = false;
         bool isMerged = false;
         bool hasEnded = false;
-        std::vector<YamlEvent> merges =
-            {}; ///< aliases; read last, because the mapping's own names count more
+        /// The aliases after `<<`. They are read last, because the mapping's own entries override theirs.
+        std::vector<YamlEvent> merges = {};
         size_t mergesRead = 0;
     };
 
@@ -90,7 +90,7 @@ private:
     void readHead()
     {
         using namespace Qt::StringLiterals;
-        // An editor or a tool may have put lines above the head, or have removed it.
+        // Look for the export's header in any line. A tool may have put lines above it, or removed it.
         const auto lineThatBegins = [this](const QByteArray &start) {
             const qsizetype before = m_text.indexOf('\n' + start);
             return m_text.startsWith(start) ? 0 : before < 0 ? -1 : before + 1;
@@ -114,14 +114,13 @@ private:
                         .completeness = completenessOfMark(head["salvaged"_L1].toString().toUtf8())};
     }
 
-    /// Does nothing for line 0.
     void refuseNoBreakSpace(qint64 line)
     {
         if (line > 0)
             fail({Cause::YamlSyntax, line, QStringLiteral("found a no-break space in place of a space")});
     }
 
-    /// The next event; for an alias, the first of its node.
+    /// Returns `event`. For an alias, starts to replay the anchored node and returns its first event.
     std::optional<YamlEvent> resolved(std::optional<YamlEvent> event)
     {
         if (!event || event->type != Type::Alias)
@@ -130,7 +129,7 @@ private:
         return m_events->next();
     }
 
-    /// Reads the start of a document, one entry of a mapping, or its end.
+    /// Reads the start of a document, one entry of a mapping, or the end of a mapping.
     void step()
     {
         if (m_levels.empty())
@@ -159,7 +158,8 @@ private:
             m_levels.push_back({.isTop = true});
         else if (root && (root->type != Type::Scalar || !root->text.isEmpty()))
             fail({Cause::NoMapping, root->line});
-        // Only the sum of the sizes tells whether such an export has shown every value as it is stored.
+        // An old export does not mark decoded values. If the imported sizes do not add up to the total in its
+        // header, some value was decoded, and its stored bytes are lost.
         if (m_isAtEnd && m_origin == Origin::ExportWithoutNotes && m_unreadBytes != 0)
             fail({Cause::OldYamlExport});
     }
@@ -225,7 +225,7 @@ private:
                                           : joined(level.path, name.text),
                         .line = name.line};
         const std::optional<YamlNote> note = isExported ? noteAbove(name, *value) : std::nullopt;
-        // Programs that split keys at the slash write "" for the root.
+        // Tools that nest keys by splitting them at '/' write the name "" for the leading slash.
         if (key.key.isEmpty() && value->type == Type::Mapping && m_facts.used.splitsNested)
             key.key += m_facts.used.joiner;
         if (key.key.isEmpty())
@@ -273,7 +273,7 @@ private:
             give(std::move(key));
     }
 
-    /// False for a tag that only some program knows.
+    /// Fails and returns false if the node has an application-specific tag, such as `!include`.
     bool admitTag(const YamlEvent &node)
     {
         static const QByteArrayList types{"str",       "int",    "float", "bool", "null",
@@ -326,7 +326,8 @@ private:
         }
     }
 
-    /// Long names before many leaves, and aliases of long collections, make much of a small file.
+    /// Counts bytes that the import repeats, and fails beyond the limit. A small file can expand hugely
+    /// through a long prefix above many leaves, or through aliases of large collections.
     bool admitRepeated(qsizetype bytes, qint64 line)
     {
         m_repeatedBytes += bytes;
@@ -351,10 +352,10 @@ private:
     QByteArray m_text;
     std::optional<YamlEvents> m_events;
     std::deque<Level> m_levels;
-    std::optional<ImportedKey> m_key; // found, and not given yet
+    std::optional<ImportedKey> m_key; // the key that next() will return
     bool m_isAtEnd = false;
     Origin m_origin = Origin::Other;
-    qint64 m_unreadBytes = 0; // of the values that the head of an export announces
+    qint64 m_unreadBytes = 0; // the total value size in an export's header, minus the values read so far
     qint64 m_repeatedBytes = 0;
 };
 

@@ -18,7 +18,7 @@ qsizetype yamlLineStart(const QByteArray &text, qsizetype at)
     return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
 }
 
-/// With its line end.
+/// Returns the text from `at` to the end of its line, including the line break.
 QByteArrayView yamlLineAt(const QByteArray &text, qsizetype at)
 {
     const qsizetype end = text.indexOf('\n', at);
@@ -35,7 +35,8 @@ bool isCommentAt(QByteArrayView line, qsizetype column)
     return indentOf(line) >= column && line.trimmed().startsWith('#');
 }
 
-/// Whole lines from `begin` to `end`, and the comments around them that are indented as deeply.
+/// Returns the whole lines from `begin` to `end`, without the block's indentation. Adjacent comment lines are
+/// included if they are indented at least as deeply.
 QByteArray blockText(const QByteArray &text, qsizetype begin, qsizetype end)
 {
     const qsizetype column = begin - yamlLineStart(text, begin);
@@ -70,7 +71,8 @@ std::optional<QByteArray> writtenYaml(YamlEvents &events, const YamlEvent &start
                                       std::optional<YamlEvent> &strayAlias)
 {
     using enum YamlEvent::Type;
-    YamlEvent last = start; // a block ends only where the next entry begins, after its comments
+    // The last event with content. A block's End event lies at the next entry, after that entry's comments.
+    YamlEvent last = start;
     for (qsizetype depth = 1; depth > 0;) {
         const std::optional<YamlEvent> event = events.next();
         if (event && event->type == Alias && events.beginOf(*event) < start.begin)

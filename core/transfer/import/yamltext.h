@@ -9,19 +9,20 @@
 
 namespace etcdscope {
 
-// These two take the rest of the node that `start` begins from `events`, and give nothing after a fault.
+// These two consume from `events` the rest of the node that begins with `start`. They return std::nullopt
+// after a fault.
 
-/// A collection as it is written in `text`, with its comments and without its indentation. Also nothing if it
-/// has an alias whose anchor is outside of it; that is then in `strayAlias`.
+/// Returns a collection as it is written in `text`, with its comments and without its indentation. If it has
+/// an alias whose anchor is outside of it, this sets `strayAlias` and returns std::nullopt.
 [[nodiscard]] std::optional<QByteArray> writtenYaml(YamlEvents &events, const YamlEvent &start,
                                                     const QByteArray &text,
                                                     std::optional<YamlEvent> &strayAlias);
 
-/// As JSON without white space. Numbers keep their digits. Also nothing if a name is a collection.
+/// Returns the node as compact JSON. Numbers keep their digits. Fails if a mapping key is a collection.
 [[nodiscard]] std::optional<QByteArray> yamlAsJson(YamlEvents &events, const YamlEvent &start);
 
-/// The first of these lines that is indented with a no-break space, or has one after the colon of its name,
-/// as text from a web page does. YAML takes it for a letter. 0 = none.
+/// Returns the first line in this range that has a no-break space as its indentation or after its first
+/// colon, or 0. Text copied from a web page has these, and YAML does not treat them as white space.
 [[nodiscard]] qint64 lineWithNoBreakSpace(const QByteArray &text, qint64 firstLine, qint64 lastLine);
 
 } // namespace etcdscope

@@ -63,7 +63,7 @@ PreviewedObject previewOfStored(const NamespacePlan &plan, qsizetype index, bool
     if (clear.problem)
         return {.alone = std::make_shared<IndexedLines>(QByteArray())};
     const std::optional<ValueText> covered = coveredText(clear.bytes);
-    // A Secret may be damaged beyond recognition.
+    // Also check the planned kind, because coveredText() may not recognize a damaged Secret.
     const bool isSecret = covered || (object.kind == "Secret" && object.group.isEmpty());
     const QByteArray text = showsValues || !isSecret ? textOfValue(clear.bytes).text
                             : covered                ? covered->text
@@ -125,8 +125,8 @@ void ManifestPreview::buildLayout()
     m_nothing->setObjectName(QStringLiteral("namespaceNoManifest"));
     m_nothing->setBackgroundRole(QPalette::Base);
     m_nothing->setAutoFillBackground(true);
-    m_nothing->setMinimumHeight(12 *
-                                fontMetrics().height()); // its layout expects longer lines than it allows
+    // EmptyView's layout underestimates the height, because it ignores the maximum width of its labels.
+    m_nothing->setMinimumHeight(12 * fontMetrics().height());
     m_dropped->setForegroundRole(QPalette::PlaceholderText);
     m_dropped->setContentsMargins(16, 6, 12, 6);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
@@ -160,7 +160,8 @@ void ManifestPreview::setFile(const SharedPlan &plan, const QBitArray &ticked)
     refresh();
 }
 
-/// One file is made at a time, so that quick ticks do not fill the workers.
+/// Only one file is generated at a time, so that quick clicks on check boxes do not occupy all workers. If
+/// the checks have changed meanwhile, the file is generated again.
 void ManifestPreview::makeFile()
 {
     m_makingFile = onWorker(
@@ -192,7 +193,7 @@ bool ManifestPreview::showsStored() const
     return m_forms->checkedId() == 1;
 }
 
-/// Values that were shown go at once. What has to be decoded follows.
+/// Hides any revealed secret values at once. The selected object's details are then read on a worker.
 void ManifestPreview::refresh()
 {
     m_readingObject.cancel();

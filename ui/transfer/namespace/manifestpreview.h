@@ -26,9 +26,9 @@ class SecretButton;
 struct PreviewedFile;
 struct PreviewedObject;
 
-/// The file that would be saved, with the selected objects marked in it. An object that is not ticked is
-/// shown alone, and so is any object as it is stored. The values of Secrets are covered. All texts are made
-/// on workers.
+/// Shows the manifest file that would be saved, and marks the selected objects in it. A selected object is
+/// shown by itself if it is unchecked, or in the "As Stored" view. The values of Secrets are masked. All
+/// texts are generated on workers.
 class ManifestPreview final : public QWidget
 {
     Q_OBJECT
@@ -38,15 +38,15 @@ public:
     explicit ManifestPreview(QWidget *parent);
     ~ManifestPreview() override;
 
-    /// For the times of revisions. `clock` is borrowed.
+    /// `clock` gives the times of revisions, and is borrowed.
     void setClock(const RevisionClock *clock) { m_clock = clock; }
-    /// Null = there is nothing to show. Another plan has no selection.
+    /// A null `plan` shows nothing. Passing a different plan clears the selection.
     void setFile(const SharedPlan &plan, const QBitArray &ticked);
     /// Ignores objects that the plan does not have.
     void select(PlanRange objects);
 
 signals:
-    /// The file is that of the last setFile() now. Its text has masks.
+    /// The file for the last setFile() has been generated. Secret values are masked in its text.
     void fileMade(const etcdscope::ManifestFile &file);
     void masksCopied();
     void encryptionFileRequested();
@@ -60,7 +60,6 @@ private:
     void showFile(const PreviewedFile *file);
     void showObject(const PreviewedObject &shown);
     void showNothing(const QString &title, const QString &explanation, const QString &button = {});
-    /// Null unless exactly one object is selected.
     [[nodiscard]] const PlannedObject *object() const;
     [[nodiscard]] bool showsStored() const;
 
@@ -74,13 +73,13 @@ private:
     QStackedWidget *m_stack;
     ManifestView *m_view;
     EmptyView *m_nothing;
-    QWidget *m_nothingArea; // a low window has no room for a long explanation
+    QWidget *m_nothingArea; // a scroll area around m_nothing, for long explanations in a short window
     QLabel *m_dropped;
 
     SharedPlan m_plan;
     QBitArray m_ticked;
     PlanRange m_selected;
-    std::shared_ptr<const PreviewedFile> m_file; // covered; it may be that of former ticks
+    std::shared_ptr<const PreviewedFile> m_file; // with secrets masked; outdated while makeFile() runs
     Call<void> m_makingFile;
     Call<void> m_readingObject;
 };

@@ -36,12 +36,12 @@ namespace etcdscope {
 
 QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm)
 {
-    // kubectl reads the value of -f as a line of CSV, and expands patterns in it.
+    // kubectl parses the argument of -f as CSV and expands glob patterns, so such a path goes through stdin.
     const bool needsRedirection = path.startsWith(u'-') || std::ranges::any_of(path, [](QChar one) {
                                       return QStringView(u",\"\n\r*?[").contains(one);
                                   });
     if (needsRedirection && chosenShell() == Shell::PowerShell)
-        return {}; // it has no "<", and its pipe recodes the file
+        return {}; // PowerShell has no "<", and its pipe would change the file's encoding
     return QLatin1String(isForHelm      ? "kubectl apply --server-side --field-manager=helm -f "
                          : isServerSide ? "kubectl apply --server-side -f "
                                         : "kubectl apply -f ") +
@@ -69,7 +69,7 @@ ManifestSaveBar::ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidge
     m_save->setObjectName(QStringLiteral("namespaceSave"));
     setButtonRole(*m_save, ButtonRole::Main);
     for (QPushButton *const button : {m_copy, m_save})
-        button->setAutoDefault(true); // Enter presses it while it has the focus
+        button->setAutoDefault(true); // Enter clicks the button while it has the focus
     auto *const command = new QHBoxLayout;
     command->setSpacing(4);
     command->addWidget(m_command, 1);
@@ -157,7 +157,7 @@ void ManifestSaveBar::refresh()
                        : tr("Anyone who has the file can read its %Ln Secret(s).", nullptr, int(m_secrets));
     const QString salvaged = m_plan ? salvagedText(m_plan->completeness) : QString();
     m_warning->setText(QString(salvaged + u' ' + secrets + u' ' + missingText(m_missing)).simplified());
-    // It stays enabled while it saves, so that it keeps the keyboard.
+    // The button stays enabled during saving, because disabling it would move the keyboard focus away.
     m_save->setEnabled(hasObjects);
     m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is checked.")));
 }
@@ -198,7 +198,7 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
                       .arg(shown)
                 : tr("Saved %Ln object(s) to %1. %2", "a file, a warning", int(outcome.second))
                       .arg(shown, exposed);
-        // Some objects are decoded only for the file, and may fail then.
+        // Some checked objects are first decoded for the file and may fail. They count as missing too.
         const QString lacking =
             QString(salvagedText(plan->completeness) + u' ' +
                     missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second}))

@@ -22,28 +22,28 @@ class OpenTabs;
 /// The command that applies a file of manifests. Empty if the chosen shell cannot give this file to kubectl.
 [[nodiscard]] QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm = false);
 
-/// The row below the list and the preview: the command for kubectl, what the user must know about the file,
-/// and the button that saves it. The file is made and written on a worker, whole, and only for its owner.
+/// The row below the list and the preview, with the kubectl command, warnings about the file, and the Save
+/// button. The file is generated and written atomically on a worker, and only its owner can read it.
 class ManifestSaveBar final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ManifestSaveBar)
 
 public:
-    /// Objects that are needed, but cannot be ticked.
+    /// How many objects are needed but cannot be restored.
     struct Missing
     {
-        qsizetype withoutKey = 0; ///< another EncryptionConfiguration can help
+        qsizetype withoutKey = 0; ///< encrypted with a key that the chosen EncryptionConfiguration lacks
         qsizetype others = 0;
     };
 
-    /// `message` is borrowed, and gets the outcome of saving.
+    /// `message` shows the outcome of saving, and is borrowed.
     ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidget *parent);
     ~ManifestSaveBar() override;
 
-    /// Null = there is nothing to save.
+    /// A null `plan` means that there is nothing to save.
     void setFile(const SharedPlan &plan, const QBitArray &ticked, Missing missing);
-    /// Takes the counts and the needs of that file.
+    /// Updates the warning and the kubectl command for the content of `file`, such as its Secrets and CRDs.
     void describe(const ManifestFile &file);
     void setNarrow(bool isNarrow);
 
@@ -71,7 +71,7 @@ private:
     bool m_hasDefinitions = false;
     bool m_needsServerSide = false;
     bool m_hasHelmObjects = false;
-    QString m_savedPath; // empty unless that file has the present ticks
+    QString m_savedPath; // where the file was saved; cleared when the checked objects change
     QString m_folder;
     Call<void> m_saving;
 };

@@ -128,7 +128,7 @@ ManifestView::ManifestView(QWidget *parent)
     verticalHeader()->setDefaultSectionSize(textLineHeight(fontMetrics()));
     setModel(m_model);
     setItemDelegate(new ManifestLineDelegate(this));
-    // The gutter stays where it is.
+    // Repaint everything when scrolling sideways, because the line numbers must not scroll with the text.
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, [this] { viewport()->update(); });
 }
 
@@ -147,7 +147,7 @@ void ManifestView::setLines(const std::shared_ptr<const IndexedLines> &lines, qs
     const int top = verticalScrollBar()->value();
     if (count > 0 && (first < top || first + count > top + verticalScrollBar()->pageStep()))
         verticalScrollBar()->setValue(int(first));
-    if (count > 0) // the keyboard goes on from there
+    if (count > 0) // the arrow keys continue from the first marked line
         selectionModel()->setCurrentIndex(m_model->index(int(first)), QItemSelectionModel::Clear);
     viewport()->update();
 }

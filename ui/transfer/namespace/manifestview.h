@@ -12,22 +12,22 @@ namespace etcdscope {
 
 class ManifestLineModel;
 
-/// A text with the places of its lines. Make it on a worker.
+/// A text with the offsets of its lines. Construct it on a worker.
 struct IndexedLines
 {
     explicit IndexedLines(QByteArray bytes);
 
     [[nodiscard]] qsizetype count() const { return qsizetype(starts.size()) - 1; }
-    /// With their line ends.
+    /// Returns `count` lines from `first` on, with their line breaks.
     [[nodiscard]] QByteArrayView lines(qsizetype first, qsizetype count) const;
 
     QByteArray text;
-    std::vector<qsizetype> starts; ///< of each line, and then the end of the text
-    qsizetype longest = 0;         ///< in bytes
+    std::vector<qsizetype> starts; ///< the offset of each line, followed by the size of the text
+    qsizetype longest = 0;         ///< the length of the longest line, in bytes
 };
 
-/// Shows YAML with line numbers and colours. It is a table of lines, so that another million lines can take
-/// their place after each tick. Lines can be selected and copied.
+/// Shows YAML with line numbers and colours. Lines can be selected and copied. It is a table view and not a
+/// text editor, so that a million lines can be replaced quickly whenever the user checks an object.
 class ManifestView final : public QTableView
 {
     Q_OBJECT

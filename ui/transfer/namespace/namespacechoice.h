@@ -19,23 +19,24 @@ class FrameRow;
 class MessageBar;
 class NamespaceReader;
 
-/// The two rows in which the user says what is to be restored. They tell their reader, and follow it.
+/// The two rows of fields in which the user chooses what to restore. They pass each choice to the
+/// NamespaceReader, and show its state.
 class NamespaceChoice final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(NamespaceChoice)
 
 public:
-    /// `reader` and `message` are borrowed. `page` owns the choice, and gives each row a place.
+    /// `reader` and `message` are borrowed. `page` owns this object, and must add both rows to its layout.
     NamespaceChoice(NamespaceReader &reader, bool isLive, MessageBar &message, QWidget *page);
 
-    /// The prefix and the revision. A snapshot with one cluster needs neither, so the row hides itself there.
+    /// The row with the prefix and the revision. It hides itself for a snapshot with only one cluster.
     [[nodiscard]] FrameRow *sourceRow() const { return m_sourceRow; }
-    /// The namespace, what has become of it, and the count.
+    /// The row with the namespace, its status in the live cluster, and the number of checked objects.
     [[nodiscard]] FrameRow *nameRow() const { return m_nameRow; }
     [[nodiscard]] QWidget *firstField() const;
 
-    /// As clustersOf() returns them.
+    /// `clusters` has the key prefixes of each Kubernetes cluster, as clustersOf() returns them.
     void setClusters(const QList<QByteArrayList> &clusters);
     /// Shows nothing if `all` is 0.
     void setCount(qsizetype ticked, qsizetype all);
@@ -63,9 +64,9 @@ private:
     QComboBox *m_name;
     CutLabel *m_fate;
     QLabel *m_count;
-    TypedRevision m_typed; // what was last taken from m_revision
+    TypedRevision m_typed; // the last input of m_revision that was accepted
     QList<QByteArrayList> m_clusters;
-    QByteArrayList m_lostNames; // as they are in m_name
+    QByteArrayList m_lostNames; // the names that the box m_name currently lists
     QByteArrayList m_otherNames;
 };
 

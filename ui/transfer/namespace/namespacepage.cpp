@@ -82,14 +82,15 @@ NamespacePage::NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServer
     connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::takeEncryptionKeys);
     connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::arrange);
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { present({}); });
-    // Queued, because the workspace of a new tab is still being made.
+    // Queued, because OpenPlaces emits this while the new tab's page is still being constructed.
     connect(&places, &OpenPlaces::changed, this, &NamespacePage::leadToSnapshot, Qt::QueuedConnection);
     takePrefixes();
 }
 
 NamespacePage::~NamespacePage()
 {
-    m_reader->disconnect(this); // the field of the revision tells it when it loses the focus
+    // The revision field loses the focus during destruction, which can make the reader emit changed().
+    m_reader->disconnect(this);
     delete m_encryption;
 }
 
@@ -110,7 +111,8 @@ void NamespacePage::buildLayout()
     m_encryptionRow->layout()->setContentsMargins(16, 6, 8, 0);
     QWidget *const left = newPane({.header = m_choice->nameRow(), .content = m_lists}, this);
     m_sides->setChildrenCollapsible(false);
-    m_sides->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // or it could not become narrow
+    // Ignore the children's minimum width, or the page could not shrink enough to stack them vertically.
+    m_sides->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
     m_sides->addWidget(left);
     m_sides->addWidget(m_preview);
     m_sides->setSizes({5'100, 4'900});
@@ -124,12 +126,12 @@ void NamespacePage::buildLayout()
 
 void NamespacePage::arrange()
 {
-    constexpr int leastWide = 1'040; // a window of 1,100 without its rail
+    constexpr int leastWide = 1'040; // a window of 1,100 pixels minus the rail of page buttons
     const bool isNarrow = width() < leastWide;
     m_sides->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
     m_saveBar->setNarrow(isNarrow);
     const bool hasError = m_keys.preferences().encryptionFile().error.has_value();
-    // An error takes more lines than the head has.
+    // The encryption chooser gets its own row if it shows an error, which is too tall for the header row.
     QWidget *const row = isNarrow || hasError ? m_encryptionRow : &m_head;
     QWidget *const focus =
         m_encryption->isAncestorOf(window()->focusWidget()) ? window()->focusWidget() : nullptr;
@@ -322,7 +324,8 @@ void NamespacePage::askForSnapshot()
     dialog->open();
 }
 
-/// The snapshot has come to the front in a tab of its own. The user goes on there.
+/// Once the snapshot that the user chose here has opened in a new tab, opens this page there, with the same
+/// namespace and EncryptionConfiguration.
 void NamespacePage::leadToSnapshot()
 {
     const Place place = m_places.all().value(m_places.all().size() - 1);
@@ -371,7 +374,7 @@ void NamespacePage::keyPressEvent(QKeyEvent *event)
         QWidget::keyPressEvent(event);
 }
 
-/// Elsewhere, F5 reloads the keys.
+/// Overrides the window's F5 shortcut, which reloads the keys, so that keyPressEvent() gets F5.
 bool NamespacePage::event(QEvent *event)
 {
     if (event->type() != QEvent::ShortcutOverride || static_cast<QKeyEvent *>(event)->key() != Qt::Key_F5)

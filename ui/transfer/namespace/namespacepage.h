@@ -31,21 +31,21 @@ class OpenTabs;
 class PlanModel;
 class PlanView;
 
-/// "Restore a Namespace": the objects of one namespace of a snapshot or a revision, as a file of manifests
-/// for kubectl. It writes to no cluster.
+/// The page "Restore a Namespace". It saves the objects of one Kubernetes namespace, from a snapshot or an
+/// older revision, as a file of manifests for kubectl. It writes to no cluster.
 class NamespacePage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(NamespacePage)
 
 public:
-    /// All are borrowed. While the page is shown and wide, its choice of an EncryptionConfiguration stands at
-    /// the end of `head`.
+    /// All references are borrowed. While the page is visible and wide, it puts its EncryptionChooser at the
+    /// end of the row `head`.
     NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServerPrefixes &prefixes, OpenPlaces &places,
                   FrameRow &head, QWidget *parent);
     ~NamespacePage() override;
 
-    /// Takes the revision of the request, and the namespace that its prefix belongs to.
+    /// Shows the namespace that `request.prefix` belongs to, at `request.revision`.
     void present(const TransferRequest &request);
 
 signals:
@@ -85,7 +85,7 @@ private:
     MessageBar *m_message;
     NamespaceChoice *m_choice;
     QPointer<EncryptionChooser> m_encryption;
-    QWidget *m_encryptionRow; // where the head has no room
+    QWidget *m_encryptionRow; // holds m_encryption when that does not fit into m_head
     QSplitter *m_sides;
     QStackedWidget *m_lists;
     PlanView *m_list;
@@ -94,7 +94,7 @@ private:
     ManifestSaveBar *m_saveBar;
 
     std::optional<TransferRequest> m_request = TransferRequest(); // waits until the prefixes are known
-    std::shared_ptr<const EncryptionKeys> m_encryptionKeys;       // with which the plan was read
+    std::shared_ptr<const EncryptionKeys> m_encryptionKeys;       // the keys that the plan was decrypted with
     NextStep m_nextStep = NextStep::None;
     bool m_awaitsSnapshot = false;
     QTimer m_progress;

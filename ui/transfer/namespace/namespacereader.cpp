@@ -21,7 +21,7 @@ Call<void> skippedStep()
     return answered<void>(Result<void>());
 }
 
-/// The reading goes on without the result of `step` if that fails.
+/// Makes a step always succeed, so that the following steps run. Its error is stored in `failure`, if given.
 Call<void> optionalStep(Call<void> step, std::optional<Error> *failure = nullptr)
 {
     return std::move(step).transform([failure](const Result<void> &outcome) {
@@ -122,7 +122,7 @@ void NamespaceReader::finish(const Result<void> &outcome)
     m_history = {};
     if (m_revision == 0 || m_error.mayPass())
         return end(State::Failed);
-    // The history tells whether the revision is too old or too new.
+    // Read the available revisions first, so that the page can say if the revision is too old or too new.
     m_reading = readHistory().then(this, [end](const Result<void> &) { end(State::Failed); });
 }
 
@@ -154,7 +154,8 @@ bool NamespaceReader::hasNewClusters() const
            std::ranges::any_of(liveClusters(), isNew);
 }
 
-/// What was compared stays on the page. Only a reading that may be using the store has to start again.
+/// Called when the tab of a live cluster closes. Finished results stay on the page. A running read restarts,
+/// because it may be using that cluster's store.
 void NamespaceReader::leaveClosingCluster()
 {
     m_asked.removeAll(sender());
@@ -188,7 +189,8 @@ Call<void> NamespaceReader::findRevision()
     if (!m_seenAt.isValid())
         return skippedStep();
     const auto find = [this] {
-        // The next step reports the compaction. A search could find a newer namespace of the same name.
+        // If the requested revision is compacted, let the next step report that. Searching the remaining
+        // history could find a newer namespace of the same name.
         if (m_seenAt.value == m_revision && m_revision < m_history.oldest)
             return skippedStep();
         return withoutValue(findRevisionBeforeDeletion(m_keys.store(), sourceAt(m_seenAt.value), m_name,
@@ -214,7 +216,8 @@ Call<void> NamespaceReader::listNames()
                         [this](const QByteArrayList &names) { m_names = names; });
 }
 
-/// A cluster that does not answer is taken for another one.
+/// Finds the open tab that has the same Kubernetes cluster as this snapshot. A tab whose server does not
+/// respond counts as a different cluster.
 Call<void> NamespaceReader::findCluster()
 {
     if (m_isListed || isLive())
@@ -274,7 +277,7 @@ Call<void> NamespaceReader::compareObjects()
         m_existing = existing;
         if (fateOf(m_name) != Fate::Terminating)
             return;
-        // A namespace that is being deleted takes its objects along.
+        // The objects of a terminating namespace are about to be deleted, so they do not count as existing.
         for (qsizetype i = 0; i < existing.size(); ++i) {
             const PlannedObject &object = m_plan->objects[size_t(i)];
             if (object.isNamespaced || object.kind == "Namespace")

@@ -23,9 +23,9 @@ namespace etcdscope {
 class KeySpace;
 class OpenPlaces;
 
-/// Reads what the page "Restore a Namespace" shows: the namespaces to choose from, and the plan of one. It
-/// compares both with the cluster as it is now. For an older revision that is the same key space, and for a
-/// snapshot it is the tab that has the same Kubernetes cluster.
+/// Reads what the page "Restore a Namespace" shows: the list of namespaces, and the restore plan for the
+/// chosen one. It compares both with the live cluster. For an older revision, that is the same key space. For
+/// a snapshot, it is the open tab that has the same Kubernetes cluster.
 class NamespaceReader final : public QObject
 {
     Q_OBJECT
@@ -33,28 +33,27 @@ class NamespaceReader final : public QObject
 
 public:
     enum class State { Reading, Stopped, Failed, Finished };
-    /// What has become of a namespace in the cluster, from best to worst.
+    /// The status of a namespace in the live cluster. The order matters: Terminating and Lost come last.
     enum class Fate { Unknown, Present, Terminating, Lost };
 
-    /// Both are borrowed.
     NamespaceReader(KeySpace &keys, OpenPlaces &places, QObject *parent);
     ~NamespaceReader() override;
 
-    // Each of these ends the reading that is under way, and starts another.
+    // The next five functions cancel any running read and start a new one.
 
-    /// Forgets all that was read. `revision` 0 = the newest. Without a name, the first lost namespace is
-    /// taken. See TransferRequest for `isBeforeDeletion`.
+    /// Discards all earlier results. `revision` 0 = the newest. If `name` is empty, the first of lostNames()
+    /// that exists at that revision is chosen. See TransferRequest for `isBeforeDeletion`.
     void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
                bool isBeforeDeletion = false);
     void refresh();
     /// A deleted namespace is read at the last revision before its deletion began.
     void chooseName(const QByteArray &name);
     void chooseRevision(qint64 revision, bool isBeforeDeletion = false);
-    /// For a plan whose Namespace is being deleted.
+    /// Reads the namespace again at the last revision before its deletion began. Needs a plan().
     void goBeforeDeletion();
 
     void stop();
-    /// Whether clusters were opened that this snapshot has not been compared with.
+    /// Whether this snapshot has no matching live cluster yet, and a newly opened tab might match.
     [[nodiscard]] bool hasNewClusters() const;
 
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
@@ -63,28 +62,29 @@ public:
     [[nodiscard]] qint64 revision() const { return m_revision; }
     [[nodiscard]] const QByteArray &name() const { return m_name; }
     [[nodiscard]] qint64 objectsRead() const { return *m_objectsRead; }
-    /// Of Failed. history() is as of that moment, or zero if it is not known.
+    /// Valid in the state Failed. history() then has the available revisions, or zeros if they are unknown.
     [[nodiscard]] const Error &error() const { return m_error; }
     [[nodiscard]] HistorySpan history() const { return m_history; }
 
-    /// The namespaces that the cluster has lost or is deleting, and all others. Both are in byte order.
+    /// lostNames() are the namespaces that are deleted or terminating in the live cluster, and otherNames()
+    /// are the rest. Both are in byte order.
     [[nodiscard]] QByteArrayList lostNames() const;
     [[nodiscard]] QByteArrayList otherNames() const;
     [[nodiscard]] Fate fateOf(const QByteArray &name) const;
-    /// The name of the cluster's tab; empty if none is open.
+    /// The tab name of the live cluster that is compared with; empty if none is open.
     [[nodiscard]] const QString &clusterName() const { return m_clusterName; }
-    /// Why the cluster could not be compared. The plan is there all the same.
+    /// Why the comparison with the live cluster failed. plan() is still available.
     [[nodiscard]] const std::optional<Error> &comparisonError() const { return m_comparisonError; }
 
-    /// Null unless it has Finished with a name.
+    /// Null unless the state is Finished and a namespace is chosen.
     [[nodiscard]] SharedPlan plan() const { return m_state == State::Finished ? m_plan : nullptr; }
-    /// A bit for each object of plan(), set if the cluster has it and is going to keep it.
+    /// A bit for each object of plan(), set if it exists in the live cluster and is not about to be deleted.
     [[nodiscard]] const QBitArray &existing() const { return m_existing; }
-    /// Whether the cluster is known to lack the objects that are not in existing().
+    /// Whether the comparison with the live cluster succeeded, so that existing() is reliable.
     [[nodiscard]] bool isCompared() const { return m_cluster && m_phases && !m_comparisonError; }
 
 signals:
-    /// Not for objectsRead().
+    /// The state or a result has changed. It is not emitted when only objectsRead() grows.
     void changed();
 
 private:
@@ -113,14 +113,15 @@ private:
     QByteArrayList m_prefixes;
     qint64 m_revision = 0;
     QByteArray m_name;
-    Position m_seenAt;              // valid while the revision before a deletion has to be found
-    bool m_isRevisionFound = false; // and not entered, so it holds only for this namespace
+    // A revision at which the namespace existed. Valid until findRevision() has searched from there.
+    Position m_seenAt;
+    bool m_isRevisionFound = false; // m_revision was found for this namespace, not typed by the user
 
     HistorySpan m_history;
     std::optional<QMap<QByteArray, Position>> m_deleted;
     bool m_isListed = false;
     QByteArrayList m_names;
-    QList<KeySpace *> m_asked; // only compared, because they may be gone
+    QList<KeySpace *> m_asked; // the clusters that findCluster() has asked; never dereferenced
     QPointer<KeySpace> m_cluster;
     QString m_clusterName;
     std::optional<NamespacePhases> m_phases;

@@ -16,7 +16,7 @@
 
 namespace etcdscope {
 
-// The internal id of an index is 0 at the top, and for an object the row of its kind plus 1.
+// An index's internal id is 0 for a top-level row. For an object, it is the row number of its kind plus 1.
 
 PlanModel::PlanModel(QObject *parent)
     : QAbstractItemModel(parent)
@@ -77,7 +77,8 @@ bool PlanModel::isPossible(qsizetype index) const
 bool PlanModel::isPreselected(qsizetype index) const
 {
     const PlannedObject &one = object(index);
-    // An operator would generate a new password, which does not match the data on a restored volume.
+    // Restore a Secret even if an operator owns it. The operator would otherwise generate a new password,
+    // which does not match the data on a restored volume.
     if (one.kind == "Secret" && one.remark == PlannedObject::Remark::Owned)
         return true;
     return one.advice == PlannedObject::Advice::Restore && one.remark != PlannedObject::Remark::RunsAgain &&
@@ -102,11 +103,13 @@ ListCell PlanModel::remarkOf(qsizetype index) const
             .glyph = Glyph::Warning};
 }
 
-/// The row of a kind has all warnings of its objects, the worst first, or else their most important remark.
+/// The remark for the row of a kind lists all warnings of its objects, the worst first. Without warnings, it
+/// is their most important remark.
 ListCell PlanModel::remarkOf(PlanRange kind) const
 {
     enum Weight { Nothing, Remark, Existing, Attention, Impossible, EmptyVolume };
-    QMap<PlannedObject::Remark, bool> warnings; // needsAttention() makes sentences, too slow for each object
+    // Caches needsAttention(), which builds sentences and is too slow to call for each object.
+    QMap<PlannedObject::Remark, bool> warnings;
     const auto warns = [&warnings](const PlannedObject &one) {
         if (!one.manifest.lost.isEmpty())
             return true;

@@ -15,7 +15,7 @@
 
 namespace etcdscope {
 
-/// Objects that stand together in a plan.
+/// A range of consecutive objects in a plan.
 struct PlanRange
 {
     qsizetype first = 0;
@@ -24,8 +24,8 @@ struct PlanRange
     bool operator==(const PlanRange &) const = default;
 };
 
-/// The objects of a plan below their kinds, each with a tick. The kinds stand under the headings "To restore"
-/// and "Not needed", which are rows that cannot be selected. Ticking moves no row.
+/// The objects of a restore plan, grouped by kind, each with a check box. The kinds are listed under the
+/// headings "To restore" and "Not needed", which cannot be selected. Checking an object moves no row.
 class PlanModel final : public QAbstractItemModel
 {
     Q_OBJECT
@@ -36,12 +36,12 @@ public:
 
     explicit PlanModel(QObject *parent = nullptr);
 
-    /// Ticks what is advised, unless its bit in `existing` says that `cluster` still has it. The user's own
-    /// ticks hold until a plan of another namespace comes. Null = no rows. CRDs are ticked only if
-    /// `isCompared` says that `existing` is known.
+    /// Checks the objects that should be restored, except those that `cluster` still has according to
+    /// `existing`. CRDs are checked only if `isCompared` says that `existing` is reliable. The user's own
+    /// checks are kept until a plan for another namespace is set. A null plan gives no rows.
     void setPlan(SharedPlan plan, const QBitArray &existing, const QString &cluster, bool isCompared);
     [[nodiscard]] const SharedPlan &plan() const { return m_plan; }
-    /// A bit for each object of the plan.
+    /// A bit for each object of the plan, set if it is checked.
     [[nodiscard]] const QBitArray &ticked() const { return m_ticked; }
 
     [[nodiscard]] bool isHeading(const QModelIndex &index) const;
@@ -58,14 +58,14 @@ public:
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// A kind that has all the ticks that it can have loses them, whatever `value` is.
+    /// Setting a kind's row unchecks its objects if all checkable ones are checked, whatever `value` is.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 signals:
     void tickedChanged();
 
 private:
-    /// A kind, or a heading if it has no objects.
+    /// A top-level row: a Kubernetes kind, or a heading if `objects` is empty.
     struct TopRow
     {
         QString title;
@@ -75,11 +75,11 @@ private:
         qsizetype ticked = 0;
     };
 
-    /// What the user has ticked of one kind. A click on the kind costs no entry for each of its objects.
+    /// The user's checks within one kind. A click on the kind's row is stored only once, in `ofAll`.
     struct Choices
     {
         std::optional<bool> ofAll = {};
-        QHash<QByteArray, bool> byKey = {}; // since then
+        QHash<QByteArray, bool> byKey = {}; // clicks on single objects after `ofAll` was set
     };
 
     void addKinds();
@@ -98,7 +98,7 @@ private:
     QBitArray m_ticked;
     QString m_cluster;
     std::vector<TopRow> m_rows;
-    QByteArray m_name;                                           // of the last plan
+    QByteArray m_name;                                           // the namespace of the last plan
     QHash<std::pair<QByteArray, QByteArray>, Choices> m_choices; // by kind and group
 };
 

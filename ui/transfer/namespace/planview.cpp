@@ -33,7 +33,7 @@ public:
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        constexpr int padding = 16; // of paintListCell()
+        constexpr int padding = 16; // what paintListCell() adds
         return {QStyledItemDelegate::sizeHint(option, index).width() + padding,
                 listRowHeight(option.fontMetrics)};
     }
@@ -128,7 +128,7 @@ void PlanView::currentChanged(const QModelIndex &current, const QModelIndex &pre
     emit chosen(objects);
 }
 
-/// Qt would look for each of the rows, which takes long for a kind with thousands of objects.
+/// Repaints everything for a range of rows. QTreeView would look up each row, which is slow for thousands.
 void PlanView::dataChanged(const QModelIndex &first, const QModelIndex &last, const QList<int> &roles)
 {
     if (first == last)
@@ -137,7 +137,7 @@ void PlanView::dataChanged(const QModelIndex &first, const QModelIndex &last, co
         viewport()->update();
 }
 
-/// Qt ticks only while the first column is the current one.
+/// Space toggles the row in any column. Qt does that only if the current cell is the one with the check box.
 void PlanView::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Space)

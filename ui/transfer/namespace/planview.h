@@ -16,11 +16,9 @@ class PlanView final : public QTreeView
     Q_DISABLE_COPY_MOVE(PlanView)
 
 public:
-    /// `model` is borrowed.
     PlanView(PlanModel &model, QWidget *parent);
 
 signals:
-    /// Another row has become the current one.
     void chosen(etcdscope::PlanRange objects);
 
 protected:
