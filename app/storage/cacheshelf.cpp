@@ -164,7 +164,7 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
     if (!settings.profile.isNull())
         m_stores.insert(settings.profile, store);
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
-        view.showIgnoredCache(flawText(flaw), detail);
+        view.messages().show("cache", {.text = flawText(flaw), .details = detail});
         if (flaw == IndexCache::Flaw::OtherHistory && view.observers().visits())
             view.observers().visits()->noteOtherHistory();
     });

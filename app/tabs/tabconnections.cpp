@@ -11,6 +11,7 @@
 #include "ui/text/connections/profiletext.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/mainwindow.h"
+#include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
 #include <QPointer>
@@ -124,7 +125,7 @@ void TabConnections::save(SessionView *view)
             if (!view)
                 return;
             link(view, saved.id);
-            view->offerToOpenAgain(profileTitle(saved)); // in case the user cancels a question for a password
+            offerToOpenAgain(view, profileTitle(saved)); // in case the user cancels a question for a password
             openAnew(view, typed);
         });
     form->takeSecrets(knownSecrets(view->session().settings(), shown,
@@ -204,7 +205,6 @@ void TabConnections::attach(SessionView *view, const Profile &openedWith)
     if (isKnown)
         return;
     connect(view, &QObject::destroyed, this, [this](const QObject *gone) { m_openedWith.remove(gone); });
-    connect(view, &SessionView::openAgainRequested, this, [this, view] { openAnew(view, {}); });
 }
 
 void TabConnections::answer(SessionView *view)
@@ -258,11 +258,24 @@ void TabConnections::look()
         const bool isStopped = view->session().state() == Session::State::Closed;
         const bool isUp = view->session().firstLink() && !view->connecting().attempt().isLockedOut();
         if (isUp || (isStopped && !change->isOurs))
-            view->offerToOpenAgain(view->session().settings().profile.isNull() ? profileTitle(*now)
-                                                                               : QString());
+            offerToOpenAgain(view,
+                             view->session().settings().profile.isNull() ? profileTitle(*now) : QString());
         else if (!change->opens)
             openAnew(view, change->typed);
     }
+}
+
+void TabConnections::offerToOpenAgain(SessionView *view, const QString &savedAs)
+{
+    view->messages().show(
+        "settings",
+        {.text =
+             savedAs.isEmpty()
+                 ? tr("The connection “%1” was changed. Reopen it to use the new settings.").arg(view->name())
+                 : tr("Saved as “%1”. This tab keeps its settings until you reopen it.").arg(savedAs),
+         .buttons = {{.text = tr("Reopen"),
+                      .objectName = QStringLiteral("session.openAgain"),
+                      .clicked = [this, view] { openAnew(view, {}); }}}});
 }
 
 void TabConnections::openAnew(SessionView *view, const ProfileSecrets &typed)

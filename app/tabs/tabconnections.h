@@ -64,6 +64,8 @@ private:
     [[nodiscard]] QUuid idOf(SessionView *view) const;
     void note(const QUuid &id, const Change &change);
     void look();
+    /// `savedAs` is the name of the connection, if the tab was opened by address and saved afterwards.
+    void offerToOpenAgain(SessionView *view, const QString &savedAs);
     void openAnew(SessionView *view, const ProfileSecrets &typed);
 
     MainWindow &m_window;

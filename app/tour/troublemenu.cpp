@@ -10,6 +10,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/messagestack.h"
+#include "ui/window/sessionstatus.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
@@ -189,7 +190,7 @@ void TroubleMenu::cutFollowerLink(const PlaygroundMember &leader)
         {.severity = Severity::Warning,
          .text = tr("Cut the link between %1 and %2.").arg(followers[0]->name(), followers[1]->name()),
          .buttons = {{tr("Show Health"), QStringLiteral("playground.showLink"),
-                      [view = &m_view] { view->showFindings(); }},
+                      [view = &m_view] { view->status().showFindings(); }},
                      {tr("Repair Link"), QStringLiteral("playground.undoCut"),
                       [action = m_repairLink] { action->trigger(); }}}});
 }
@@ -243,7 +244,7 @@ void TroubleMenu::setSplit(bool isSplit)
                             .text = tr("Restarted %1 as its own cluster, with an empty data directory.")
                                         .arg(m_playground.members().constLast()->name()),
                             .buttons = {{tr("Show Health"), QStringLiteral("playground.showHealth"),
-                                         [view = &m_view] { view->showFindings(); }},
+                                         [view = &m_view] { view->status().showFindings(); }},
                                         {tr("Undo Split Brain"), QStringLiteral("playground.undoSplit"),
                                          [action = m_rejoin] { action->trigger(); }}}});
 }
@@ -279,7 +280,7 @@ void TroubleMenu::showFilled(const Result<void> &outcome)
             {.severity = Severity::Warning,
              .text = tr("Old versions of %1 have filled the quota.").arg(QLatin1String(ballastKey)),
              .buttons = {{tr("How to Fix"), QStringLiteral("playground.showFindings"),
-                          [view = &m_view] { view->showFindings(); }}}});
+                          [view = &m_view] { view->status().showFindings(); }}}});
     } else {
         m_view.messages().show(
             quotaTopic,

@@ -47,6 +47,9 @@ etcdscope_room(
   secretactions.cpp
   secretactions.h
   sessionmessages.cpp
+  sessionmessages.h
+  sessionstatus.cpp
+  sessionstatus.h
   sessionsummary.cpp
   sessionsummary.h
   sessiontab.cpp

@@ -14,6 +14,7 @@
 #include "ui/window/lockbutton.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/restoredpage.h"
+#include "ui/window/sessionstatus.h"
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessiontabs.h"
 #include "ui/window/sessionview.h"
@@ -153,7 +154,7 @@ SessionView *MainWindow::insertView(int place, SessionView *view)
         if (isSignedOut(view->session()))
             emit view->loginRequested();
         else
-            view->showFindings();
+            view->status().showFindings();
     });
     connect(view, &SessionView::summaryChanged, this, [this, view] { updateTab(view); });
     connect(view, &SessionView::actionsChanged, this, &MainWindow::fillMenus);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-//
-// What a SessionView says of its session as a whole, above its workspaces.
-#include "core/base/refusingalarm.h"
+#include "ui/window/sessionmessages.h"
+
 #include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
+#include "ui/connections/connectadvice.h"
 #include "ui/connections/connectattempt.h"
 #include "ui/connections/tlstext.h"
 #include "ui/text/connections/tunneltext.h"
@@ -13,14 +13,9 @@
 #include "ui/text/format.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/messagestack.h"
-#include "ui/window/recoverybars.h"
 #include "ui/window/sessionview.h"
-#include "ui/window/statusline.h"
-#include "ui/window/workspacerail.h"
-#include "ui/workspace/alertingworkspace.h"
 
 #include <QDir>
-#include <QStackedWidget>
 
 #include <utility>
 
@@ -28,65 +23,61 @@ namespace etcdscope {
 
 // Messages about different topics wait for each other.
 namespace topic {
-constexpr char problem[] = "problem";
-constexpr char information[] = "information";
-constexpr char login[] = "login";
 constexpr char tls[] = "TLS";
 constexpr char tunnel[] = "tunnel";
 constexpr char member[] = "member";
-constexpr char settings[] = "settings";
 constexpr char history[] = "history";
 constexpr char size[] = "size";
-constexpr char cache[] = "cache";
-constexpr char checksum[] = "checksum";
-constexpr char alarm[] = "alarm";
 constexpr char identity[] = "identity";
-constexpr char blocked[] = "blocked";
 } // namespace topic
 
-void SessionView::showProblem(const QString &text, const QString &details)
+SessionMessages::SessionMessages(SessionView &view)
+    : m_view(view)
+    , m_session(view.session())
+    , m_messages(view.messages())
 {
-    m_messages->show(topic::problem, {.severity = Severity::Critical, .text = text, .details = details});
+    connect(&m_session, &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
+    connect(&m_session, &Session::loginRefused, this, &SessionMessages::showRefusedLogin);
+    connect(&m_session, &Session::refusingEndpointLeft, this, &SessionMessages::showRefusingMember);
 }
 
-void SessionView::followLockout()
+void SessionMessages::addKeySpace(KeySpace &space)
 {
-    m_messages->dismiss(topic::login);
-    const QWidget *const before = m_stack->currentWidget();
-    const bool hadFocus = before->isAncestorOf(window()->focusWidget());
-    setCurrent(m_current);
-    if (hadFocus && m_stack->currentWidget() != before)
-        focusFirst();
+    LiveFeed &feed = space.feed();
+    connect(
+        &feed, &LiveFeed::gapBridged, this,
+        [this, api = space.store().api()](Position from, Position to) { showMissedChanges(api, from, to); });
+    connect(&feed, &LiveFeed::historyReplaced, this, &SessionMessages::showReplacedHistory);
+    for (const auto signal : {&LiveFeed::progressed, &LiveFeed::stateChanged})
+        connect(&feed, signal, this, [this, &feed] { proposeLoadingOnDemand(feed); });
 }
 
-void SessionView::showRefusedLogin(const Error &error)
+void SessionMessages::update()
 {
-    scheduleUpdate();
-    if (m_connecting->attempt().takeRefusal(error))
+    updateTlsMessage();
+    updateOtherClusterMessage();
+    updateTunnelMessage();
+}
+
+void SessionMessages::showRefusedLogin(const Error &error)
+{
+    if (m_view.connecting().attempt().takeRefusal(error))
         return;
-    const ConnectAdvice advice = adviceFor(resultOfError(*m_session, error), m_session->settings());
-    m_messages->show(topic::login, {.severity = m_session->settings().login.isSet() ? Severity::Critical
-                                                                                    : Severity::Warning,
-                                    .text = advice.cause,
-                                    .details = error.toString(),
-                                    .buttons = {{.text = tr("Sign In…"),
-                                                 .objectName = QStringLiteral("session.enterPassword"),
-                                                 .clicked = [this] { emit loginRequested(); }}}});
-}
-
-void SessionView::setLogin(const Login &login)
-{
-    m_messages->dismiss(topic::login);
-    m_session->setLogin(login);
-    m_connecting->attempt().letIn(false);
-    scheduleUpdate();
+    const ConnectAdvice advice = adviceFor(resultOfError(m_session, error), m_session.settings());
+    m_messages.show(loginTopic,
+                    {.severity = m_session.settings().login.isSet() ? Severity::Critical : Severity::Warning,
+                     .text = advice.cause,
+                     .details = error.toString(),
+                     .buttons = {{.text = tr("Sign In…"),
+                                  .objectName = QStringLiteral("session.enterPassword"),
+                                  .clicked = [this] { emit m_view.loginRequested(); }}}});
 }
 
 /// An open session that lost its cluster tries again by itself, which never mends a certificate.
-void SessionView::sayTlsTrouble()
+void SessionMessages::updateTlsMessage()
 {
     const Error *trouble = nullptr;
-    for (Link *link : m_session->links()) {
+    for (Link *link : m_session.links()) {
         const LiveFeed &feed = link->keys().feed();
         const bool isLost = feed.state() != LiveFeed::State::Live && feed.state() != LiveFeed::State::Idle;
         if (isLost && feed.lastError() && feed.lastError()->kind == ErrorKind::Tls &&
@@ -97,35 +88,35 @@ void SessionView::sayTlsTrouble()
     if (std::exchange(m_tlsTrouble, words) == words)
         return;
     if (!trouble) {
-        m_messages->dismiss(topic::tls);
+        m_messages.dismiss(topic::tls);
         return;
     }
-    const TlsSettings &tls = m_session->settings().tls;
+    const TlsSettings &tls = m_session.settings().tls;
     const QString file = tls.certificateFile.isEmpty() ? tls.keyFile : tls.certificateFile;
-    const FileFacts own = tlsFacts(tls, m_session->settings().keyPassphrase).certificate;
+    const FileFacts own = tlsFacts(tls, m_session.settings().keyPassphrase).certificate;
     const QString text = own.isProblem
                              ? tr("The client certificate %1 can no longer be used. %2 Replace the file. "
                                   "Etcdscope then reconnects.",
                                   "a file, what is wrong with it")
                                    .arg(QDir::toNativeSeparators(file), own.text)
                              : errorText(*trouble);
-    m_messages->show(topic::tls, {.severity = Severity::Critical, .text = text, .details = words});
+    m_messages.show(topic::tls, {.severity = Severity::Critical, .text = text, .details = words});
 }
 
 /// Asks only when no endpoint of the session's own cluster is left.
-void SessionView::askAboutOtherCluster()
+void SessionMessages::updateOtherClusterMessage()
 {
-    const ClusterIdentity &identity = m_session->identity();
-    const bool isStranded =
-        !identity.foreign().isEmpty() && identity.needsVerifying(m_session->endpointInUse()) &&
-        (m_session->lastError() || identity.foreign().contains(m_session->endpointInUse()));
+    const ClusterIdentity &identity = m_session.identity();
+    const bool isStranded = !identity.foreign().isEmpty() &&
+                            identity.needsVerifying(m_session.endpointInUse()) &&
+                            (m_session.lastError() || identity.foreign().contains(m_session.endpointInUse()));
     const QUrl endpoint = isStranded ? identity.foreign().begin().key() : QUrl();
     if (std::exchange(m_foreignEndpoint, endpoint) == endpoint && isStranded)
         return;
     if (!isStranded)
-        return m_messages->dismiss(topic::identity);
+        return m_messages.dismiss(topic::identity);
     const quint64 other = identity.foreign().value(endpoint);
-    m_messages->show(
+    m_messages.show(
         topic::identity,
         {.severity = identity.isExpected(other) ? Severity::Note : Severity::Critical,
          .text = (identity.isExpected(other)
@@ -140,15 +131,15 @@ void SessionView::askAboutOtherCluster()
                               .arg(QString::number(other, 16), QString::number(identity.id(), 16)),
          .buttons = {{.text = tr("Switch as Read-Only"),
                       .objectName = QStringLiteral("session.switchCluster"),
-                      .clicked = [this, other] { m_session->switchToCluster(other); }}}});
+                      .clicked = [this, other] { m_session.switchToCluster(other); }}}});
 }
 
 /// Before the session is open, the connecting page tells of the tunnel.
-void SessionView::sayTunnelTrouble()
+void SessionMessages::updateTunnelMessage()
 {
-    const TunnelFailure *const failure = tunnelFailure(*m_session);
-    const bool isDown = failure && m_session->state() == Session::State::Open &&
-                        m_session->tunnel()->state() != Tunnel::State::Up;
+    const TunnelFailure *const failure = tunnelFailure(m_session);
+    const bool isDown = failure && m_session.state() == Session::State::Open &&
+                        m_session.tunnel()->state() != Tunnel::State::Up;
     QString text;
     if (isDown)
         text = (failure->mayPass() ? tr("The tunnel is down and is being restarted. %1", "why")
@@ -157,143 +148,28 @@ void SessionView::sayTunnelTrouble()
     if (std::exchange(m_tunnelTrouble, text) == text)
         return;
     if (!isDown)
-        return m_messages->dismiss(topic::tunnel);
-    m_messages->show(
-        topic::tunnel,
-        {.severity = failure->mayPass() ? Severity::Warning : Severity::Critical,
-         .text = text,
-         .buttons = {
-             {.text = tr("Retry"), .objectName = QStringLiteral("session.restartTunnel"), .clicked = [this] {
-                  m_tunnelTrouble.reset(); // the same failure is news then
-                  m_session->refresh();
-              }}}});
+        return m_messages.dismiss(topic::tunnel);
+    m_messages.show(topic::tunnel, {.severity = failure->mayPass() ? Severity::Warning : Severity::Critical,
+                                    .text = text,
+                                    .buttons = {{.text = tr("Retry"),
+                                                 .objectName = QStringLiteral("session.restartTunnel"),
+                                                 .clicked = [this] {
+                                                     m_tunnelTrouble.reset(); // the same failure is news then
+                                                     m_session.refresh();
+                                                 }}}});
 }
 
-void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
+void SessionMessages::showRefusingMember(const QUrl &endpoint, const Error &error)
 {
-    m_messages->show(topic::member,
-                     {.severity = Severity::Warning,
-                      .text = tr("The member at %1 rejects every sign-in, so this session uses the other "
-                                 "members. Compare its clock and --auth-token with theirs.")
-                                  .arg(QString::fromUtf8(EndpointSet::hostAndPort(endpoint))),
-                      .details = error.toString()});
+    m_messages.show(topic::member,
+                    {.severity = Severity::Warning,
+                     .text = tr("The member at %1 rejects every sign-in, so this session uses the other "
+                                "members. Compare its clock and --auth-token with theirs.")
+                                 .arg(QString::fromUtf8(EndpointSet::hostAndPort(endpoint))),
+                     .details = error.toString()});
 }
 
-void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
-{
-    m_alerting = &workspace;
-    connect(&m_session->network(), &NetworkAccess::operationFinished, &workspace,
-            [this](const Operation &operation) { showAlarmRefusal(operation); });
-    connect(&workspace, &AlertingWorkspace::alertChanged, this, [this, index] {
-        const Alert &alert = m_alerting->alert();
-        const Alert before = m_summary.alert;
-        if (before.isAlarm && !alert.isAlarm)
-            m_messages->dismiss(topic::alarm);
-        if (!alert.blocksSession)
-            m_messages->dismiss(topic::blocked);
-        else if (!before.blocksSession)
-            m_messages->show(topic::blocked,
-                             {.severity = Severity::Critical,
-                              .text = alert.detail,
-                              .buttons = {{.text = tr("Recover from Lost Quorum…"),
-                                           .objectName = QStringLiteral("session.recoverQuorum"),
-                                           .clicked = [this] {
-                                               m_alerting->showItem(
-                                                   ToCluster{ToCluster::Task::RecoverQuorum});
-                                           }}}});
-        const Alert &elsewhere = m_alerting->alertElsewhere();
-        for (size_t i = 0; i < m_entries.size(); ++i) {
-            const Alert shown = int(i) == index                               ? m_alerting->alertHere()
-                                : m_entries[i].spec.id == elsewhere.workspace ? elsewhere
-                                                                              : Alert();
-            if (std::exchange(m_entries[i].isMarked, bool(shown)) || shown)
-                m_rail->setAlert(int(i), shown);
-        }
-        updateNow();
-    });
-}
-
-void SessionView::markDamage()
-{
-    if (const SnapshotInfo *const files = m_session->snapshot())
-        m_filesAlert = alertOfFiles(*files);
-    for (size_t i = 0; m_filesAlert && i < m_entries.size(); ++i) {
-        if (m_entries[i].spec.id == "cluster")
-            m_rail->setAlert(int(i), m_filesAlert);
-    }
-}
-
-void SessionView::showFindings()
-{
-    if (m_filesAlert)
-        showWorkspace("cluster");
-    if (!m_alerting)
-        return;
-    m_messages->dismiss(topic::alarm);
-    const QByteArray id = m_alerting->alert().workspace;
-    if (Workspace *const other = workspace(id)) {
-        reveal(other);
-        return other->showItem(ToUsage());
-    }
-    reveal(m_alerting);
-    m_alerting->showFindings();
-}
-
-/// Each panel says why its write has failed. The link to the way out is here, once for all of them.
-void SessionView::showAlarmRefusal(const Operation &operation)
-{
-    const QByteArray alarm = operation.error ? refusingAlarm(*operation.error) : QByteArray();
-    if (alarm.isEmpty() || operation.isAutomatic)
-        return;
-    m_messages->show(
-        topic::alarm,
-        {.severity = Severity::Critical,
-         .text = tr("The cluster refuses writes because of the alarm %1.").arg(QLatin1String(alarm)),
-         .details = operation.error->toString(),
-         .buttons = {{.text = tr("How to Fix"),
-                      .objectName = QStringLiteral("session.showAlarm"),
-                      .clicked = [this] { showFindings(); }}}});
-}
-
-void SessionView::showChecksum()
-{
-    const SnapshotInfo::Checksum checksum = m_session->snapshot()->checksum();
-    if (checksum == SnapshotInfo::Checksum::Fits)
-        return;
-    m_messages->show(topic::checksum,
-                     {.severity = Severity::Warning,
-                      .text = checksum == SnapshotInfo::Checksum::Differs
-                                  ? tr("This snapshot is damaged (SHA-256 checksum mismatch): keys and "
-                                       "values may be wrong, and etcd will refuse to restore it.")
-                                  : tr("The checksum of this snapshot was not verified, because the file has "
-                                       "changed or cannot be read to its end.")});
-    updateNow();
-}
-
-void SessionView::showInformation(const QString &text)
-{
-    m_messages->show(topic::information, {.text = text});
-}
-
-void SessionView::showIgnoredCache(const QString &text, const QString &details)
-{
-    m_messages->show(topic::cache, {.text = text, .details = details});
-}
-
-void SessionView::offerToOpenAgain(const QString &savedAs)
-{
-    m_messages->show(
-        topic::settings,
-        {.text = savedAs.isEmpty()
-                     ? tr("The connection “%1” was changed. Reopen it to use the new settings.")
-                           .arg(m_session->name())
-                     : tr("Saved as “%1”. This tab keeps its settings until you reopen it.").arg(savedAs),
-         .buttons = {{.text = tr("Reopen"),
-                      .objectName = QStringLiteral("session.openAgain"),
-                      .clicked = [this] { emit openAgainRequested(); }}}});
-}
-
-void SessionView::showGap(Api api, Position from, Position to)
+void SessionMessages::showMissedChanges(Api api, Position from, Position to)
 {
     const QString text =
         api == Api::V2 ? tr("The v2 API only keeps the last 1,000 changes, so those from index %1 to %2 were "
@@ -306,11 +182,11 @@ void SessionView::showGap(Api api, Position from, Position to)
         api == Api::V3 && to.value - from.value >= leap
             ? u' ' + tr("A jump of this size can come from a backup that was restored with --bump-revision.")
             : QString();
-    m_messages->show(topic::history,
-                     {.text = text.arg(formatNumber(from.value), formatNumber(to.value)) + cause});
+    m_messages.show(topic::history,
+                    {.text = text.arg(formatNumber(from.value), formatNumber(to.value)) + cause});
 }
 
-void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)
+void SessionMessages::proposeLoadingOnDemand(const LiveFeed &feed)
 {
     constexpr qint64 hugeCluster = 2'000'000; // keys
     constexpr qint64 leastKeyBytes = 32;      // in the index, without the name
@@ -321,19 +197,18 @@ void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)
     if (std::exchange(m_proposesOnDemand, helps) == helps)
         return;
     if (!helps)
-        return m_messages->dismiss(topic::size);
-    m_messages->show(
-        topic::size,
-        {.text = tr("Loading all %1 keys needs more than %2 of memory and keeps the server busy.")
-                     .arg(formatNumber(keys), formatSize(keys * leastKeyBytes)),
-         .buttons = {{.text = tr("Load Folders on Demand"),
-                      .objectName = QStringLiteral("session.loadOnDemand"),
-                      .clicked = [this] { m_session->setLoadMode(LoadMode::OnDemand); }}}});
+        return m_messages.dismiss(topic::size);
+    m_messages.show(topic::size,
+                    {.text = tr("Loading all %1 keys needs more than %2 of memory and keeps the server busy.")
+                                 .arg(formatNumber(keys), formatSize(keys * leastKeyBytes)),
+                     .buttons = {{.text = tr("Load Folders on Demand"),
+                                  .objectName = QStringLiteral("session.loadOnDemand"),
+                                  .clicked = [this] { m_session.setLoadMode(LoadMode::OnDemand); }}}});
 }
 
-void SessionView::showReplacedHistory()
+void SessionMessages::showReplacedHistory()
 {
-    m_messages->show(
+    m_messages.show(
         topic::history,
         {.severity = Severity::Warning,
          .text = tr("This endpoint now has different data, for example because the cluster was restored from "

@@ -26,6 +26,8 @@
 #include "ui/window/readonlyswitch.h"
 #include "ui/window/recoverybars.h"
 #include "ui/window/secretactions.h"
+#include "ui/window/sessionmessages.h"
+#include "ui/window/sessionstatus.h"
 #include "ui/window/statusline.h"
 #include "ui/window/unsavededits.h"
 #include "ui/window/v2actions.h"
@@ -50,9 +52,6 @@
 namespace etcdscope {
 
 namespace {
-
-constexpr std::chrono::milliseconds updateInterval(100);
-constexpr std::chrono::seconds ageingInterval(1);
 
 /// One pixel between two parts.
 QWidget *line(Qt::Orientation orientation, QWidget *parent)
@@ -100,8 +99,8 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_stack(new PageStack(this))
     , m_connecting(new ConnectingPage(*m_session, this))
-    , m_status(new StatusLine(this))
-    , m_unsaved(new UnsavedEdits(*this, m_status->unsavedButton(), actions))
+    , m_statusLine(new StatusLine(this))
+    , m_unsaved(new UnsavedEdits(*this, m_statusLine->unsavedButton(), actions))
     , m_group(new QActionGroup(this))
 {
     setObjectName(QStringLiteral("session"));
@@ -113,12 +112,11 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     m_decryption = new DecryptionAction(*this, actions);
     new SecretActions(*this, actions);
     followSession();
-    markDamage();
     if (m_session->state() == Session::State::Open)
         makeWorkspaces();
     if (!m_session->snapshot()) // its first page would be made now, see MainWindow::makeView()
         setCurrent(0);
-    updateNow();
+    m_status->update();
     const QString below = QStringLiteral("session/logBelow");
     m_pinLog->setChecked(m_settings.value(below).toBool());
 }
@@ -129,14 +127,15 @@ SessionView::~SessionView()
     delete m_readOnly;
     delete m_v2;
     delete m_learning;
-    m_session->disconnect(this);
-    m_session->jobs().disconnect(this);
-    for (Link *link : m_session->links()) {
-        link->keys().feed().disconnect(this);
-        link->keys().drafts().disconnect(this);
+    for (const QObject *receiver : QObjectList{this, m_status.get(), m_sessionMessages.get()}) {
+        m_session->disconnect(receiver);
+        m_session->jobs().disconnect(receiver);
+        for (Link *link : m_session->links()) {
+            link->keys().feed().disconnect(receiver);
+            link->keys().drafts().disconnect(receiver);
+        }
     }
     // The workspaces look at the session's key spaces until their last breath.
-    m_alerting = nullptr;
     delete m_splitter;
 }
 
@@ -245,6 +244,29 @@ QString SessionView::name() const
     return m_session->name();
 }
 
+const SessionSummary &SessionView::summary() const
+{
+    return m_status->summary();
+}
+
+void SessionView::setLogin(const Login &login)
+{
+    m_messages->dismiss(SessionMessages::loginTopic);
+    m_session->setLogin(login);
+    m_connecting->attempt().letIn(false);
+    m_status->scheduleUpdate();
+}
+
+void SessionView::showProblem(const QString &text, const QString &details)
+{
+    m_messages->show("problem", {.severity = Severity::Critical, .text = text, .details = details});
+}
+
+void SessionView::showInformation(const QString &text)
+{
+    m_messages->show("information", {.text = text});
+}
+
 void SessionView::setKept(bool kept)
 {
     m_connecting->setSaved(kept);
@@ -252,13 +274,14 @@ void SessionView::setKept(bool kept)
         m_keep, {{m_session->snapshot() != nullptr, tr("A snapshot cannot be saved as a connection.")},
                  {m_session->settings().isTemporary, tr("The playground is deleted when its tab is closed.")},
                  {kept, tr("This connection is already saved.")}});
-    updateNow();
+    m_status->update();
 }
 
 void SessionView::resizeEvent(QResizeEvent *event)
 {
     constexpr int leastForTitles = 800;
-    m_rail->setNarrow(width() < leastForTitles || height() - m_status->height() < m_rail->heightWithTitles());
+    m_rail->setNarrow(width() < leastForTitles ||
+                      height() - m_statusLine->height() < m_rail->heightWithTitles());
     QWidget::resizeEvent(event);
 }
 
@@ -284,7 +307,7 @@ void SessionView::buildLayout()
     m_actions.explainIn(this, reason);
     middle->addWidget(reason);
     middle->addWidget(m_splitter, 1);
-    m_frame = {m_rail, line(Qt::Vertical, this), line(Qt::Horizontal, this), m_status};
+    m_frame = {m_rail, line(Qt::Vertical, this), line(Qt::Horizontal, this), m_statusLine};
     auto *upper = new QHBoxLayout;
     upper->setSpacing(0);
     upper->addWidget(m_rail);
@@ -294,7 +317,7 @@ void SessionView::buildLayout()
     layout->addWidget(new EnvironmentStripe(m_session->settings().environment, this));
     layout->addLayout(upper, 1);
     layout->addWidget(m_frame[2]);
-    layout->addWidget(m_status);
+    layout->addWidget(m_statusLine);
 
     connect(m_rail, &WorkspaceRail::chosen, this, &SessionView::setCurrent);
     connect(&m_connecting->attempt(), &ConnectAttempt::lockoutChanged, this, &SessionView::followLockout);
@@ -302,7 +325,6 @@ void SessionView::buildLayout()
             [this] { m_entries.back().action->trigger(); });
     connect(m_connecting, &ConnectingPage::recoveryRequested, this,
             [this] { showQuorumGuide(m_openTabs, *m_session, m_connecting); });
-    connect(m_session.get(), &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
 }
 
 void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions)
@@ -343,12 +365,12 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
 
 void SessionView::buildSessionActions(ActionRegistry &actions)
 {
-    m_refresh = actions.add(this, {.id = "session.refresh",
-                                   .text = tr("&Reload"),
-                                   .group = tr("Session"),
-                                   .effect = ActionRegistry::Effect::Reads,
-                                   .shortcuts = {QKeySequence(Qt::Key_F5)},
-                                   .section = MenuSection::Reload});
+    const QAction *const refresh = actions.add(this, {.id = "session.refresh",
+                                                      .text = tr("&Reload"),
+                                                      .group = tr("Session"),
+                                                      .effect = ActionRegistry::Effect::Reads,
+                                                      .shortcuts = {QKeySequence(Qt::Key_F5)},
+                                                      .section = MenuSection::Reload});
     m_pinLog = actions.add(this, {.id = "session.pinLog",
                                   .text = tr("Show Log &Below"),
                                   .group = tr("View"),
@@ -375,11 +397,11 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
         for (const QUrl &url : m_session->settings().endpoints.urls())
             addresses += endpointText(url);
         QGuiApplication::clipboard()->setText(addresses.join(u',')); // as etcdctl takes them
-        m_status->showNote(tr("Address copied"));
+        m_statusLine->showNote(tr("Address copied"));
     });
     connect(signIn, &QAction::triggered, this, &SessionView::loginRequested);
     connect(m_keep, &QAction::triggered, this, &SessionView::keepRequested);
-    connect(m_refresh, &QAction::triggered, m_session.get(), &Session::refresh);
+    connect(refresh, &QAction::triggered, m_session.get(), &Session::refresh);
     connect(m_pinLog, &QAction::toggled, this, &SessionView::setLogPinned);
 }
 
@@ -398,33 +420,29 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::linkAdded, this, [this](Link *link) {
         followKeys(link->keys());
         makeEntries();
-        scheduleUpdate();
+        m_status->scheduleUpdate();
     });
-    connect(m_session.get(), &Session::stateChanged, this, &SessionView::scheduleUpdate);
-    connect(m_session.get(), &Session::statusChanged, this, &SessionView::scheduleUpdate);
-    connect(m_session.get(), &Session::endpointChanged, this, &SessionView::scheduleUpdate);
-    connect(&m_session->jobs(), &JobList::changed, this, &SessionView::scheduleUpdate);
-    connect(m_unsaved, &UnsavedEdits::noted, m_status, &StatusLine::showNote);
+    connect(m_unsaved, &UnsavedEdits::noted, m_statusLine, &StatusLine::showNote);
     connect(m_unsaved, &UnsavedEdits::editChosen, this, [this](const Destination &destination) {
         Workspace::lead(workspace(pageOf(destination)), destination);
     });
-    connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
-    connect(m_status, &StatusLine::jobClicked, this, [this](const Job &job) {
+    connect(m_statusLine, &StatusLine::jobClicked, this, [this](const Job &job) {
         if (Workspace *const shown = workspace(JobLabel::of(job).workspace)) {
             reveal(shown);
             shown->showJob(job);
         }
     });
-    connect(m_session.get(), &Session::readOnlyChanged, this, &SessionView::updateNow);
-    connect(m_session.get(), &Session::loginRefused, this, &SessionView::showRefusedLogin);
-    connect(m_session.get(), &Session::refusingEndpointLeft, this, &SessionView::showRefusingMember);
-    if (const SnapshotInfo *snapshot = m_session->snapshot())
-        connect(snapshot, &SnapshotInfo::checked, this, &SessionView::showChecksum);
-    m_update.setSingleShot(true);
-    m_update.setInterval(updateInterval);
-    connect(&m_update, &QTimer::timeout, this, &SessionView::updateNow);
-    m_ageing.setInterval(ageingInterval);
-    connect(&m_ageing, &QTimer::timeout, this, &SessionView::updateNow);
+
+    QByteArrayList pages;
+    for (const Entry &entry : m_entries)
+        pages += entry.spec.id;
+    m_status = std::make_unique<SessionStatus>(*this, *m_statusLine, *m_rail, pages);
+    m_sessionMessages = std::make_unique<SessionMessages>(*this);
+    connect(m_status.get(), &SessionStatus::updated, this, [this] {
+        m_unsaved->updateActions();
+        m_sessionMessages->update();
+        emit summaryChanged();
+    });
 }
 
 void SessionView::adopt(Entry &entry, Workspace *workspace)
@@ -438,15 +456,15 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
             [this] { m_session->isReadOnly() ? m_readOnly->requestUnlock() : m_v2->askToAllowWrites(); });
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::snapshotRequested, this, &SessionView::snapshotRequested);
-    connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);
-    connect(workspace, &Workspace::offerRequested, m_status, &StatusLine::showOffer);
+    connect(workspace, &Workspace::messageRequested, m_statusLine, &StatusLine::showNote);
+    connect(workspace, &Workspace::offerRequested, m_statusLine, &StatusLine::showOffer);
     const auto showBadge = [this, &entry] {
         m_rail->setBadge(int(&entry - m_entries.data()), entry.workspace->badge());
     };
     connect(workspace, &Workspace::badgeChanged, this, showBadge);
     showBadge();
     if (auto *const alerting = qobject_cast<AlertingWorkspace *>(workspace))
-        followAlerts(*alerting, int(&entry - m_entries.data()));
+        m_status->setAlertSource(*alerting, int(&entry - m_entries.data()));
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
         if (Workspace *other = this->workspace(pageOf(destination));
@@ -519,20 +537,18 @@ void SessionView::makeEntry(int index)
 void SessionView::followKeys(KeySpace &space)
 {
     WriteQuestion::install(*m_session, space, *this);
-    LiveFeed &feed = space.feed();
-    connect(&space.drafts(), &DraftStore::changed, this, &SessionView::scheduleUpdate);
-    connect(&space.drafts(), &DraftStore::newKeyChanged, this, &SessionView::scheduleUpdate);
-    connect(&space.drafts(), &DraftStore::keptChanged, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::stateChanged, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::progressed, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::applied, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::positionChanged, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::lagChanged, this, &SessionView::scheduleUpdate);
-    connect(&feed, &LiveFeed::gapBridged, this,
-            [this, api = space.store().api()](Position from, Position to) { showGap(api, from, to); });
-    connect(&feed, &LiveFeed::historyReplaced, this, &SessionView::showReplacedHistory);
-    for (const auto signal : {&LiveFeed::progressed, &LiveFeed::stateChanged})
-        connect(&feed, signal, this, [this, &feed] { proposeLoadingOnDemand(feed); });
+    m_status->addKeySpace(space);
+    m_sessionMessages->addKeySpace(space);
+}
+
+void SessionView::followLockout()
+{
+    m_messages->dismiss(SessionMessages::loginTopic);
+    const QWidget *const before = m_stack->currentWidget();
+    const bool hadFocus = before->isAncestorOf(window()->focusWidget());
+    setCurrent(m_current);
+    if (hadFocus && m_stack->currentWidget() != before)
+        focusFirst();
 }
 
 void SessionView::setCurrent(int index)
@@ -562,31 +578,6 @@ void SessionView::setLogPinned(bool pinned)
     if (m_pinnedLog)
         m_pinnedLog->setVisible(pinned);
     m_settings.setValue(QStringLiteral("session/logBelow"), pinned);
-}
-
-void SessionView::scheduleUpdate()
-{
-    if (!m_update.isActive())
-        m_update.start();
-}
-
-void SessionView::updateNow()
-{
-    m_summary = SessionSummary::of(*m_session);
-    m_summary.alert = m_alerting && !m_filesAlert ? m_alerting->alert() : m_filesAlert;
-    if (m_summary.alert.blocksSession) // nobody can sign in
-        m_summary.user.clear();
-    m_unsaved->updateActions();
-    m_status->showJobs(m_session->jobs());
-    m_status->showSummary(m_summary);
-    if (m_summary.ages && !m_ageing.isActive())
-        m_ageing.start();
-    else if (!m_summary.ages)
-        m_ageing.stop();
-    sayTlsTrouble();
-    askAboutOtherCluster();
-    sayTunnelTrouble();
-    emit summaryChanged();
 }
 
 } // namespace etcdscope

@@ -24,31 +24,28 @@ class QStackedWidget;
 
 namespace etcdscope {
 
-struct Error;
 struct Login;
-struct Operation;
 class ActionRegistry;
-class AlertingWorkspace;
 class ConnectingPage;
 class DecryptionAction;
 class EndpointLearning;
 class KeySpace;
-class LiveFeed;
 class LogPanel;
-class LogWorkspace;
 class MessageBar;
 class MessageStack;
 class OpenTabs;
 class OperationLogModel;
 class ReadOnlySwitch;
 class RecoveryBars;
+class SessionMessages;
+class SessionStatus;
 class StatusLine;
 class UnsavedEdits;
 class V2Actions;
 class WorkspaceRail;
 
-/// One session in the window: its rail, workspaces, messages and status line. Owns the session, and closes it
-/// when the view is destroyed.
+/// The tab of one session: shows its workspaces, between the rail, the messages and the status line. Owns the
+/// session, and closes it when the view is destroyed.
 class SessionView final : public QWidget
 {
     Q_OBJECT
@@ -64,7 +61,8 @@ public:
     [[nodiscard]] SessionObservers &observers() { return *m_observers; }
     [[nodiscard]] ConnectingPage &connecting() { return *m_connecting; }
     [[nodiscard]] DecryptionAction &decryption() { return *m_decryption; }
-    [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
+    [[nodiscard]] SessionStatus &status() { return *m_status; }
+    [[nodiscard]] const SessionSummary &summary() const;
     [[nodiscard]] OperationLogModel &log() { return *m_log; }
 
     /// Returns the workspace with this id; null until the session has opened.
@@ -92,8 +90,6 @@ public:
     /// Null unless the session shows files.
     [[nodiscard]] RecoveryBars *recoveryBars() const { return m_recovery; }
 
-    /// Goes to the findings about the cluster. Does nothing if no workspace has them.
-    void showFindings();
     /// The number of keys whose edits would be lost by closing.
     [[nodiscard]] int unsavedCount() const;
 
@@ -110,11 +106,6 @@ public:
     void showInformation(const QString &text);
     /// For messages with a topic or buttons of their own.
     [[nodiscard]] MessageStack &messages() { return *m_messages; }
-    /// Says why the key names from last time were not used, beside any other information.
-    void showIgnoredCache(const QString &text, const QString &details);
-    /// Offers to open the session again, because its saved connection has changed.
-    /// `savedAs` is its name, if the session was opened by address and saved afterwards.
-    void offerToOpenAgain(const QString &savedAs = {});
 
     /// Whether the session belongs to a saved connection. If so, the user can edit the connection; otherwise,
     /// the user can save one. False by default.
@@ -128,8 +119,6 @@ signals:
     /// A workspace was added, or other actions of a workspace are in front now.
     void actionsChanged();
     void keepRequested();
-    /// Open the session again with the present settings of its connection.
-    void openAgainRequested();
     /// The user wants to sign in, perhaps because the cluster refused the login. Answer with setLogin().
     void loginRequested();
     /// See Workspace::snapshotRequested().
@@ -144,7 +133,6 @@ private:
         WorkspaceSpec spec;
         Workspace *workspace = nullptr;
         QAction *action = nullptr;
-        bool isMarked = false; // by an alert
     };
 
     void buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions);
@@ -161,20 +149,6 @@ private:
     void setCurrent(int index);
     void followLockout();
     void setLogPinned(bool pinned);
-    void scheduleUpdate();
-    void updateNow();
-    void showGap(Api api, Position from, Position to);
-    void showReplacedHistory();
-    void proposeLoadingOnDemand(const LiveFeed &feed);
-    void followAlerts(AlertingWorkspace &workspace, int index);
-    void showAlarmRefusal(const Operation &operation);
-    void markDamage();
-    void showChecksum();
-    void showRefusedLogin(const Error &error);
-    void sayTlsTrouble();
-    void askAboutOtherCluster();
-    void sayTunnelTrouble();
-    void showRefusingMember(const QUrl &endpoint, const Error &error);
 
     OpenTabs &m_openTabs;
     const std::unique_ptr<Session> m_session;
@@ -192,28 +166,20 @@ private:
     QStackedWidget *m_stack;
     ConnectingPage *m_connecting;
     LogPanel *m_pinnedLog = nullptr;
-    AlertingWorkspace *m_alerting = nullptr;
     RecoveryBars *m_recovery = nullptr;
     DecryptionAction *m_decryption = nullptr;
-    Alert m_filesAlert;
-    StatusLine *m_status;
+    StatusLine *m_statusLine;
     UnsavedEdits *m_unsaved;
     QActionGroup *m_group;
-    QAction *m_refresh = nullptr;
     QAction *m_pinLog = nullptr;
     QAction *m_keep = nullptr;
     QAction *m_copyAddress = nullptr;
     std::vector<Entry> m_entries;
     QJsonObject m_states; // of workspaces that do not exist yet
     int m_current = 0;
-    SessionSummary m_summary;
-    QUrl m_foreignEndpoint;                 // that the user was last asked about
-    QString m_tlsTrouble;                   // technical text of the last TLS problem
-    std::optional<QString> m_tunnelTrouble; // what was last said of the tunnel; an empty text = it works
-    bool m_proposesOnDemand = false;
     QWidgetList m_frame; // rail and status line, which the connecting page goes without
-    QTimer m_update;
-    QTimer m_ageing;
+    std::unique_ptr<SessionStatus> m_status;
+    std::unique_ptr<SessionMessages> m_sessionMessages;
 };
 
 } // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/api.h"
+#include "core/store/entry.h"
+
+#include <QObject>
+#include <QUrl>
+
+#include <optional>
+
+namespace etcdscope {
+
+struct Error;
+class KeySpace;
+class LiveFeed;
+class MessageStack;
+class Session;
+class SessionView;
+
+/// Shows the messages about a session's connection to its cluster: a refused login, TLS and tunnel failures,
+/// another cluster at the same address, missed changes, and too many keys. Owned by the SessionView.
+class SessionMessages final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SessionMessages)
+
+public:
+    /// The MessageStack topic of a refused login.
+    static constexpr char loginTopic[] = "login";
+
+    /// `view` is borrowed.
+    explicit SessionMessages(SessionView &view);
+
+    /// Call this once for the key space of each link.
+    void addKeySpace(KeySpace &space);
+    /// Shows or dismisses the messages about TLS, another cluster and the tunnel. A message that the user has
+    /// closed returns only when its cause changes.
+    void update();
+
+private:
+    void showRefusedLogin(const Error &error);
+    void showRefusingMember(const QUrl &endpoint, const Error &error);
+    void updateTlsMessage();
+    void updateOtherClusterMessage();
+    void updateTunnelMessage();
+    void showMissedChanges(Api api, Position from, Position to);
+    void showReplacedHistory();
+    void proposeLoadingOnDemand(const LiveFeed &feed);
+
+    SessionView &m_view;
+    Session &m_session;
+    MessageStack &m_messages;
+    QUrl m_foreignEndpoint;                 // of the other cluster that the user was last asked about
+    QString m_tlsTrouble;                   // technical text of the last TLS problem
+    std::optional<QString> m_tunnelTrouble; // the last message about the tunnel; an empty text = it works
+    bool m_proposesOnDemand = false;
+};
+
+} // namespace etcdscope
