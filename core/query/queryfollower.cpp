@@ -47,11 +47,31 @@ QueryFollower::~QueryFollower()
         m_sources.index.removeListener(*this);
 }
 
+void QueryFollower::changeState(Event cause)
+{
+    switch (cause) {
+    case Event::Reset:
+        m_state = State::Live;
+        break;
+    case Event::ChangesMissed:
+        m_state = State::MissedChanges;
+        break;
+    case Event::FullRoundBegan:
+        m_state = isBehind() ? State::CatchingUp : State::Live;
+        break;
+    case Event::RoundEnded:
+    case Event::RoundEndedLate:
+        if (!hasMissedChanges())
+            m_state = cause == Event::RoundEndedLate ? State::CatchingUp : State::Live;
+        break;
+    }
+}
+
 void QueryFollower::reset()
 {
     follow({});
     m_since.reset();
-    m_isBehind = false;
+    changeState(Event::Reset);
 }
 
 void QueryFollower::follow(Position since)
@@ -61,10 +81,9 @@ void QueryFollower::follow(Position since)
     m_changedBytes = 0;
     m_timed.clear();
     m_hasMoreTimed = false;
-    m_hasMissed = false;
+    changeState(Event::FullRoundBegan);
     beginRound();
-    m_isWhole = true;
-    m_isTick = true;
+    m_round = Round::Full;
 }
 
 void QueryFollower::addTimed(const std::vector<QByteArray> &keys)
@@ -79,12 +98,13 @@ void QueryFollower::addTimed(const std::vector<QByteArray> &keys)
 std::optional<std::vector<QByteArray>> QueryFollower::takeRound()
 {
     beginRound();
-    m_isTick = steadyNow() + timerSlack >= m_nextTick;
-    if (m_hasMissed || (m_isTick && m_hasMoreTimed))
+    if (steadyNow() + timerSlack >= m_nextTick)
+        m_round = Round::WithTimedKeys;
+    if (hasMissedChanges() || (m_round == Round::WithTimedKeys && m_hasMoreTimed))
         return std::nullopt;
     QSet<QByteArray> keys = std::exchange(m_changed, {});
     m_changedBytes = 0;
-    if (m_isTick)
+    if (m_round == Round::WithTimedKeys)
         keys.unite(std::exchange(m_timed, {}));
     return std::vector(keys.cbegin(), keys.cend());
 }
@@ -93,25 +113,28 @@ void QueryFollower::beginRound()
 {
     m_due.stop();
     m_roundBegan = steadyNow();
-    m_isWhole = false;
-    m_isTick = false;
+    m_round = Round::SomeKeys;
 }
 
 void QueryFollower::endRound()
 {
+    const Round ended = std::exchange(m_round, Round::None);
+    const bool wasFull = ended == Round::Full;
     const qint64 now = steadyNow();
-    const qint64 took = now - std::exchange(m_roundBegan, std::nullopt).value_or(now);
+    const qint64 took = ended == Round::None ? 0 : now - m_roundBegan;
     // The pause is capped, because `took` may include time in which the search was stopped or offline.
     const qint64 longPause = std::clamp<qint64>(4 * took, shortestLongPause, 60'000);
-    m_nextRound = now + (m_isWhole ? 0 : std::clamp(took, shortestRoundPause, longestLiveRound));
-    if (m_isWhole) {
+    m_nextRound = now + (wasFull ? 0 : std::clamp(took, shortestRoundPause, longestLiveRound));
+    if (wasFull) {
         m_nextWhole = now + longPause;
-        m_isWholeSlow = took > longestUnaskedRound && m_sources.store.linkSpeed().isSlow();
-        m_hasMissed = m_hasMissed || (m_isWholeSlow && m_hasMoreTimed);
+        m_wasFullRoundSlow = took > longestUnaskedRound && m_sources.store.linkSpeed().isSlow();
+        if (m_wasFullRoundSlow && m_hasMoreTimed)
+            changeState(Event::ChangesMissed);
     }
-    if (m_isTick)
-        m_nextTick = now + (m_isWhole && !m_hasMoreTimed ? shortestLongPause : longPause);
-    m_isBehind = m_hasMissed || (!m_isWhole && took > longestLiveRound && !m_changed.isEmpty());
+    if (wasFull || ended == Round::WithTimedKeys)
+        m_nextTick = now + (wasFull && !m_hasMoreTimed ? shortestLongPause : longPause);
+    const bool isLate = !wasFull && took > longestLiveRound && !m_changed.isEmpty();
+    changeState(isLate ? Event::RoundEndedLate : Event::RoundEnded);
     schedule();
 }
 
@@ -124,26 +147,27 @@ void QueryFollower::abandonRound()
 void QueryFollower::schedule()
 {
     const bool hasTimed = m_hasMoreTimed || !m_timed.isEmpty();
-    if (m_roundBegan || (!hasChanges() && !hasTimed))
+    if (m_round != Round::None || (!hasChanges() && !hasTimed))
         return;
-    if (m_hasMissed && m_isWholeSlow)
+    if (isStalled())
         return m_due.stop();
-    const qint64 next = m_hasMissed ? m_nextWhole : m_changed.isEmpty() ? m_nextTick : m_nextRound;
+    const qint64 next = hasMissedChanges() ? m_nextWhole : m_changed.isEmpty() ? m_nextTick : m_nextRound;
     m_due.start(int(std::max<qint64>(next - steadyNow(), 0)));
 }
 
 void QueryFollower::miss()
 {
-    m_hasMissed = true;
+    const bool wasBehind = isBehind();
+    changeState(Event::ChangesMissed);
     m_changed.clear();
     schedule();
-    if (!std::exchange(m_isBehind, true))
+    if (!wasBehind)
         emit fellBehind();
 }
 
 void QueryFollower::keyChanged(const Change &change)
 {
-    if (!m_since || m_hasMissed || change.revision <= m_since->value)
+    if (!m_since || hasMissedChanges() || change.revision <= m_since->value)
         return;
     m_changedBytes += change.key.size();
     if (m_changed.size() >= m_maxNames || m_changedBytes > maxChangedBytes)
@@ -172,12 +196,16 @@ void QueryFollower::feedChanged()
     const LiveFeed &feed = m_sources.feed;
     const bool isListing =
         feed.state() == LiveFeed::State::Loading || feed.state() == LiveFeed::State::Comparing;
-    const bool wasListing = std::exchange(m_isListing, isListing);
-    if (isListing)
-        m_hadAllKeys = (m_hadAllKeys || !wasListing) && m_sources.hasWholeIndex();
-    else if (wasListing && m_since && feed.position() > *m_since && !(m_hadAllKeys && feed.isComplete()))
-        miss();
-    const bool isReloaded = isListing && !wasListing && !feed.isPolling() && m_hasMissed && m_isWholeSlow;
+    const FeedListing before = std::exchange(m_listing, FeedListing::None);
+    if (isListing) {
+        const bool hasAllKeys = before != FeedListing::PartialIndex && m_sources.hasWholeIndex();
+        m_listing = hasAllKeys ? FeedListing::WholeIndex : FeedListing::PartialIndex;
+    } else if (before != FeedListing::None) {
+        const bool sawAllDeletions = before == FeedListing::WholeIndex && feed.isComplete();
+        if (m_since && feed.position() > *m_since && !sawAllDeletions)
+            miss();
+    }
+    const bool isReloaded = isListing && before == FeedListing::None && !feed.isPolling() && isStalled();
     if (std::exchange(m_ranges, feed.ranges()) != feed.ranges() || isReloaded)
         emit outdated();
 }

@@ -43,8 +43,8 @@ public:
 
     /// Above this number of keys, a pass over all keys is used instead of reading them by name.
     [[nodiscard]] qsizetype maxNames() const { return m_maxNames; }
-    [[nodiscard]] bool hasChanges() const { return m_hasMissed || !m_changed.isEmpty(); }
-    [[nodiscard]] bool isBehind() const { return m_isBehind; }
+    [[nodiscard]] bool hasChanges() const { return hasMissedChanges() || !m_changed.isEmpty(); }
+    [[nodiscard]] bool isBehind() const { return m_state != State::Live; }
 
 signals:
     /// It is time for beginDueRound(). Never emitted during a round.
@@ -55,31 +55,44 @@ signals:
     void outdated();
 
 private:
+    enum class State {
+        Live,
+        CatchingUp,    ///< the results are out of date, but the running or the next round will update them
+        MissedChanges, ///< it is not known which keys have changed, so a full round is needed
+    };
+    enum class Event { Reset, ChangesMissed, FullRoundBegan, RoundEnded, RoundEndedLate };
+    /// Which keys the running round matches. WithTimedKeys = the changed keys, and those that have a TTL.
+    enum class Round { None, SomeKeys, WithTimedKeys, Full };
+    /// Whether the feed is listing the keys, and whether the index has had all keys since that began.
+    enum class FeedListing { None, WholeIndex, PartialIndex };
+
     void keyChanged(const Change &change) override;
     void directoryDeleted(qint64 revision) override;
     void keysForgotten() override;
     void feedChanged();
     void miss();
     void schedule();
+    /// The only place that changes m_state.
+    void changeState(Event cause);
+    [[nodiscard]] bool hasMissedChanges() const { return m_state == State::MissedChanges; }
+    /// Whether a full round is needed, but would be too slow to start without a reload by the user.
+    [[nodiscard]] bool isStalled() const { return hasMissedChanges() && m_wasFullRoundSlow; }
 
     const QuerySources m_sources;
     const qsizetype m_maxNames;
     bool m_hasIndex = true;
     KeyRanges m_ranges;
-    bool m_isListing = false;  // the feed
-    bool m_hadAllKeys = false; // the index, when that listing began
+    State m_state = State::Live;
+    Round m_round = Round::None;
+    FeedListing m_listing = FeedListing::None;
     std::optional<Position> m_since;
     QSet<QByteArray> m_changed;
     qsizetype m_changedBytes = 0;
     QSet<QByteArray> m_timed;
-    bool m_hasMoreTimed = false;
-    bool m_hasMissed = false;
-    bool m_isBehind = false;
-    bool m_isWhole = false;     // the round
-    bool m_isWholeSlow = false; // the last round over all keys
-    bool m_isTick = false;
+    bool m_hasMoreTimed = false; // more than m_maxNames keys have a TTL, so m_timed stays empty
+    bool m_wasFullRoundSlow = false;
     // These times are values of steadyNow().
-    std::optional<qint64> m_roundBegan;
+    qint64 m_roundBegan = 0;
     qint64 m_nextRound = 0;
     qint64 m_nextWhole = 0;
     qint64 m_nextTick = 0;
