@@ -77,7 +77,8 @@ BareLiteral BareLiteral::at(QStringView text, qsizetype begin, Ends ends)
             if (i > begin)
                 literal.joins.push_back({i, word.end});
         }
-        if (brackets == 0 && ((text[i] == u')' && ends.atBracket) || (text[i] == u',' && ends.atComma)))
+        const bool isEndMark = (text[i] == u')' && ends.atBracket) || (text[i] == u',' && ends.atComma);
+        if (brackets == 0 && isEndMark)
             break;
         if (text[i] == u'\\' && i + 1 < text.size() && !text[i + 1].isSpace())
             ++i; // skips an escaped character, such as \( in a regex

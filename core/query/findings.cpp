@@ -59,8 +59,8 @@ public:
 private:
     [[nodiscard]] bool goesOn(qsizetype i) const
     {
-        return i < m_entries.size() &&
-               (i == m_how.first || i % 4 != 0 || (!m_turn.isCancelled && !m_end.hasExpired()));
+        const bool checksTime = i != m_how.first && i % 4 == 0;
+        return i < m_entries.size() && (!checksTime || (!m_turn.isCancelled && !m_end.hasExpired()));
     }
 
     /// Matches the key against QueryPlan::names. std::nullopt = the name does not decide, so run the query.
@@ -133,9 +133,9 @@ private:
 
     [[nodiscard]] bool hasToBeRead(qsizetype i, QueryVerdict verdict) const
     {
-        return m_how.mayReadMore &&
-               ((verdict == QueryVerdict::LacksFact && !m_plan.ofQuery.areMetBy(m_entries.at(i))) ||
-                (verdict == QueryVerdict::Yes && !m_plan.ofMatches.areMetBy(m_entries.at(i))));
+        const bool mayMatch = verdict == QueryVerdict::Yes || verdict == QueryVerdict::LacksFact;
+        const KeyNeeds &needs = verdict == QueryVerdict::Yes ? m_plan.ofMatches : m_plan.ofQuery;
+        return m_how.mayReadMore && mayMatch && !needs.areMetBy(m_entries.at(i));
     }
 
     void settle(qsizetype i, QueryVerdict verdict)
@@ -150,9 +150,9 @@ private:
     void note(qsizetype i, bool isMatch)
     {
         const EntryBatch::Item &entry = m_entries.at(i);
-        if (m_followsTime && m_turn.batch.isKey(i) &&
-            (entry.expires != 0 || m_turn.batch.seconds.contains(entry.lease.idIfKnown())) &&
-            (isMatch || m_plan.ofQuery.timeToLive))
+        const bool dependsOnTime = m_followsTime && (isMatch || m_plan.ofQuery.timeToLive);
+        if (dependsOnTime && m_turn.batch.isKey(i) &&
+            (entry.expires != 0 || m_turn.batch.seconds.contains(entry.lease.idIfKnown())))
             m_made.timed.push_back(m_entries.key(i).toByteArray());
         if (!isMatch) {
             if (m_how.isByName)

@@ -88,8 +88,8 @@ bool HitList::isFull() const
 
 void HitList::sortIfDue()
 {
-    if (!m_hasChanges || m_sorting.isActive() ||
-        (m_pause.isActive() && !m_isUrgent && m_waiting < findingsWorthATable))
+    const bool isPausing = m_pause.isActive() && !m_isUrgent && m_waiting < findingsWorthATable;
+    if (!m_hasChanges || m_sorting.isActive() || isPausing)
         return;
     m_hasChanges = false;
     m_isUrgent = false;

@@ -191,8 +191,8 @@ void HitSorter::file(const Changes &changes)
         QByteArrayView order = findings.order(item);
         if (m_longOrderBytes > maxLongOrderBytes)
             order.truncate(std::min(order.size(), shortOrderSize));
-        if (before && item.isMatch && before->modRevision == item.modRevision && before->group == group &&
-            before->order() == order) {
+        const bool isSameMatch = before && item.isMatch && before->modRevision == item.modRevision;
+        if (isSameMatch && before->group == group && before->order() == order) {
             before->pass = all[i].part->pass;
             continue;
         }

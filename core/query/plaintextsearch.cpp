@@ -84,9 +84,9 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
         return stored;
     // A shortcut for a JSON object without escapes: it is not compressed or encoded, so decoding adds no
     // words. If the stored bytes lack a searched word, every other form of the value lacks it too.
-    if (bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
-        value.chosenFormat().isAutomatic() && !mayBeInLayoutOf(bytes) &&
-        (!m_dependsOnCharset || value.bytes().isValidUtf8()))
+    const bool isSimpleJson = bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
+                              value.chosenFormat().isAutomatic();
+    if (isSimpleJson && !mayBeInLayoutOf(bytes) && (!m_dependsOnCharset || value.bytes().isValidUtf8()))
         return stored;
     // A value that is one JSON string is detected as text, so its escapes are resolved here.
     if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes)

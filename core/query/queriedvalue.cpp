@@ -32,10 +32,11 @@ bool isPlainLine(std::string_view bytes)
                c == '=';
     };
     const bool mayBeZlib = bytes.size() > 1 && bytes[0] == 'x' && (0x7800 + uchar(bytes[1])) % 31 == 0;
-    return bytes[0] != '{' && bytes[0] != '[' && bytes[0] != ' ' && !mayBeZlib && !isEncrypted(bytes) &&
-           std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f; }) &&
-           (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64) ||
-            isBase64ByChance(QByteArray(bytes.data(), qsizetype(bytes.size()))));
+    const bool mayBeJson = bytes[0] == '{' || bytes[0] == '[' || bytes[0] == ' ';
+    const bool mayBePlain = !mayBeJson && !mayBeZlib && !isEncrypted(bytes) &&
+                            std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f; });
+    return mayBePlain && (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64) ||
+                          isBase64ByChance(QByteArray(bytes.data(), qsizetype(bytes.size()))));
 }
 
 } // namespace
@@ -172,16 +173,16 @@ const FieldTree &QueriedValue::tree()
 bool QueriedValue::mayBeConfigLine() const
 {
     const std::string_view line = asStdView(bytes());
-    return line.starts_with('<') || line.starts_with("/*") ||
-           (line.find_first_of("=:") != std::string_view::npos &&
-            asStdView(m_key->key).find('.') != std::string_view::npos &&
-            syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain);
+    const bool beginsXmlOrComment = line.starts_with('<') || line.starts_with("/*");
+    return beginsXmlOrComment || (line.find_first_of("=:") != std::string_view::npos &&
+                                  asStdView(m_key->key).find('.') != std::string_view::npos &&
+                                  syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain);
 }
 
 const FieldTree &QueriedValue::fields()
 {
-    if (form() != Form::Json && !std::exchange(m_hasFields, true) &&
-        (form() == Form::Decoded || bytes().startsWith('"') || mayBeConfigLine())) {
+    const bool needsReading = form() != Form::Json && !std::exchange(m_hasFields, true);
+    if (needsReading && (form() == Form::Decoded || bytes().startsWith('"') || mayBeConfigLine())) {
         m_expanded = expandedFields(decoded(), chosenFormat().format.isEmpty(), m_limits);
         if (m_expanded)
             m_fields.read(m_expanded->datum, m_expanded->encoding.format == "xml");

@@ -197,20 +197,20 @@ QueryText Query::inLanguage(const QLocale &language) const
 QString queryLiteral(const QString &text)
 {
     using namespace querysyntax;
-    bool isBare = !text.isEmpty() && text == text.simplified() && !isQuoteAt(text, 0) &&
-                  !operatorAt(text, 0) && !text.endsWith(u'\\');
+    const bool beginsLikeSyntax = isQuoteAt(text, 0) || operatorAt(text, 0);
+    bool isBare = !text.isEmpty() && text == text.simplified() && !beginsLikeSyntax && !text.endsWith(u'\\');
     for (qsizetype at = 0; isBare && at < text.size(); ++at) {
-        isBare = text[at] != u'(' && text[at] != u')' &&
-                 !((at == 0 || text[at - 1].isSpace()) && joinAt(text, at).isJoin());
+        const bool isJoin = (at == 0 || text[at - 1].isSpace()) && joinAt(text, at).isJoin();
+        isBare = text[at] != u'(' && text[at] != u')' && !isJoin;
     }
     isBare = isBare && !BareLiteral::at(text, 0, {}).condition;
     // Quote ambiguous numbers: unquoted, "5 s" would also find 5, and "1.500" means 1500 in German.
     const auto english = readTypedNumber(text, QLocale::c());
     const auto german = readTypedNumber(text, QLocale(QLocale::German));
-    if (german && (!english || english->exact != german->exact || english->english != text ||
-                   (english->unit != TypedNumber::Unit::None && !english->isQuantity())))
-        isBare = false;
-    return isBare ? text : inQuotes(text);
+    const bool hasUnit = english && english->unit != TypedNumber::Unit::None && !english->isQuantity();
+    const bool readsAlike = english && german && english->exact == german->exact && english->english == text;
+    const bool isAmbiguousNumber = german && (!readsAlike || hasUnit);
+    return isBare && !isAmbiguousNumber ? text : inQuotes(text);
 }
 
 } // namespace etcdscope

@@ -122,7 +122,8 @@ public:
             if (lacksFact(key, subject.kind))
                 tally.note({QueryRemark::Kind::NotKnown, subject});
         }
-        if (!key.value && key.decoded == nullptr && (query.needsValues() || (plain && searchesValues)))
+        const bool lacksValue = !key.value && key.decoded == nullptr;
+        if (lacksValue && (query.needsValues() || (plain && searchesValues)))
             tally.note({QueryRemark::Kind::NotKnown, {QuerySubject::Kind::Value}});
     }
 
@@ -131,8 +132,8 @@ public:
     void noteFields()
     {
         const QList<QuerySubject> &subjects = query.subjects();
-        if ((!tally.isPresent.isEmpty() && absent.empty()) || subjects.isEmpty() ||
-            (namesFields && value.inUtf8().obstacleToFields()))
+        const bool areAllFound = !tally.isPresent.isEmpty() && absent.empty();
+        if (areAllFound || subjects.isEmpty() || (namesFields && value.inUtf8().obstacleToFields()))
             return;
         if (tally.isPresent.isEmpty()) {
             for (const QuerySubject &subject : subjects) {

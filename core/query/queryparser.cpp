@@ -362,8 +362,9 @@ private:
         const TypedNumber::Unit unit = kind == Subject::Size         ? TypedNumber::Unit::Size
                                        : kind == Subject::TimeToLive ? TypedNumber::Unit::Time
                                                                      : TypedNumber::Unit::None;
-        const bool fits = typed && (typed->unit == TypedNumber::Unit::None || typed->unit == unit ||
-                                    (kind == Subject::Size && typed->unit == TypedNumber::Unit::Quantity));
+        const bool isQuantity = typed && kind == Subject::Size && typed->unit == TypedNumber::Unit::Quantity;
+        const bool fits =
+            typed && (typed->unit == TypedNumber::Unit::None || typed->unit == unit || isQuantity);
         if (needsNumber && !fits)
             return fail({Mistake::NotANumber, whole, node.subject.text()});
         const bool ordersFields = node.isOrder() && (kind == Subject::Field || kind == Subject::Value);

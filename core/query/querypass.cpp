@@ -142,9 +142,9 @@ void QueryPass::step()
 /// The store must also have pages, or it would send a whole directory for each small range.
 bool QueryPass::usesIndex() const
 {
-    return m_sources.hasWholeIndex() &&
-           (m_plan->needs().fitIndex() || (m_plan->hasIndexedFact() && m_sources.store.features().pages &&
-                                           m_sources.feed.state() == LiveFeed::State::Live));
+    const bool canNarrowRead = m_plan->hasIndexedFact() && m_sources.store.features().pages &&
+                               m_sources.feed.state() == LiveFeed::State::Live;
+    return m_sources.hasWholeIndex() && (m_plan->needs().fitIndex() || canNarrowRead);
 }
 
 void QueryPass::findPosition()
@@ -258,7 +258,8 @@ void QueryPass::enqueue(std::shared_ptr<const EntryBatch> entries, bool hasValue
 void QueryPass::submit()
 {
     const auto atOnce = size_t(QThreadPool::globalInstance()->maxThreadCount()) + 1;
-    while (m_pool && !m_isPaused && !m_error && !m_waiting.empty() && m_running.size() < atOnce) {
+    const auto isRunning = [this] { return m_pool && !m_isPaused && !m_error; };
+    while (isRunning() && !m_waiting.empty() && m_running.size() < atOnce) {
         const auto running = m_running.insert(m_running.end(), Running{.task = std::move(m_waiting.front())});
         m_waiting.pop_front();
         running->call = m_pool->run<Judged>(

@@ -466,8 +466,8 @@ Position QuerySearch::searchedAt() const
 
 bool QuerySearch::isLive() const
 {
-    return (d->state == State::Reading || d->state == State::Complete) && !d->hasFailed &&
-           !d->follower.isBehind() && d->sources.feed.state() == LiveFeed::State::Live &&
+    const bool isRunning = (d->state == State::Reading || d->state == State::Complete) && !d->hasFailed;
+    return isRunning && !d->follower.isBehind() && d->sources.feed.state() == LiveFeed::State::Live &&
            !d->sources.feed.lag().isBehind();
 }
 

@@ -65,9 +65,10 @@ bool followsOperator(QStringView text, qsizetype at)
 
 bool isWordAt(QStringView text, qsizetype at, QStringView word)
 {
+    if (!text.sliced(at).startsWith(word, Qt::CaseInsensitive))
+        return false;
     const qsizetype end = at + word.size();
-    return text.sliced(at).startsWith(word, Qt::CaseInsensitive) &&
-           (end == text.size() || text[end].isSpace() || text[end] == u'(' || isQuoteAt(text, end));
+    return end == text.size() || text[end].isSpace() || text[end] == u'(' || isQuoteAt(text, end);
 }
 
 bool isJoinAt(QStringView text, qsizetype at, bool inGermanToo = false)
@@ -107,9 +108,12 @@ qsizetype skipBareName(QStringView text, qsizetype at, bool endsAtGermanJoin)
 {
     if (at == text.size() || !isNameCharacter(text[at]))
         return at;
+    const auto endsName = [&](qsizetype blank) {
+        return isAt(text, blank + 1, u'@') || isJoinAt(text, blank + 1, endsAtGermanJoin) ||
+               followsOperator(text, blank) || listAt(text, blank + 1);
+    };
     at = skipWord(text, at);
-    while (isAt(text, at, u' ') && !isAt(text, at + 1, u'@') && !isJoinAt(text, at + 1, endsAtGermanJoin) &&
-           !followsOperator(text, at) && !listAt(text, at + 1)) {
+    while (isAt(text, at, u' ') && !endsName(at)) {
         const qsizetype end = skipWord(text, at + 1);
         if (end == at + 1)
             break;

@@ -17,9 +17,9 @@ QString QuerySubject::text() const
     QStringList names;
     for (const QByteArray &bytes : path) {
         const QString name = QString::fromUtf8(bytes);
-        const bool isBare = !name.isEmpty() && std::ranges::all_of(name, isNameCharacter) &&
-                            name.front() != u'/' && name.front() != u'@' &&
-                            (path.size() > 1 || keywordAt(name, 0).keyword == Keyword::None);
+        const bool isWord = !name.isEmpty() && std::ranges::all_of(name, isNameCharacter);
+        const bool isKeyword = path.size() == 1 && keywordAt(name, 0).keyword != Keyword::None;
+        const bool isBare = isWord && name.front() != u'/' && name.front() != u'@' && !isKeyword;
         names += isBare ? name : inQuotes(name);
     }
     return names.join(u'.');

@@ -280,8 +280,8 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
         if (!found.groups && !wasEmpty)
             break;
         // Skip an unusable match: \C can match half a character, and \K can move the start anywhere.
-        if (!found.groups || found.begin < from || found.end < found.begin || splitsPair(found.begin) ||
-            splitsPair(found.end)) {
+        const bool isForwardMatch = found.groups && found.begin >= from && found.end >= found.begin;
+        if (!isForwardMatch || splitsPair(found.begin) || splitsPair(found.end)) {
             from += splitsPair(from + 1) ? 2 : 1;
             wasEmpty = false;
             continue;

@@ -62,8 +62,8 @@ std::optional<DecodedValue> asNestedJson(const DecodedValue &value, bool isDetec
                                          const DecodingLimits &limits)
 {
     const QByteArray text = value.layers.value(value.layers.size() - 1);
-    if (value.error || !(isDetected || value.encoding.format == "json") ||
-        !(text.startsWith("\"{") || text.startsWith("\"[")))
+    const bool isQuotedJson = text.startsWith("\"{") || text.startsWith("\"[");
+    if (value.error || !(isDetected || value.encoding.format == "json") || !isQuotedJson)
         return std::nullopt;
     DecodedValue inner = decodeValue(decodeValue(text, {"json"}, limits).datum.bytes(), {"json"}, limits);
     return inner.error ? std::nullopt
@@ -72,8 +72,8 @@ std::optional<DecodedValue> asNestedJson(const DecodedValue &value, bool isDetec
 
 bool mayHaveAliases(const DecodedValue &value)
 {
-    return !value.error && value.encoding.format == "yaml" && !value.layers.isEmpty() &&
-           (value.layers.last().contains('*') || value.layers.last().contains("<<"));
+    const bool isValidYaml = !value.error && value.encoding.format == "yaml" && !value.layers.isEmpty();
+    return isValidYaml && (value.layers.last().contains('*') || value.layers.last().contains("<<"));
 }
 
 } // namespace

@@ -239,8 +239,8 @@ void QueryField::inputMethodEvent(QInputMethodEvent *event)
     m_isComposing = !event->preeditString().isEmpty();
     if (m_isComposing)
         stopCompleting();
-    if (m_isComposing && isParsed(m_query) && event->commitString().isEmpty() &&
-        event->replacementLength() == 0 && !hasSelectedText()) {
+    const bool changesText = !event->commitString().isEmpty() || event->replacementLength() != 0;
+    if (m_isComposing && isParsed(m_query) && !changesText && !hasSelectedText()) {
         QInputMethodEvent coloured(event->preeditString(),
                                    formats(event->preeditString().size()) + event->attributes());
         FilterField::inputMethodEvent(&coloured);
@@ -262,8 +262,8 @@ void QueryField::startCompleting(Completing how)
     // Do not open the popup for plain text, because it would take Tab, Down and Enter away from the page.
     const bool isCondition = isParsed(m_query) || text().startsWith(u'@');
     const bool isAsked = how == Completing::OnRequest || m_completing == Completing::OnRequest;
-    if (m_isComposing || m_query.text().pattern.kind != KeyPattern::Kind::Substring ||
-        (how == Completing::ByItself && (text().isEmpty() || (!isCondition && !isAsked)))) {
+    const bool isUnwanted = how == Completing::ByItself && (text().isEmpty() || (!isCondition && !isAsked));
+    if (m_isComposing || m_query.text().pattern.kind != KeyPattern::Kind::Substring || isUnwanted) {
         stopCompleting();
         return;
     }
