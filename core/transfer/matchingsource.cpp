@@ -82,8 +82,8 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
             m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
         const StoreFeatures features = keys->store().features();
         const bool wantsMany = choice.picks && choice.picks->count(true) > choice.picks->size() / 4;
-        if (!choice.namesOnly && !choice.findsAppProblems && !wantsMany && features.history &&
-            !readsValues(m_query, features)) {
+        const bool needsFewValues = !choice.namesOnly && !choice.findsAppProblems && !wantsMany;
+        if (needsFewValues && features.history && !readsValues(m_query, features)) {
             m_pass = Pass::Names;
             all.namesOnly = true;
         }

@@ -43,8 +43,10 @@ void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, Unif
     const auto &[left, right] = pair.values;
     if (byteOrderMarkOf(left) != byteOrderMarkOf(right) && !decoded.binary)
         diff.byteOrderMarks = {byteOrderMarkOf(left), byteOrderMarkOf(right)};
-    if (decoded.binary || (!left.contains('\r') && !right.contains('\r') && !decoded.left.contains('\r') &&
-                           !decoded.right.contains('\r')))
+    const auto eitherHasCr = [](const QByteArray &one, const QByteArray &other) {
+        return one.contains('\r') || other.contains('\r');
+    };
+    if (decoded.binary || (!eitherHasCr(left, right) && !eitherHasCr(decoded.left, decoded.right)))
         return;
     const auto endsOf = [](const QByteArray &stored, const QByteArray &text) {
         return lineEndsOf(stored.isValidUtf8() && !stored.contains('\0') ? stored : text);

@@ -79,10 +79,11 @@ public:
         const Datum *const kind = rules.secrets ? node.find("kind") : nullptr;
         for (size_t i = isMap ? 1 : 0; i < node.items.size(); i += isMap ? 2 : 1) {
             const QByteArray name = isMap ? node.items[i - 1].bytes() : QByteArray();
-            const bool isData =
-                (kind && kind->text == "Secret" && (name == "data" || name == "stringData")) ||
-                (rules.secrets && name.endsWith("/last-applied-configuration") &&
-                 looksLikeSecret(node.items[i].bytes()));
+            const bool isSecretData =
+                kind && kind->text == "Secret" && (name == "data" || name == "stringData");
+            const bool isCopyOfSecret = rules.secrets && name.endsWith("/last-applied-configuration") &&
+                                        looksLikeSecret(node.items[i].bytes());
+            const bool isData = isSecretData || isCopyOfSecret;
             walk(node.items[i],
                  {.field = place.field + (isMap && !place.field.isEmpty() ? "." : "") + name,
                   .id = place.id + '\n' + (isMap ? name : labelOf(node, i)),
@@ -220,9 +221,9 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
         const bool mayBeSpelledOtherwise = !isAsciiText(path.last()) && !m_shown.text.isValidUtf8();
         return mayBeSpelledOtherwise || m_shown.text.toLower().contains(path.last().toLower());
     });
+    const bool foundNoSecret = rules.secrets && m_parts.empty();
     const bool missesSecret =
-        rules.secrets && m_parts.empty() &&
-        (hasSecretParts(value, encoding) || (!hasTree && isAnySecret(encoding.key, value)));
+        foundNoSecret && (hasSecretParts(value, encoding) || (!hasTree && isAnySecret(encoding.key, value)));
     if (decoded.error || decoded.decryptionProblem || missesField || missesSecret)
         m_isUnderstood = false;
 }

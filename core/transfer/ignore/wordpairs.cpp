@@ -41,9 +41,9 @@ std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
         for (const Pair &pair : m_pairs) {
             for (const Match match : {Match{at, &pair, 0}, Match{at, &pair, 1}}) {
                 const qsizetype end = at + match.text().size();
-                if (QByteArrayView(text).sliced(at).startsWith(match.text()) &&
-                    (end == text.size() || !isWordByte(text[end])) &&
-                    (!longest.pair || longest.text().size() < match.text().size()))
+                const bool isWholeWord = QByteArrayView(text).sliced(at).startsWith(match.text()) &&
+                                         (end == text.size() || !isWordByte(text[end]));
+                if (isWholeWord && (!longest.pair || longest.text().size() < match.text().size()))
                     longest = match;
             }
         }

@@ -72,8 +72,10 @@ bool beginsWithPath(const CsvRow &row)
 {
     const QByteArrayView text = firstText(row);
     const qsizetype slash = text.indexOf('/');
-    return slash == 0 || (slash > 0 && !text.first(slash).contains(' ') && text[slash - 1] != ':' &&
-                          (text[0] < '0' || text[0] > '9'));
+    if (slash <= 0)
+        return slash == 0;
+    const bool beginsWithDigit = text[0] >= '0' && text[0] <= '9';
+    return !beginsWithDigit && !text.first(slash).contains(' ') && text[slash - 1] != ':';
 }
 
 std::vector<CsvRow> sampleRows(QByteArray start, char separator)

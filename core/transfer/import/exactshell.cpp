@@ -118,7 +118,8 @@ ExactShell::Command ExactShell::next()
         skipBlanks(true);
     m_commandLine = lineAt(m_place);
     const Command command = readPipeline();
-    if (isReading() && (command.words.isEmpty() || !(skip("\n") || skip(";") || skip("&&"))))
+    const auto skipSeparator = [this] { return skip("\n") || skip(";") || skip("&&"); };
+    if (isReading() && (command.words.isEmpty() || !skipSeparator()))
         refuse(ImportFault::Cause::ShellSpecial, m_place, 1); // a real shell would report a syntax error here
     return m_fault ? Command() : command;
 }

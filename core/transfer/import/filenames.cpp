@@ -65,9 +65,10 @@ QByteArray escapedSegment(const QByteArray &segment, bool escapesPercent)
         const int length = utf8Length(segment, at, &character);
         const QByteArray bytes = segment.mid(at, std::max(length, 1));
         at += bytes.size();
-        const bool isKept = length > 0 && QChar::isPrint(character) && (length == 1 || isComposed) &&
-                            !QByteArray("<>:\"\\|?*").contains(bytes) && !(escapesPercent && bytes == "%") &&
-                            !(at == segment.size() && (bytes == "." || bytes == " "));
+        const bool isPlainText = length > 0 && QChar::isPrint(character) && (length == 1 || isComposed);
+        const bool isReserved = QByteArray("<>:\"\\|?*").contains(bytes) || (escapesPercent && bytes == "%");
+        const bool isTrailingDotOrSpace = at == segment.size() && (bytes == "." || bytes == " ");
+        const bool isKept = isPlainText && !isReserved && !isTrailingDotOrSpace;
         name += isKept ? bytes : QByteArray('%' + bytes.toHex('%').toUpper());
     }
     return name;
@@ -170,9 +171,10 @@ std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
 std::optional<QByteArray> FileNames::takePath(const QByteArray &folder, const QByteArray &segment)
 {
     QByteArray name = segment;
-    if (segment.isEmpty() || isReservedName(segment) ||
-        (m_rules == PathRules::Windows && mayBeShortName(segment)) ||
-        escapedSegment(segment, false) != segment || m_taken.contains(foldedPath(folder + name))) {
+    const bool isSpecialName = segment.isEmpty() || isReservedName(segment) ||
+                               (m_rules == PathRules::Windows && mayBeShortName(segment));
+    if (isSpecialName || escapedSegment(segment, false) != segment ||
+        m_taken.contains(foldedPath(folder + name))) {
         const QByteArray mark = nameMark.toByteArray();
         const QByteArray rest = '=' + escapedSegment(segment, true);
         int &number = m_lastNumber[foldedPath(folder + mark + rest)];

@@ -52,8 +52,8 @@ std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListin
     } else {
         return ImportFault{.cause = ImportFault::Cause::BadFileName, .detail = printable(path)};
     }
-    const bool isSkipped = name == ".git" || status->type == Type::Link || status->type == Type::Special ||
-                           (isLeftOut && isLeftOut(item));
+    const bool isLinkOrSpecial = status->type == Type::Link || status->type == Type::Special;
+    const bool isSkipped = name == ".git" || isLinkOrSpecial || (isLeftOut && isLeftOut(item));
     (isSkipped                    ? listing.skipped
      : status->type == Type::File ? listing.files
                                   : listing.folders)

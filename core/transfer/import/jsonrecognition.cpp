@@ -109,8 +109,8 @@ bool isV2Shape(const JsonShape &shape)
         return true;
     if (shape.text("action") == "get" && hasNode && shape.hasOnly({"action", "node"}))
         return true;
-    return (shape.text("dir") == "true" && shape.has("nodes > key")) ||
-           (shape.has("key") && shape.has("modifiedindex") && shape.has("createdindex"));
+    const bool isDirectoryNode = shape.text("dir") == "true" && shape.has("nodes > key");
+    return isDirectoryNode || (shape.has("key") && shape.has("modifiedindex") && shape.has("createdindex"));
 }
 
 bool isApisixShape(const JsonShape &shape)
@@ -145,15 +145,14 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
         return V2Dump;
     const bool isPair = first.has("key") || first.has("keybase64");
     const bool hasValue = first.has("value") || first.has("valuebase64") || first.text("directory") == "true";
-    if (isPair && first.has("flags") &&
-        (isList || (first.is("flags", JsonStream::Kind::Number) && hasValue &&
-                    first.hasOnly({"key", "flags", "value"}))))
+    const bool isConsulItem =
+        first.is("flags", JsonStream::Kind::Number) && hasValue && first.hasOnly({"key", "flags", "value"});
+    if (isPair && first.has("flags") && (isList || isConsulItem))
         return Consul;
-    const bool isRecord =
-        isList ? isPair || hasValue || shapes.size() == 1
-               : isPair && (hasEtcdRevisions(first) ||
-                            (hasValue && first.hasOnly({"key", "keybase64", "value", "valuebase64",
-                                                        "directory", "lease", "ttl"})));
+    const bool isExportItem =
+        hasValue && first.hasOnly({"key", "keybase64", "value", "valuebase64", "directory", "lease", "ttl"});
+    const bool isSingleRecord = isPair && (hasEtcdRevisions(first) || isExportItem);
+    const bool isRecord = isList ? isPair || hasValue || shapes.size() == 1 : isSingleRecord;
     if (!isRecord)
         return Json;
     return areEncodedPairs(shapes) ? EtcdctlJson : Export;

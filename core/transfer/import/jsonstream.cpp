@@ -23,6 +23,11 @@ bool isJsonLetter(int c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
 }
 
+bool isJsonWordByte(int c)
+{
+    return isJsonDigit(c) || isJsonLetter(c) || c == '-' || c == '+' || c == '.';
+}
+
 bool isJsonNumber(const QByteArray &word)
 {
     const char *at = word.constData(); // ends with NUL
@@ -173,7 +178,7 @@ bool JsonStream::readName(int first)
 
 bool JsonStream::beginValue(int first)
 {
-    if (isJsonLetter(first) || isJsonDigit(first) || first == '-' || first == '+' || first == '.')
+    if (isJsonWordByte(first))
         return readWord();
     if (first != '{' && first != '[' && first != '"')
         return failAt(first);
@@ -188,8 +193,7 @@ bool JsonStream::readWord()
     m_word.resize(0);
     while (peek() >= 0) {
         const char *const from = m_at;
-        while (m_at != m_end &&
-               (isJsonDigit(*m_at) || isJsonLetter(*m_at) || *m_at == '-' || *m_at == '+' || *m_at == '.'))
+        while (m_at != m_end && isJsonWordByte(*m_at))
             ++m_at;
         if (!keep(&m_word, from))
             return false;

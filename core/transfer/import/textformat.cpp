@@ -134,8 +134,8 @@ std::optional<ImportFormat> formatOfSections(QByteArrayView start, const FirstLi
         return std::nullopt;
     if (named == Toml || named == Ini)
         return named;
-    if (named || lines.count(is.section) == 0 || lines.count(is.assignment) == 0 ||
-        (lines.begins(is.assignment) && certainSettings(lines, named)))
+    const bool mayHaveSections = !named && lines.count(is.section) > 0 && lines.count(is.assignment) > 0;
+    if (!mayHaveSections || (lines.begins(is.assignment) && certainSettings(lines, named)))
         return std::nullopt;
     constexpr qsizetype cutSize = 60'000; // an error after this offset may be due to `start` being cut off
     Coding coding(start.toByteArray());
