@@ -75,9 +75,9 @@ qsizetype codeSize(QByteArrayView bytes, Charset charset)
 /// ranges that glibc also decodes are accepted, so that a value reads the same on Windows and Linux.
 bool fillsGap(char32_t character, Charset charset)
 {
-    if (charset == Charset::Gb18030 ||
-        (charset == Charset::ShiftJis && character >= 0xe000 && character <= 0xe757) ||
-        (charset == Charset::Big5 && character >= 0xf6b1 && character <= 0xf848))
+    const bool isShiftJisPrivate = charset == Charset::ShiftJis && character >= 0xe000 && character <= 0xe757;
+    const bool isBig5Private = charset == Charset::Big5 && character >= 0xf6b1 && character <= 0xf848;
+    if (charset == Charset::Gb18030 || isShiftJisPrivate || isBig5Private)
         return false;
     return (character >= 0x80 && character <= 0x9f) || (character >= 0xe000 && character <= 0xf8ff);
 }

@@ -115,7 +115,7 @@ struct TextInput::State
     void unpackPiece()
     {
         for (const qsizetype wanted = unpacked.size() + textPiece;
-             unpacked.size() < wanted && !isDry && !stop;) {
+             unpacked.size() < wanted && !isExhausted && !stop;) {
             const bool isStart = bytesRead == 0;
             if (packedLeft.isEmpty()) {
                 packed.resize(textPiece);
@@ -133,10 +133,10 @@ struct TextInput::State
                 unpacked.append(std::exchange(packedLeft, {}));
             const bool isSound = !unpacker || unpacker->unpack(packedLeft, unpacked);
             unpackedBytes += unpacked.size() - before;
-            isDry = packed.isEmpty() && unpacked.size() == before;
+            isExhausted = packed.isEmpty() && unpacked.size() == before;
             if (stop)
                 return;
-            if (!isSound || (isDry && unpacker && !unpacker->isWhole()))
+            if (!isSound || (isExhausted && unpacker && !unpacker->isWhole()))
                 stop = {Damaged, facts.packing};
             else if (options.limit >= 0 && unpackedBytes > options.limit)
                 stop = {.cause = TooLarge, .limit = options.limit};
@@ -172,18 +172,18 @@ struct TextInput::State
     QByteArray decodePiece()
     {
         if (!isChecked()) {
-            hasEnded = isDry || stop;
+            hasEnded = isExhausted || stop;
             const QByteArray bytes = std::exchange(unpacked, {});
             return decoder ? QString(decoder->decode(bytes)).toUtf8() : QByteArray(bytes);
         }
         const Recoded recoded = recodeToUtf8(unpacked, facts.charset);
-        if (!recoded.ok() && (!recoded.isCutOff || isDry) && !stop) {
+        if (!recoded.ok() && (!recoded.isCutOff || isExhausted) && !stop) {
             const qint64 line = lineEnds + lineEndsIn(held + recoded.bytes) + 1;
             const std::optional<Charset> proposed = proposalAt(recoded.failedAt);
             stop = {.cause = NotInCharset, .line = line, .charset = facts.charset, .proposed = proposed};
         }
         unpacked.remove(0, recoded.ok() ? unpacked.size() : recoded.failedAt);
-        hasEnded = isDry || stop;
+        hasEnded = isExhausted || stop;
         return recoded.bytes;
     }
 
@@ -244,7 +244,7 @@ struct TextInput::State
     qsizetype taken = 0; // how many bytes of `ready` the caller has already read
     char fence = 0;
     bool hasBegun = false;
-    bool isDry = false; // the input is exhausted: all of it has gone into `unpacked`
+    bool isExhausted = false; // all of the input has gone into `unpacked`
     bool hasEnded = false;
     qint64 size = 0;
     qint64 bytesRead = 0;

@@ -20,7 +20,7 @@ public:
 
     bool unpack(QByteArrayView &input, QByteArray &output) override
     {
-        if (m_isWhole && input.isEmpty())
+        if (m_isAtStreamEnd && input.isEmpty())
             return true;
         UnpackedPiece piece;
         m_stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(input.data()));
@@ -30,8 +30,8 @@ public:
         const int state = inflate(&m_stream, Z_NO_FLUSH);
         input = input.last(m_stream.avail_in);
         output.append(piece.data(), qsizetype(piece.size() - m_stream.avail_out));
-        m_isWhole = state == Z_STREAM_END;
-        if (m_isWhole)
+        m_isAtStreamEnd = state == Z_STREAM_END;
+        if (m_isAtStreamEnd)
             inflateReset(&m_stream);
         return state == Z_OK || state == Z_STREAM_END || state == Z_BUF_ERROR;
     }
@@ -47,7 +47,7 @@ public:
 
     bool unpack(QByteArrayView &input, QByteArray &output) override
     {
-        if (m_isWhole && input.isEmpty())
+        if (m_isAtStreamEnd && input.isEmpty())
             return true;
         UnpackedPiece piece;
         ZSTD_inBuffer in{input.data(), size_t(input.size()), 0};
@@ -55,7 +55,7 @@ public:
         const size_t state = ZSTD_decompressStream(m_context, &out, &in);
         input = input.sliced(qsizetype(in.pos));
         output.append(piece.data(), qsizetype(out.pos));
-        m_isWhole = state == 0;
+        m_isAtStreamEnd = state == 0;
         return !ZSTD_isError(state);
     }
 

@@ -26,12 +26,12 @@ public:
     /// give more output even if `input` is empty. Returns false if the data is damaged.
     [[nodiscard]] virtual bool unpack(QByteArrayView &input, QByteArray &output) = 0;
     /// Whether a compressed stream has just ended, so that the input may end here without being truncated.
-    [[nodiscard]] bool isWhole() const { return m_isWhole; }
+    [[nodiscard]] bool isWhole() const { return m_isAtStreamEnd; }
 
 protected:
     Unpacker() = default;
 
-    bool m_isWhole = false;
+    bool m_isAtStreamEnd = false;
 };
 
 } // namespace etcdscope

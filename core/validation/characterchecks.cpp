@@ -18,8 +18,9 @@ bool isInvisible(char32_t c)
 {
     const bool isControl =
         (c < 0x20 && !QByteArrayView("\t\n\r\f\x1b").contains(char(c))) || (c >= 0x7f && c < 0xa0);
-    return isControl || looksLikeSpace(c) || c == 0xad || (c >= 0x200b && c <= 0x200f) ||
-           (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x2069) || c == 0xfeff;
+    const bool isZeroWidth = c == 0xad || (c >= 0x200b && c <= 0x200f) || c == 0xfeff;
+    const bool isLayoutMark = (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x2069);
+    return isControl || looksLikeSpace(c) || isZeroWidth || isLayoutMark;
 }
 
 /// Returns the ASCII quote that corresponds to the smart quote at `at`, or 0 if there is no smart quote.
@@ -154,8 +155,8 @@ Problems checkString(const Document &document, const Datum &string)
     const QByteArrayView content = isQuoted ? token.sliced(1, token.size() - 2) : token;
     const QByteArrayView word = content.trimmed();
     const auto isAlphanumeric = [](char c) { return std::isalnum(uchar(c)) != 0; };
-    if (content == QByteArrayView(string.text) && word.size() > 1 && !word.contains(' ') &&
-        isAlphanumeric(word.back()) && (isAlphanumeric(word.front()) || word.front() == '/'))
+    const bool isOneWord = content == QByteArrayView(string.text) && word.size() > 1 && !word.contains(' ');
+    if (isOneWord && isAlphanumeric(word.back()) && (isAlphanumeric(word.front()) || word.front() == '/'))
         findWhitespace(document, content, problems);
     return problems;
 }

@@ -92,8 +92,8 @@ bool isDamagedText(const Document &document, const DecodedValue &decoded)
         return false;
     if (syntaxOfKey(document.encoding.key, {}) != TextSyntax::Plain)
         return true;
-    return countControlBytes(bytes) == 0 && decoded.encoding.format == "binary" &&
-           (document.isNamedAsFile() || bytes.endsWith('\n') || bytes.startsWith("{\""));
+    const bool isPrintableBinary = countControlBytes(bytes) == 0 && decoded.encoding.format == "binary";
+    return isPrintableBinary && (document.isNamedAsFile() || bytes.endsWith('\n') || bytes.startsWith("{\""));
 }
 
 } // namespace
@@ -124,8 +124,10 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
     DecodedValue decoded = decodeValue(value, used, validationLimits(false));
     const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
     document.encoding = decoded.encoding;
-    if (!decoded.isUnwrapped() || decoded.decryptionProblem ||
-        (!decoder.isText && !(used.format.isEmpty() && isDamagedText(document, decoded)))) {
+    const bool hasContent = decoded.isUnwrapped() && !decoded.decryptionProblem;
+    const bool hasText =
+        hasContent && (decoder.isText || (used.format.isEmpty() && isDamagedText(document, decoded)));
+    if (!hasText) {
         document.tree = std::move(decoded.datum);
         document.error = decoded.error;
         return document;

@@ -130,10 +130,12 @@ private:
 
     [[nodiscard]] bool mayRepeat(const Datum &name, const Datum &value) const
     {
-        const bool isIni = m_document.syntax == TextSyntax::Ini;
-        return m_allowsRepeats || (m_document.syntax == TextSyntax::Yaml && name.text == "<<") ||
-               (isIni && (value.kind == Datum::Kind::Map ? !m_isCommonIni : isListSetting(name.text))) ||
-               (m_document.syntax == TextSyntax::Env && mayRepeatInShell(name, value));
+        const bool isYamlMerge = m_document.syntax == TextSyntax::Yaml && name.text == "<<";
+        if (m_allowsRepeats || isYamlMerge)
+            return true;
+        if (m_document.syntax == TextSyntax::Ini)
+            return value.kind == Datum::Kind::Map ? !m_isCommonIni : isListSetting(name.text);
+        return m_document.syntax == TextSyntax::Env && mayRepeatInShell(name, value);
     }
 
     /// Whether the name repeats on purpose, as in `PATH=$PATH:x`, or its line continues the one above.

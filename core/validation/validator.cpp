@@ -81,10 +81,10 @@ Problem problemOfError(const Document &document)
 {
     using enum DecodingProblem;
     const DecodingError &error = *document.error;
-    const bool hasNoVerdict = document.isTemplate || document.isUnsupported || error.problem == TooLarge ||
-                              error.problem == TooDeep || error.problem == Repetitive ||
-                              error.problem == Encrypted || error.problem == NoSchema;
-    if (hasNoVerdict)
+    const bool exceedsLimit =
+        error.problem == TooLarge || error.problem == TooDeep || error.problem == Repetitive;
+    const bool lacksKeyOrSchema = error.problem == Encrypted || error.problem == NoSchema;
+    if (document.isTemplate || document.isUnsupported || exceedsLimit || lacksKeyOrSchema)
         return {.kind = Problem::Kind::NotChecked, .error = error, .isTemplate = document.isTemplate};
     Problem problem = document.problemAt(Problem::Kind::Syntax, error.offset, error.offset + 1);
     problem.error = error;
@@ -215,8 +215,8 @@ void Siblings::add(const QByteArray &value, const Encoding &encoding)
 ValidationResult validate(const Validation &write)
 {
     const Encoding &encoding = write.encoding;
-    if (!write.previous && !write.siblings.shape() && !write.shownText && expectsJsonOrNothing(encoding) &&
-        isCleanJson(write.value))
+    const bool hasContext = write.previous || write.siblings.shape() || write.shownText;
+    if (!hasContext && expectsJsonOrNothing(encoding) && isCleanJson(write.value))
         return {.syntax = TextSyntax::Json};
     const bool isUnchanged = write.previous == write.value;
     if (write.previous && !isUnchanged) {

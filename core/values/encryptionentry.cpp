@@ -126,8 +126,8 @@ bool EncryptionKey::isUsable() const
         return false;
     if (by->provider == "secretbox")
         return secret.size() == crypto_secretbox_KEYBYTES;
-    return (by->provider == "aescbc" || by->provider == "aesgcm") &&
-           (secret.size() == 16 || secret.size() == 24 || secret.size() == 32);
+    const bool isAes = by->provider == "aescbc" || by->provider == "aesgcm";
+    return isAes && (secret.size() == 16 || secret.size() == 24 || secret.size() == 32);
 }
 
 std::optional<QByteArray> EncryptionKey::decrypt(QByteArrayView body, QByteArrayView etcdKey) const

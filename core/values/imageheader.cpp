@@ -30,7 +30,8 @@ QSize jpegSize(QByteArrayView bytes)
 {
     for (qsizetype at = 2; bigEndianAt<quint8>(bytes, at) == 0xff;) {
         const auto marker = bigEndianAt<quint8>(bytes, at + 1);
-        if (marker >= 0xc0 && marker <= 0xcf && marker != 0xc4 && marker != 0xc8 && marker != 0xcc)
+        const bool isTableOrReserved = marker == 0xc4 || marker == 0xc8 || marker == 0xcc;
+        if (marker >= 0xc0 && marker <= 0xcf && !isTableOrReserved)
             return {bigEndianAt<quint16>(bytes, at + 7), bigEndianAt<quint16>(bytes, at + 5)};
         at += marker == 0xff ? 1 : 2 + bigEndianAt<quint16>(bytes, at + 2); // 0xff is padding
     }

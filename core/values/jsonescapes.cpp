@@ -26,13 +26,14 @@ std::optional<char16_t> escapedUnitAt(QByteArrayView text, qsizetype at)
 
 bool hasVisibleGlyph(char32_t c)
 {
-    // These are variation selectors, silent vowels and the blank of Braille.
-    const bool isBlank = (c >= 0xfe00 && c <= 0xfe0f) || (c >= 0xe0100 && c <= 0xe01ef) ||
-                         (c >= 0x180b && c <= 0x180f) || c == 0x17b4 || c == 0x17b5 || c == 0x2800;
+    const bool isVariationSelector = (c >= 0xfe00 && c <= 0xfe0f) || (c >= 0xe0100 && c <= 0xe01ef);
+    const bool isMongolianSelector = c >= 0x180b && c <= 0x180f;
+    const bool isSilentVowelOrBlankBraille = c == 0x17b4 || c == 0x17b5 || c == 0x2800;
+    const bool isBlank = isVariationSelector || isMongolianSelector || isSilentVowelOrBlankBraille;
     const QChar::Category category = QChar::category(c);
-    return !isBlank && !isInvisibleCharacter(c) && category != QChar::Other_Control &&
-           category != QChar::Other_Surrogate && category != QChar::Other_PrivateUse &&
-           category != QChar::Other_NotAssigned && c != QChar::ObjectReplacementCharacter;
+    const bool hasNoGlyph = category == QChar::Other_Control || category == QChar::Other_Surrogate ||
+                            category == QChar::Other_PrivateUse || category == QChar::Other_NotAssigned;
+    return !isBlank && !isInvisibleCharacter(c) && !hasNoGlyph && c != QChar::ObjectReplacementCharacter;
 }
 
 /// Returns the offset of the next escape that JSON does not require, or the size of the text.
@@ -69,8 +70,8 @@ JsonCharacter JsonCharacter::read(QByteArrayView text, qsizetype at)
 
 bool JsonCharacter::isOptionalEscape() const
 {
-    return spelling[0] == '\\' && codePoint != invalid && codePoint != '"' && codePoint != '\\' &&
-           hasVisibleGlyph(codePoint);
+    const bool isValidEscape = spelling[0] == '\\' && codePoint != invalid;
+    return isValidEscape && codePoint != '"' && codePoint != '\\' && hasVisibleGlyph(codePoint);
 }
 
 bool hasOptionalEscapes(QByteArrayView text)

@@ -36,9 +36,8 @@ std::string_view asStringView(QByteArrayView bytes)
 bool isSecretObject(const Datum &datum)
 {
     const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
-    return kind != nullptr && kind->text == "Secret" &&
-           (datum.find("metadata") != nullptr || datum.find("data") != nullptr ||
-            datum.find("stringData") != nullptr);
+    const bool hasSecretKind = kind != nullptr && kind->text == "Secret";
+    return hasSecretKind && (datum.find("metadata") || datum.find("data") || datum.find("stringData"));
 }
 
 bool holdsSecretObject(const Datum &datum)
@@ -99,9 +98,9 @@ std::optional<DecodedSecret> readSecret(const QByteArray &value, const Encoding 
         const bool isInText = !decoded.error && decoderOf(format).isText && !isSecretObject(object);
         return DecodedSecret{std::move(object), isInText};
     }
-    const bool isSound = !decoded.error && !isProtobufSecret(bytes) &&
-                         (format == "json" || format == "cbor" || format == "kubernetes" ||
-                          (format == "yaml" && !endsBeforeKind(bytes)));
+    const bool detectsTruncation = format == "json" || format == "cbor" || format == "kubernetes";
+    const bool isDecoded = !decoded.error && !isProtobufSecret(bytes);
+    const bool isSound = isDecoded && (detectsTruncation || (format == "yaml" && !endsBeforeKind(bytes)));
     return isSound ? std::nullopt : std::optional(DecodedSecret());
 }
 
@@ -177,9 +176,10 @@ private:
         for (size_t i = 0; i < datum.items.size(); ++i) {
             const Datum *const name = isMap && i % 2 == 1 ? &datum.items[i - 1] : nullptr;
             const std::string inner = place + '/' + (name != nullptr ? name->text : std::to_string(i));
-            if (name != nullptr &&
-                (name->kind != Datum::Kind::Text || inner.ends_with("/last-applied-configuration") ||
-                 inner.ends_with("cattle.io/applied") || inner.ends_with("/token-secret.value")))
+            const bool isCopy = inner.ends_with("/last-applied-configuration") ||
+                                inner.ends_with("cattle.io/applied") ||
+                                inner.ends_with("/token-secret.value");
+            if (name != nullptr && (name->kind != Datum::Kind::Text || isCopy))
                 mask(datum.items[i], inner);
             else
                 coverCopies(datum.items[i], inner);

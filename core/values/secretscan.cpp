@@ -327,9 +327,10 @@ private:
                 return end;
             }
         }
+        const bool endsElement = c == '/' && (byte(at - 1) == '<' || byte(at + 1) == '>');
         if (c == '{' || c == '[')
             open({});
-        else if (c == '}' || c == ']' || (c == '/' && (byte(at - 1) == '<' || byte(at + 1) == '>')))
+        else if (c == '}' || c == ']' || endsElement)
             close();
         else if (c == '>' && std::exchange(m_isInTag, false) && byte(at - 1) != '/')
             return takeElementText(at + 1);
@@ -373,8 +374,8 @@ private:
         char separator = byte(at);
         if (separator == ':' || separator == '=') {
             // The colon is no assignment in a URL, in host:port, or in image:tag.
-            if (separator == ':' && !isQuoted &&
-                (from(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
+            const bool isBareColon = separator == ':' && !isQuoted;
+            if (isBareColon && (from(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
                 return end;
             at = skip(at + (startsWithOneOf(from(at), {"=> ", ":= "}) ? 2 : 1), " \t");
         } else {
@@ -408,8 +409,8 @@ private:
             return isList && field.role != NameRole::None ? takeItems(field, at + 1) : at + 1;
         }
         const bool hasRealLine = field.ownsLine && !m_isInString && byte(m_lineStart - 1) != 'n';
-        const bool isBelow = hasRealLine && (byte(at) == '\r' || byte(at) == '\n' ||
-                                             (byte(at) == '#' && field.separator == ':'));
+        const bool isYamlComment = byte(at) == '#' && field.separator == ':';
+        const bool isBelow = hasRealLine && (byte(at) == '\r' || byte(at) == '\n' || isYamlComment);
         if (isBelow)
             m_levels.push_back({field.name, field.column});
         if (field.role == NameRole::None)
@@ -445,7 +446,8 @@ private:
         const size_t opening = skip(at, "\\");
         const size_t escapes = opening - at;
         const char quote = byte(opening);
-        if ((quote != '"' && quote != '\'') || (quote == '"' && m_isInString && escapes == 0))
+        const bool endsOuterString = quote == '"' && m_isInString && escapes == 0;
+        if ((quote != '"' && quote != '\'') || endsOuterString)
             return at;
         if (byte(opening + 1) == quote && byte(opening + 2) == quote) {
             const size_t end = find(opening + 3, part(opening, opening + 3));
@@ -476,8 +478,11 @@ private:
             stops = "& \t";
         size_t end = from(at).starts_with("${") ? until(at, "} \n\"") : at; // skip the "}" of "${VAR}"
         end += end > at && byte(end) == '}' ? 1 : 0;
+        const auto endsInString = [this](size_t offset) {
+            return m_isInString && (m_text[offset] == '"' || from(offset).starts_with("\\n"));
+        };
         while (end < m_text.size() && m_text[end] != '\n' && stops.find(m_text[end]) == nowhere &&
-               !(m_isInString && (m_text[end] == '"' || from(end).starts_with("\\n"))))
+               !endsInString(end))
             end += m_text[end] == '\\' && end + 1 < m_text.size() ? 2 : 1;
         add(field.role, at, end);
         return end;
@@ -489,9 +494,11 @@ private:
         size_t end = until(at, "\r\n");
         std::string_view line = part(at, end);
         // In `PGPASSWORD=x /bin/backup`, the command is no secret.
-        if (const size_t space = line.find(' ');
-            field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower) &&
-            space != nowhere && (line.find_first_of("/%=", space) != nowhere || line.find(" -") != nowhere)) {
+        const size_t space = line.find(' ');
+        const bool isShellVariable =
+            field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower);
+        if (isShellVariable && space != nowhere &&
+            (line.find_first_of("/%=", space) != nowhere || line.find(" -") != nowhere)) {
             add(field.role, at, at + space);
             return at + space;
         }

@@ -209,6 +209,9 @@ bool SettingsText::takeQuoted(QByteArray &value)
     constexpr QByteArrayView escapes = "nrt\"\\$`";
     constexpr QByteArrayView meanings = "\n\r\t\"\\$`";
     const bool isLenient = m_use == Use::Decoding;
+    const auto isEscapable = [isLenient](char c) {
+        return c == '\'' || (isLenient && (c == '"' || c == '\\'));
+    };
     char quote = 0;
     for (; m_at < m_text.size(); ++m_at) {
         const char c = m_text[m_at];
@@ -217,7 +220,7 @@ bool SettingsText::takeQuoted(QByteArray &value)
             if (!isLenient && c == m_text[m_at - 1] && !m_text.first(m_at).endsWith("\\'"))
                 break; // refuse "say ""hi""", because joining its parts would drop the inner quotes
             quote = c;
-        } else if (quote == 0 && (next == '\'' || (isLenient && (next == '"' || next == '\\')))) {
+        } else if (quote == 0 && isEscapable(next)) {
             value += m_text[++m_at];
         } else if (quote == 0 && (!isLenient || isAt(" \t\r\n"))) {
             break;
@@ -246,8 +249,8 @@ QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
             fail(Fault::Cause::BadUnicodeEscape, line, m_at);
         text += std::exchange(escaped, {}).toUtf8();
     };
-    while (!m_fault && m_at < m_text.size() && !isAt("\r\n") &&
-           !(isName && (isAt("=:") || blankAt(m_at) > 0))) {
+    const auto isAtNameEnd = [&] { return isName && (isAt("=:") || blankAt(m_at) > 0); };
+    while (!m_fault && m_at < m_text.size() && !isAt("\r\n") && !isAtNameEnd()) {
         const QByteArrayView from = rest();
         if (from.startsWith("\\u")) {
             const QByteArray digits = from.sliced(2, std::min<qsizetype>(4, from.size() - 2)).toByteArray();
@@ -279,7 +282,7 @@ QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
 
 bool SettingsText::takesAsSyntax()
 {
-    m_doubtfulLine = m_doubtfulLine == 0 ? m_line : m_doubtfulLine;
+    m_ambiguousLine = m_ambiguousLine == 0 ? m_line : m_ambiguousLine;
     return m_use != Use::LiteralImport;
 }
 

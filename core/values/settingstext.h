@@ -52,7 +52,7 @@ public:
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype bytesRead() const { return m_at; }
     /// The first line whose meaning depends on LiteralImport, and the first with an unquoted backtick.
-    [[nodiscard]] qint64 doubtfulLine() const { return m_doubtfulLine; }
+    [[nodiscard]] qint64 doubtfulLine() const { return m_ambiguousLine; }
     [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
 
 private:
@@ -76,7 +76,7 @@ private:
     const Use m_use;
     qsizetype m_at = 0;
     qint64 m_line = 1; // the number of the line that contains m_at
-    qint64 m_doubtfulLine = 0;
+    qint64 m_ambiguousLine = 0;
     qint64 m_backtickLine = 0;
     std::optional<Fault> m_fault;
 };

@@ -109,8 +109,8 @@ bool beginsAsPlainText(const QByteArray &begin)
         std::ranges::any_of(QByteArrayList{"apiVersion", "kind", "data", "Data", "k8s"},
                             [&begin](const QByteArray &word) { return begin.contains(word); });
     const Detection detection = detectValue(begin);
-    return !mayBeEncoded && !mayBeObject && detection.format != ValueFormat::Binary &&
-           detection.content == KnownContent::None && richSummary(begin).isEmpty();
+    const bool isText = detection.format != ValueFormat::Binary && detection.content == KnownContent::None;
+    return !mayBeEncoded && !mayBeObject && isText && richSummary(begin).isEmpty();
 }
 
 QString lineOfText(const QByteArray &text, const Encoding &chosen)
@@ -226,8 +226,8 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
     if (std::optional<DecodedValue> decoded =
             begin.size() == size ? quickDecoding(begin, encoding) : std::nullopt)
         return lineOfDecoded(*decoded, encoding, quickLineLimits());
-    if (size <= ValueLine::maxBytes || begin.isEmpty() ||
-        !(encoding.isAutomatic() || encoding.isBare("text") || encoding.isBare("json")))
+    const bool mayBePlainText = encoding.isAutomatic() || encoding.isBare("text") || encoding.isBare("json");
+    if (size <= ValueLine::maxBytes || begin.isEmpty() || !mayBePlainText)
         return std::nullopt;
     // `begin` may end inside a UTF-8 character, so its last character is never used.
     const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();

@@ -23,9 +23,10 @@ bool isInvisibleCharacter(char32_t character)
         return character < ' ' && character != '\t' && character != '\n' && character != '\r';
     const QChar::Category category = QChar::category(character);
     // Unicode counts the grapheme joiner and the Hangul fillers as a mark and as letters.
-    return category == QChar::Other_Control || category == QChar::Other_Format || QChar::isSpace(character) ||
-           character == 0x034f || character == 0x115f || character == 0x1160 || character == 0x3164 ||
-           character == 0xffa0;
+    const bool isFiller =
+        character == 0x115f || character == 0x1160 || character == 0x3164 || character == 0xffa0;
+    const bool isControl = category == QChar::Other_Control || category == QChar::Other_Format;
+    return isControl || QChar::isSpace(character) || character == 0x034f || isFiller;
 }
 
 QString markedText(QStringView text)

@@ -26,8 +26,9 @@ QByteArrayList tokenParts(QByteArrayView bytes)
     if (const QByteArrayView scheme("Bearer "); token.startsWith(scheme))
         token = token.sliced(scheme.size());
     const auto isOfToken = [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
-               c == '_' || c == '=' || c == '.';
+        const bool isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+        const bool isPunctuation = c == '-' || c == '_' || c == '=' || c == '.';
+        return isLetter || (c >= '0' && c <= '9') || isPunctuation;
     };
     // Base64 of "{" begins with an "e".
     return token.startsWith('e') && std::ranges::all_of(token, isOfToken) ? token.toByteArray().split('.')

@@ -101,8 +101,8 @@ private:
             if (m_isEdit && !names.insert(name.text).second)
                 return fail(DecodingProblem::DuplicateField, name);
             const MessageField *const field = type ? apiFieldNamed(*type, name.text) : nullptr;
-            if (m_isEdit && type && !field && !origin && type != &typeOfOtherKinds() &&
-                !isImpliedMember(*type, name, value))
+            const bool isNewUnknownName = m_isEdit && type && !field && !origin;
+            if (isNewUnknownName && type != &typeOfOtherKinds() && !isImpliedMember(*type, name, value))
                 return fail(DecodingProblem::UnknownField, name);
             if (!(field ? fieldValue(value, origin, *field) : element(value, origin, values)))
                 return failedIn(u'.' + QString::fromStdString(name.text).left(253));

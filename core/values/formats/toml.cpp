@@ -182,8 +182,8 @@ Datum decodeToml(Coding &coding)
 QByteArray encodeToml(Coding &coding, const Datum &wanted, const Datum *former)
 {
     return replaceScalars(coding, wanted, former, decodeToml, [](const Datum &value, QByteArrayView token) {
-        const bool isTime = token.size() >= 5 && token[0] != '"' && token[0] != '\'' &&
-                            ((token.size() >= 10 && token[4] == '-') || token[2] == ':');
+        const bool mayBeTime = token.size() >= 5 && token[0] != '"' && token[0] != '\'';
+        const bool isTime = mayBeTime && ((token.size() >= 10 && token[4] == '-') || token[2] == ':');
         return isTime ? value.bytes() : notationLine(value);
     });
 }
