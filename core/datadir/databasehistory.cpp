@@ -24,10 +24,11 @@ DatabaseHistory::DatabaseHistory(const SnapshotContents &contents)
 {
     if (const std::optional<DatabaseLoss> &loss = contents.facts.loss) {
         m_isGarbled = loss->isGarbled;
+        const bool isComplete = loss->gaps.empty() && loss->uncertainUpTo == 0 && !loss->isEndLost;
+        const bool isCertain =
+            loss->doubted.empty() && !m_isGarbled && loss->shown != RecoveryChoice::Keys::Uncertain;
         // Without an intact bucket "meta", the compaction revision is unknown.
-        m_isIntact = loss->gaps.empty() && loss->doubted.empty() && loss->uncertainUpTo == 0 &&
-                     !loss->isEndLost && !m_isGarbled && loss->shown != RecoveryChoice::Keys::Uncertain &&
-                     !loss->damagedBuckets.contains("meta");
+        m_isIntact = isComplete && isCertain && !loss->damagedBuckets.contains("meta");
     }
 }
 
@@ -100,7 +101,8 @@ bool DatabaseHistory::mayHaveWritten(const RequestWrites::Write &write, const St
         return false;
     // A stored value with a zeroed sector may differ from the put's value, so it is not compared.
     const std::optional<DatabaseLoss> &loss = m_contents.facts.loss;
-    return put.keepsValue || (loss && loss->zeroedValues > 0 && !loss->isCertain(version.modRevision)) ||
+    const bool mayBeZeroed = loss && loss->zeroedValues > 0 && !loss->isCertain(version.modRevision);
+    return put.keepsValue || mayBeZeroed ||
            (put.value.size() == version.valueSize && valueOf(version).value_or(put.value) == put.value);
 }
 
@@ -199,9 +201,9 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint6
 
 bool DatabaseHistory::mayHaveMade(const RequestWrites &row, qint64 revision) const
 {
-    return revision > 1 &&
-           (row.isUnknown() || row.entry.mayBeOverwritten || mayHaveMade(row, Branch::Success, revision) ||
-            mayHaveMade(row, Branch::Failure, revision));
+    const bool mayBeAnyRequest = row.isUnknown() || row.entry.mayBeOverwritten;
+    return revision > 1 && (mayBeAnyRequest || mayHaveMade(row, Branch::Success, revision) ||
+                            mayHaveMade(row, Branch::Failure, revision));
 }
 
 bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const RevisionBounds &before) const

@@ -222,8 +222,9 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
 bool fillGapsFromLog(const MemberFiles &files, SnapshotContents &contents, SnapshotProgress &progress)
 {
     const std::optional<DatabaseLoss> &loss = contents.facts.loss;
-    if (!loss || loss->isGarbled || loss->damagedBuckets.contains("meta") || contents.lostRevisions.empty() ||
-        files.databaseIndex <= 0 || files.databaseIndex >= RevisionBounds::unbounded)
+    const bool isRepairable = loss && !loss->isGarbled && !loss->damagedBuckets.contains("meta");
+    const bool hasAppliedIndex = files.databaseIndex > 0 && files.databaseIndex < RevisionBounds::unbounded;
+    if (!isRepairable || contents.lostRevisions.empty() || !hasAppliedIndex)
         return false;
     const RaftLog &log = *files.log;
     const GapAnchor end{files.databaseIndex + 1,

@@ -368,9 +368,9 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
 bool mayHavePassword(const LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;
-    return request.kind == Unknown || request.kind == SignIn || request.name == "user-add" ||
-           request.name == "user-passwd" ||
-           (request.kind == V2 && !request.subject.isEmpty() && !isV2Key(request.subject));
+    const bool setsPassword = request.name == "user-add" || request.name == "user-passwd";
+    const bool mayBeV2User = request.kind == V2 && !request.subject.isEmpty() && !isV2Key(request.subject);
+    return request.kind == Unknown || request.kind == SignIn || setsPassword || mayBeV2User;
 }
 
 void collectKeySteps(const LoggedRequest::Step &step, std::vector<const LoggedRequest::Step *> &steps)

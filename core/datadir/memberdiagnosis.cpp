@@ -206,10 +206,12 @@ private:
             !loss->damagedBuckets.contains("meta") && !loss->isGarbled && loss->usesOlderMeta == lacksMeta;
         const bool hasLostPages =
             loss->badPages > (lacksMeta ? 1 : 0) || !loss->gaps.empty() || !loss->damagedBuckets.isEmpty();
+        const bool stopsStart = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled;
+        const bool mayStopStart = hasLostPages || loss->isGarbled || loss->missingBytes > 0;
         add({.kind = Kind::DatabaseDamaged,
-             .effect = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled  ? Effect::StopsStart
-                       : hasLostPages || loss->isGarbled || loss->missingBytes > 0 ? Effect::MayStopStart
-                                                                                   : Effect::Starts});
+             .effect = stopsStart     ? Effect::StopsStart
+                       : mayStopStart ? Effect::MayStopStart
+                                      : Effect::Starts});
     }
 
     /// etcd preallocates its next WAL segment, and exits if it cannot write it.
@@ -219,8 +221,8 @@ private:
         if (m_folder.wal.empty() || m_folder.wal.begin()->second.unpacked)
             return;
         const QStorageInfo disk(m_folder.wal.begin()->second.path);
-        if (disk.isValid() && disk.isReady() && !disk.isReadOnly() && disk.bytesTotal() > 0 &&
-            disk.bytesAvailable() < segmentBytes)
+        const bool isWritable = disk.isValid() && disk.isReady() && !disk.isReadOnly();
+        if (isWritable && disk.bytesTotal() > 0 && disk.bytesAvailable() < segmentBytes)
             add({.kind = Kind::DiskFull, .index = disk.bytesAvailable()});
     }
 

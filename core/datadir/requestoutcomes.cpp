@@ -4,6 +4,7 @@
 #include "core/datadir/databasehistory.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/replay/firstrequests.h"
+#include "core/datadir/replay/storedmessage.h"
 #include "core/snapshot/snapshotcontents.h"
 
 #include <QHashFunctions>
@@ -105,13 +106,10 @@ private:
 
     [[nodiscard]] std::optional<qint64> storedAuthRevision() const
     {
-        const auto bucket = m_files.contents->records.find("auth");
-        if (isDamaged("auth") || bucket == m_files.contents->records.end())
+        const QByteArray *const revision = recordIn(m_files.contents->records, "auth", "authRevision");
+        if (isDamaged("auth") || !revision || revision->size() != 8)
             return std::nullopt;
-        const auto item = bucket->second.find("authRevision");
-        if (item == bucket->second.end() || item->second.size() != 8)
-            return std::nullopt;
-        return qFromBigEndian<qint64>(item->second.constData());
+        return qFromBigEndian<qint64>(revision->constData());
     }
 
     [[nodiscard]] bool mustWrite(qsizetype row, const RequestWrites &one, const RevisionBounds &before) const
@@ -287,9 +285,9 @@ private:
                 continue;
             }
             // Fast path: the bounds prove that the row created one revision, so it need not be read again.
-            if (const RevisionBounds before = m_outcomes.boundsBefore(row);
-                before.isExact() && now.isExact() && now.low == before.low + 1 &&
-                !rowAt(row).writesOnFailure && !entry.mayBeOverwritten) {
+            const RevisionBounds before = m_outcomes.boundsBefore(row);
+            const bool madeRevision = before.isExact() && now.isExact() && now.low == before.low + 1;
+            if (madeRevision && !rowAt(row).writesOnFailure && !entry.mayBeOverwritten) {
                 rowAt(row).effect = quint8(Effect::Changed);
                 rowAt(row).branch = quint8(rowAt(row).isTransaction ? Branch::Success : Branch::Unknown);
                 m_outcomes.m_numbered.push_back(quint32(row));
@@ -355,9 +353,9 @@ private:
     {
         const RequestOutcomes::Row &one = rowAt(row);
         const auto effect = Effect(one.effect);
-        return effect == Effect::Unknown ||
-               (effect == Effect::Changed && !m_outcomes.boundsBefore(row).isExact()) ||
-               (one.isTransaction && effect != Effect::Refused && Branch(one.branch) == Branch::Unknown);
+        const bool lacksRevision = effect == Effect::Changed && !m_outcomes.boundsBefore(row).isExact();
+        const bool lacksBranch = one.isTransaction && Branch(one.branch) == Branch::Unknown;
+        return effect == Effect::Unknown || lacksRevision || (lacksBranch && effect != Effect::Refused);
     }
 
     [[nodiscard]] bool fitsDatabase(const ReplayedRow &one) const

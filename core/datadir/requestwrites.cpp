@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/requestwrites.h"
 
+#include "core/datadir/replay/replayverdict.h"
+
 namespace etcdscope {
 
 namespace {
@@ -15,9 +17,7 @@ LoggedRequest decodedRow(RaftLog::Reader &reader, qsizetype row, bool isConfChan
 
 KeyRange RequestWrites::Write::range() const
 {
-    return !isRange()                              ? KeyRange::single(step->key)
-           : step->rangeEnd == QByteArray(1, '\0') ? KeyRange::from(step->key)
-                                                   : KeyRange::span(step->key, step->rangeEnd);
+    return requestedRange(step->key, step->rangeEnd);
 }
 
 RequestWrites::RequestWrites(const RaftLog &log, RaftLog::Reader &reader, qsizetype row)
@@ -39,8 +39,8 @@ void RequestWrites::add(const LoggedRequest::Step &step, Branch branch, bool isN
     using Kind = LoggedRequest::Kind;
     if (step.kind == Kind::Put || step.kind == Kind::Delete)
         writes.push_back({&step, branch, isNested});
-    if (step.kind == Kind::Unknown || step.lease != 0 || step.keepsValue || step.keepsLease ||
-        step.revision > 0)
+    const bool needsExistingKey = step.keepsValue || step.keepsLease;
+    if (step.kind == Kind::Unknown || step.lease != 0 || needsExistingKey || step.revision > 0)
         m_needs[branch == Branch::Failure] = true;
     for (const auto *inner : {&step.success, &step.failure}) {
         for (const LoggedRequest::Step &one : *inner)

@@ -38,6 +38,13 @@ bool isRaftIndex(quint64 number)
     return number < 1ULL << 56;
 }
 
+bool isRaftEntry(const LogRecordData &data)
+{
+    const auto [type, term, index] = data.numbers;
+    const bool hasPosition = isRaftTerm(term) && index > 0 && isRaftIndex(index);
+    return type <= 2 && hasPosition && data.bytesField != 3;
+}
+
 } // namespace
 
 class SegmentScan::Scanner final
@@ -138,7 +145,7 @@ private:
         const auto [first, second, third] = data.numbers;
         switch (type) {
         case LogRecord::Type::Entry:
-            if (first > 2 || !isRaftTerm(second) || third == 0 || !isRaftIndex(third) || data.bytesField == 3)
+            if (!isRaftEntry(data))
                 return false;
             addEntry(qint64(third), qint64(second), first != 0);
             return true;

@@ -5,15 +5,14 @@
 #include "core/base/varint.h"
 #include "core/base/wholefile.h"
 #include "core/datadir/boltwriter.h"
+#include "core/datadir/replay/storedmessage.h"
 #include "core/snapshot/snapshotcontents.h"
 
 #include <QUuid>
-#include <QtEndian>
 
 #include <openssl/evp.h>
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -21,8 +20,6 @@
 namespace etcdscope {
 
 namespace {
-
-using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
 
 constexpr qsizetype writtenPieceSize = qsizetype(1024) * 1024;
 
@@ -55,16 +52,9 @@ private:
     bool m_isValid = false;
 };
 
-QByteArray bigEndianBytes(qint64 number)
-{
-    QByteArray bytes(8, '\0');
-    qToBigEndian(number, bytes.data());
-    return bytes;
-}
-
 QByteArray revisionAsStored(qint64 main, qint64 sub)
 {
-    return bigEndianBytes(main) + '_' + bigEndianBytes(sub);
+    return storedNumber(main) + '_' + storedNumber(sub);
 }
 
 /// Appends a protobuf tag and `number`, which is the field's value or length. Appends nothing for 0.
@@ -154,7 +144,7 @@ BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnap
         meta["scheduledCompactRev"] = revisionAsStored(written.revision, 0);
         meta["finishedCompactRev"] = revisionAsStored(written.revision, 0);
     }
-    meta["consistent_index"] = bigEndianBytes(contents.facts.appliedIndex);
+    meta["consistent_index"] = storedNumber(contents.facts.appliedIndex);
     return records;
 }
 

@@ -168,14 +168,14 @@ private:
     {
         using enum SnapshotFault::Kind;
         const RawFile &file = m_contents->file;
+        const bool isDamaged = fault && (fault->kind == Damaged || fault->kind == Truncated);
         if (!fault || fault->kind == NoDatabase || fault->kind == NotOfEtcd) {
             m_database.state = !fault ? State::Read : file.size() == 0 ? State::Empty : State::Unusable;
             m_database.hasMetaPage = file.size() == 0 || hasMetaPage(file);
             m_files->databaseBytes = file.size();
         } else if (fault->kind == Missing) {
             m_database.state = State::Missing;
-        } else if (fault->kind == Damaged || fault->kind == Truncated || fault->kind == Cancelled ||
-                   (fault->kind == Changed && !m_files->isInUse)) {
+        } else if (isDamaged || fault->kind == Cancelled || (fault->kind == Changed && !m_files->isInUse)) {
             return fault;
         } else {
             m_database.state = State::NotRead;

@@ -234,8 +234,8 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
                 const qint64 shared = std::min(last, forks[from][other].value_or(last + 1) - 1);
                 if (witness.log)
                     logs.push_back({.survivor = &witness, .foundOn = other, .last = shared});
-                if (!history->changes && witness.changes && shared == last && witness.keptIndex == last &&
-                    witness.revision == source.revision)
+                const bool endsAtLast = shared == last && witness.keptIndex == last;
+                if (!history->changes && witness.changes && endsAtLast && witness.revision == source.revision)
                     history = &witness;
             }
             takeFromLogs(loss, std::move(logs), after, isCancelled);
@@ -246,6 +246,12 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
         }
     }
     return losses;
+}
+
+/// Revisions grow with the index. So a higher index with a lower revision proves that the cluster has split.
+bool isAheadWithLowerRevision(const Survivor &one, const Survivor &other)
+{
+    return one.keptIndex > other.keptIndex && one.revision > 0 && one.revision < other.revision;
 }
 
 void findMissingMembers(SurvivorComparison &comparison, const std::vector<size_t> &order)
@@ -305,12 +311,8 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
             const std::optional<qint64> fork = forkOfLogs(all[one], all[other], isCancelled);
             forks[one][other] = forks[other][one] = fork;
             result.isSplit |= fork && *fork <= std::min(all[one].keptIndex, all[other].keptIndex);
-            // Revisions grow with the index. So a higher index with a lower revision proves a split.
-            result.isSplit |=
-                all[one].revision > 0 && all[other].revision > 0 &&
-                all[one].keptIndex != all[other].keptIndex && all[one].revision != all[other].revision &&
-                hasTerms &&
-                (all[one].keptIndex < all[other].keptIndex) != (all[one].revision < all[other].revision);
+            result.isSplit |= hasTerms && (isAheadWithLowerRevision(all[one], all[other]) ||
+                                           isAheadWithLowerRevision(all[other], all[one]));
         }
     }
     result.losses.resize(all.size());

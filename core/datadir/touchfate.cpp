@@ -28,9 +28,10 @@ bool TouchFate::wasRun(const RequestWrites::Write *write) const
     using Branch = RequestOutcome::Branch;
     const Branch branch = write ? write->branch : Branch::Success;
     const Branch taken = m_outcome.branch == Branch::Unknown ? Branch::Success : m_outcome.branch;
+    const bool isAccepted = m_outcome.effect == RequestOutcome::Effect::Changed ||
+                            (m_isAdmitted && !m_one.needsSomething(branch));
     return isBranchKnown(write) && branch == taken && m_outcome.effect != RequestOutcome::Effect::Refused &&
-           (m_outcome.effect == RequestOutcome::Effect::Changed ||
-            (m_isAdmitted && !m_one.needsSomething(branch)));
+           isAccepted;
 }
 
 KeyTouch::Fate TouchFate::fateOf(const RequestWrites::Write *write, const QByteArray &key,

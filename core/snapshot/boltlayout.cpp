@@ -22,10 +22,11 @@ Meta metaAt(FileWindow &window, qint64 pageOffset)
     for (const char byte : bytes->first(metaSize - 8))
         hash = (hash ^ uchar(byte)) * 0x100000001b3;
     const qint64 pageSize = numberAt<quint32>(*bytes, 8);
+    const bool hasValidPageSize =
+        pageSize >= smallestPage && pageSize <= largestPage && (pageOffset == 0 || pageOffset == pageSize);
     return {.hasMagic = true,
             .isIntact = hash == numberAt<quint64>(*bytes, 56) && numberAt<quint32>(*bytes, 4) == 2 &&
-                        pageSize >= smallestPage && pageSize <= largestPage &&
-                        (pageOffset == 0 || pageOffset == pageSize),
+                        hasValidPageSize,
             .pageSize = pageSize,
             .rootPage = numberAt<quint64>(*bytes, 16),
             .freeListPage = numberAt<quint64>(*bytes, 32),

@@ -70,8 +70,9 @@ void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
         const qint64 valueBegin = keyBegin + bolt::numberAt<quint32>(element, 8);
         const qint64 end = valueBegin + bolt::numberAt<quint32>(element, 12);
         const bool isBucket = flags == bolt::bucketFlag;
-        const bool fits = flags <= bolt::bucketFlag && keyBegin >= formerEnd && valueBegin > keyBegin &&
-                          end <= extent && (!isBucket || end - valueBegin >= bolt::bucketHeadSize);
+        const bool isInBounds = keyBegin >= formerEnd && valueBegin > keyBegin && end <= extent;
+        const bool isValidBucket = isBucket && end - valueBegin >= bolt::bucketHeadSize;
+        const bool fits = isInBounds && (flags == 0 || isValidBucket);
         if (!fits || keyBegin != formerEnd)
             note(damageOf(element, "an item lies outside of its place", leaf.offset + at));
         if (!fits)
@@ -200,9 +201,12 @@ bool BoltSalvager::Leaf::hasAlignedZeros(QByteArrayView part) const
         if (at == first)
             continue;
         const bool isLong = clipped(part, first, at).size() >= shortest;
-        if ((isLong || (first > 0 && std::ranges::all_of(part.first(first), isOfText))) &&
-            (first == 0 || !areZeros(clipped(part, first - slack, first))) &&
-            (at >= part.size() || !areZeros(clipped(part, at, at + slack))))
+        const bool beginsAtSector = first == 0 || !areZeros(clipped(part, first - slack, first));
+        const bool endsAtSector = at >= part.size() || !areZeros(clipped(part, at, at + slack));
+        const auto followsText = [&] {
+            return first > 0 && std::ranges::all_of(part.first(first), isOfText);
+        };
+        if ((isLong || followsText()) && beginsAtSector && endsAtSector)
             return true;
     }
     return false;

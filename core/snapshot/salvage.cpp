@@ -116,8 +116,8 @@ private:
     [[nodiscard]] bool looksDamaged() const
     {
         const TreeSurvey::Findings &findings = m_survey->findings;
-        return m_isPackingDamaged || m_loss.isGarbled || m_loss.missingBytes > 0 || findings.hasDamage() ||
-               findings.hasBadStructure || findings.hasAlignedZeros;
+        const bool isFileDamaged = m_isPackingDamaged || m_loss.isGarbled || m_loss.missingBytes > 0;
+        return isFileDamaged || findings.hasDamage() || findings.hasBadStructure || findings.hasAlignedZeros;
     }
 
     void noteGarbled(const QString &detail)

@@ -39,8 +39,9 @@ bool hasZeroedFields(const BoltSalvager::Leaf &leaf, const BoltReader::Item &ite
 {
     const bool endsWithNumber = !version.isDelete() && version.valueOffset + version.valueSize !=
                                                            item.valueOffset + item.value.size();
-    return (endsWithNumber && item.value.back() == '\0' && leaf.zeroedBytesOf(item.value.last(1)) > 0) ||
-           (version.key.size() > 8 && leaf.zeroedBytesOf(version.key) > 8);
+    const bool isNumberZeroed =
+        endsWithNumber && item.value.back() == '\0' && leaf.zeroedBytesOf(item.value.last(1)) > 0;
+    return isNumberZeroed || (version.key.size() > 8 && leaf.zeroedBytesOf(version.key) > 8);
 }
 
 } // namespace
@@ -222,9 +223,10 @@ std::optional<BoltSalvager::Damage> TreeSurvey::decodeKeys(const BoltSalvager::L
     for (const BoltReader::Item &item : leaf.items) {
         const std::optional<stored::Revision> at = item.bucket ? std::nullopt : stored::revision(item.key);
         const auto version = at ? stored::keyVersion(*at, item.value, item.valueOffset) : std::nullopt;
+        const bool hasValidKey = at && at->sub >= 0 && at->sub < VersionLog::mostVersions;
         // An item without a value is valid: `etcdutl snapshot restore --bump-revision` writes one.
-        if (!at || (!version && !item.value.isEmpty()) || at->sub < 0 ||
-            at->sub >= VersionLog::mostVersions || (version && hasZeroedFields(leaf, item, *version))) {
+        const bool hasValidValue = version ? !hasZeroedFields(leaf, item, *version) : item.value.isEmpty();
+        if (!hasValidKey || !hasValidValue) {
             damage = damage.value_or(malformedItem(leaf, item));
             continue;
         }

@@ -153,7 +153,8 @@ void ReplayedCluster::readAlarms()
         m_isFull = m_isFull || kind == "NOSPACE";
         m_isCorrupt = m_isCorrupt || kind == "CORRUPT";
     }
-    m_hadBothAlarms = (m_isFull && m_isCorrupt) || (m_hadBothAlarms && (m_isFull || m_isCorrupt));
+    const bool hasAlarm = m_isFull || m_isCorrupt;
+    m_hadBothAlarms = (m_isFull && m_isCorrupt) || (m_hadBothAlarms && hasAlarm);
 }
 
 void ReplayedCluster::applyToAlarms(const LoggedRequest &request)
