@@ -5,8 +5,6 @@ etcdscope_room(
   bulkrunview.h
   bulktext.cpp
   bulktext.h
-  deletekeysheet.cpp
-  deletekeysheet.h
   deletesheet.cpp
   deletesheet.h
   renamesheet.cpp

@@ -46,7 +46,6 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
     , m_stage(addStageButton(QStringLiteral("bulkDelete")))
 {
-    setObjectName(QStringLiteral("deleteSheet"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     m_message->setObjectName(QStringLiteral("bulkDeleteMessage"));
     m_message->setClosable(false);
@@ -62,14 +61,13 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     add(m_message);
     add(m_boundary);
     add(m_progress);
-    add(betweenLines(m_sample));
+    m_sampleFrame = betweenLines(m_sample);
+    add(m_sampleFrame);
     add(m_whole);
     add(m_facts);
     add(m_undoNote);
     add(m_confirmation);
-    connect(m_stage, &QPushButton::clicked, this,
-            [this] { emit staged([plan = m_preview->plan()] { return deletionOf(*plan); }); });
-
+    connect(m_stage, &QPushButton::clicked, this, &DeleteSheet::stage);
     connect(m_whole, &QCheckBox::toggled, this, [this] {
         if (m_preview && m_preview->state() == BulkPreview::State::Ready)
             m_facts->setText(factsText());
@@ -98,6 +96,83 @@ void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
     read();
 }
 
+void DeleteSheet::presentKey(const QByteArray &key, const std::optional<Entry> &seen)
+{
+    m_preview.reset();
+    reset(SingleKey{key});
+    m_boundary->hide();
+    m_progress->hide();
+    showTitle();
+    checkApps(m_keys, AppCheck::ofRemoval(KeyRange::single(key)), [this] { nameButton(); });
+    if (seen)
+        return showKeyFacts(seen);
+    refuseKey(tr("Loading…"));
+    m_readingKey = m_keys.store().get(key);
+    m_readingKey.then(this, [this](Result<ReadResult> result) {
+        if (!result && result.error().kind == ErrorKind::PermissionDenied)
+            showKeyFacts(std::nullopt);
+        else if (!result)
+            refuseKey(errorSentence(result.error()));
+        else if (!result->entry)
+            refuseKey(tr("This key does not exist."));
+        else
+            showKeyFacts(result->entry);
+    });
+}
+
+/// Clears what the sheet showed for the previous question.
+void DeleteSheet::reset(const std::optional<SingleKey> &single)
+{
+    m_single = single;
+    m_readingKey.cancel();
+    setObjectName(single ? QStringLiteral("deleteQuestion") : QStringLiteral("deleteSheet"));
+    m_sampleFrame->setVisible(!single);
+    m_message->dismiss();
+    showKeySample(*m_sample, {});
+    m_facts->clear();
+    m_undoNote->expect(0);
+    m_whole->hide();
+    m_whole->setChecked(false);
+    m_confirmation->clear();
+}
+
+void DeleteSheet::showKeyFacts(const std::optional<Entry> &entry)
+{
+    const QByteArray &key = m_single->key;
+    m_single->entry = entry;
+    m_single->objection.clear();
+    QStringList facts{
+        entry ? tr("%2, last modified at %1. If the key changes in the meantime, it is not deleted.")
+                    .arg(positionText(m_keys.store().features(), entry->modRevision),
+                         formatSize(entry->value.size()))
+              : unreadText()};
+    const SharedChange change = m_keys.stage().find(key);
+    const bool hasStagedEdit = change && change->write.isTyped && !change->isNewName();
+    if (m_keys.drafts().contains(key) || hasStagedEdit)
+        facts += tr("Your unsaved edit is kept.");
+    m_facts->setText(facts.join(QLatin1Char('\n')));
+    m_undoNote->expect(entry ? Journal::bytesFor(key.size(), entry->value.size(), 0) : 0);
+    nameButton();
+}
+
+void DeleteSheet::refuseKey(const QString &reason)
+{
+    m_single->objection = reason;
+    m_facts->setText(reason);
+    check();
+}
+
+void DeleteSheet::stage()
+{
+    if (!m_single)
+        emit staged([plan = m_preview->plan()] { return deletionOf(*plan); });
+    else if (m_keys.pending().put({Write::remove(*m_single->entry)}).leftOut > 0)
+        m_facts->setText(tr("Not staged: a staged rename gives this name to another key. Unstage "
+                            "it in Changes, or delete this key now."));
+    else
+        emit cancelled();
+}
+
 void DeleteSheet::read()
 {
     m_preview = m_runner.preview(BulkScope(m_selection.parts), BulkKind::Delete);
@@ -110,13 +185,7 @@ void DeleteSheet::read()
         });
     connect(m_preview.get(), &BulkPreview::progressed, this, &DeleteSheet::showProgress);
     connect(m_preview.get(), &BulkPreview::finished, this, &DeleteSheet::showPlan);
-    m_message->dismiss();
-    showKeySample(*m_sample, {});
-    m_facts->clear();
-    m_undoNote->expect(0);
-    m_whole->hide();
-    m_whole->setChecked(false);
-    m_confirmation->clear();
+    reset(std::nullopt);
     if (const BulkRun *other = m_runner.current())
         connect(other, &Job::finished, m_preview.get(), [this] {
             if (m_preview->state() == BulkPreview::State::Ready)
@@ -167,6 +236,12 @@ void DeleteSheet::focusFirst()
 
 void DeleteSheet::showTitle()
 {
+    if (m_single) {
+        QString name = printable(m_single->key);
+        if (name.size() > 200)
+            name = name.left(120) + QChar(u'…') + name.right(70);
+        title().setText(tr("Delete 1 key from %1?\n\n%2").arg(target().text(), name));
+    }
     if (!m_preview)
         return;
     if (isUnread())
@@ -301,7 +376,8 @@ bool DeleteSheet::isUnread() const
 void DeleteSheet::nameButton()
 {
     const bool isReady = m_preview && m_preview->state() == BulkPreview::State::Ready;
-    m_stage->setEnabled(isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
+    m_stage->setEnabled(m_single ? m_single->entry.has_value()
+                                 : isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
     confirmButton().setText(hasProblems() ? tr("Delete Anyway")
                             : isReady     ? tr("Delete %1").arg(planText(*m_preview->plan()))
                                           : tr("Delete"));
@@ -310,6 +386,8 @@ void DeleteSheet::nameButton()
 
 QString DeleteSheet::objection() const
 {
+    if (m_single)
+        return m_single->objection;
     if (isUnread())
         return {};
     if (!m_preview || m_preview->state() != BulkPreview::State::Ready)
@@ -322,6 +400,10 @@ QString DeleteSheet::objection() const
 
 void DeleteSheet::confirm()
 {
+    if (m_single) {
+        emit keyConfirmed(m_single->key, m_single->entry);
+        return;
+    }
     if (m_selection.copied && m_selection.copied->isEmpty()) {
         confirmButton().setEnabled(false);
         m_stage->setEnabled(false);
@@ -330,7 +412,7 @@ void DeleteSheet::confirm()
     }
     if (isUnread()) {
         m_preview.reset();
-        emit unreadChosen(m_selection.only.bytes);
+        emit keyConfirmed(m_selection.only.bytes, std::nullopt);
         return;
     }
     const auto plan = m_preview->plan();

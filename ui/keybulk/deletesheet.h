@@ -9,6 +9,7 @@
 #include "ui/workspace/sheet.h"
 
 #include <memory>
+#include <optional>
 
 class QCheckBox;
 class QLabel;
@@ -21,8 +22,9 @@ class MessageBar;
 class RowTextView;
 class UndoNote;
 
-/// What deleting a directory or several rows would do: how many keys, the first of them, what is not touched,
-/// and whether it can be taken back. Above a hundred keys and on production something has to be typed.
+/// Asks whether to delete keys. present() previews a bulk operation: how many keys, the first of them, what
+/// is not touched, and whether it can be undone. Above a hundred keys and on production, the user must type a
+/// confirmation. presentKey() asks about one key, without a preview or typing.
 class DeleteSheet final : public Sheet
 {
     Q_OBJECT
@@ -34,7 +36,9 @@ public:
 
     /// Reads the preview. With a `query`, only those keys of the selection are deleted that match it then.
     void present(const SelectedKeys &selection, const QueryText &query = {});
-    /// Drops what is being read.
+    /// `seen` is the key as the user sees it. Without `seen`, the sheet reads the key first.
+    void presentKey(const QByteArray &key, const std::optional<Entry> &seen);
+    /// Drops the preview that is being read.
     void abandon();
     void focusFirst();
 
@@ -43,8 +47,9 @@ signals:
     void staged(const std::function<etcdscope::StagedChanges()> &changes);
     /// The plan was handed to the runner.
     void started();
-    /// The one key that was chosen may not be read by this user, and is to be deleted all the same.
-    void unreadChosen(const QByteArray &key);
+    /// The receiver is to delete this key. `entry` is the state that the sheet showed, and is empty if the
+    /// user may not read the key.
+    void keyConfirmed(const QByteArray &key, const std::optional<etcdscope::Entry> &entry);
 
 protected:
     void confirm() override;
@@ -52,6 +57,17 @@ protected:
     [[nodiscard]] QString objection() const override;
 
 private:
+    struct SingleKey
+    {
+        QByteArray key;
+        std::optional<Entry> entry = {};
+        QString objection = {};
+    };
+
+    void reset(const std::optional<SingleKey> &single);
+    void showKeyFacts(const std::optional<Entry> &entry);
+    void refuseKey(const QString &reason);
+    void stage();
     void read();
     void filterByQuery();
     [[nodiscard]] QString subject() const;
@@ -69,10 +85,13 @@ private:
     Query m_query;
     QueryTally m_tally; // of m_preview
     std::unique_ptr<BulkPreview> m_preview;
+    std::optional<SingleKey> m_single; // after presentKey(); there is no preview then
+    Call<ReadResult> m_readingKey;
     MessageBar *m_message;
     QLabel *m_boundary;
     QProgressBar *m_progress;
     RowTextView *m_sample;
+    QWidget *m_sampleFrame = nullptr;
     QLabel *m_facts;
     UndoNote *m_undoNote;
     QCheckBox *m_whole; // where a directory can go in one step

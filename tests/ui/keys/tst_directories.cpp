@@ -571,10 +571,11 @@ void TestDirectories::whatIsShownIsDeletedNotWhatWasSelected()
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
     f->action("keys.delete")->trigger();
     QTRY_VERIFY(f->isShown("deleteQuestion"));
-    QVERIFY2(
-        f->find<QLabel>("deleteTitle")->text().endsWith(QLatin1String("/_locks/job/00000000000000000009")),
-        qPrintable(f->find<QLabel>("deleteTitle")->text()));
-    f->click("deleteConfirm");
+    QVERIFY2(f->find<QLabel>("bulkDeleteTitle")
+                 ->text()
+                 .endsWith(QLatin1String("/_locks/job/00000000000000000009")),
+             qPrintable(f->find<QLabel>("bulkDeleteTitle")->text()));
+    f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->store->entry("/_locks/job/00000000000000000009"));
     QVERIFY(f->store->entry("/app/a"));
 }

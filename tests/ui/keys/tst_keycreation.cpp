@@ -279,18 +279,18 @@ void TestKeyCreation::deletingAsksWithTheSafeButtonAndCompares()
 {
     f->select("/app/a");
     f->press(Qt::Key_Delete);
-    auto *const question = f->find<QLabel>("deleteTitle");
+    auto *const question = f->find<QLabel>("bulkDeleteTitle");
     QTRY_VERIFY(question && question->isVisible());
     QVERIFY(question->text().contains(QLatin1String("/app/a")));
     QVERIFY(question->text().contains(QLatin1String("playground")));
-    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("deleteCancel"));
+    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("bulkDeleteCancel"));
     f->press(Qt::Key_Return);
     QTRY_VERIFY(!f->isShown("deleteQuestion"));
     QVERIFY(f->store->entry("/app/a"));
     QTRY_COMPARE(QApplication::focusWidget(), f->tree());
 
     f->press(Qt::Key_Delete);
-    f->click("deleteConfirm");
+    f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->store->entry("/app/a"));
     const Condition condition = f->store->commits().back().conditions.front();
     QCOMPARE(condition.target, Condition::Target::ModRevision);
@@ -306,7 +306,7 @@ void TestKeyCreation::deletingDoesNothingWhenTheKeyWasChangedMeanwhile()
     f->select("/app/a");
     f->press(Qt::Key_Delete);
     f->store->beforeNextCommit([this] { f->store->put("/app/a", "theirs"); });
-    f->click("deleteConfirm");
+    f->click("bulkDeleteConfirm");
     QTRY_VERIFY(f->message()->isVisible());
     QVERIFY(f->message()->text().startsWith(QLatin1String("Nothing was deleted")));
     QCOMPARE(f->store->entry("/app/a")->value, QByteArray("theirs"));

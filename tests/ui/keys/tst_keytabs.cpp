@@ -226,8 +226,8 @@ private slots:
         m_f->action("keys.stage")->trigger();
         QVERIFY(!m_f->keys->drafts().contains("/a/db"));
         m_f->action("keys.delete")->trigger();
-        QTRY_VERIFY(m_f->find<QWidget>("deleteStage")->isEnabled());
-        m_f->click("deleteStage");
+        QTRY_VERIFY(m_f->find<QWidget>("bulkDeleteStage")->isEnabled());
+        m_f->click("bulkDeleteStage");
         QCOMPARE(m_f->keys->stage().counts().deletions, 1);
         QVERIFY(m_f->keys->drafts().contains("/a/db"));
         QCOMPARE(m_f->keys->drafts().find("/a/db")->value, "two");

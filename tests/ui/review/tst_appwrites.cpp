@@ -133,13 +133,13 @@ private slots:
 
     void deletingNamesWhatWouldBreak()
     {
-        QVERIFY(goTo(m_leader) && w->trigger("keys.delete") && lists("deleteProblems", "failover"));
-        QCOMPARE(problems("deleteProblems"), "This is the leader key. Deleting it can cause a failover.");
-        QVERIFY(tells("deleteConfirm", "Delete Anyway") && w->click("deleteCancel"));
+        QVERIFY(goTo(m_leader) && w->trigger("keys.delete") && lists("bulkDeleteProblems", "failover"));
+        QCOMPARE(problems("bulkDeleteProblems"), "This is the leader key. Deleting it can cause a failover.");
+        QVERIFY(tells("bulkDeleteConfirm", "Delete Anyway") && w->click("bulkDeleteCancel"));
 
         QVERIFY(goTo("/plain/a") && w->trigger("keys.delete"));
-        QVERIFY(w->part("deleteConfirm")->isEnabled() && !w->part("deleteProblems") &&
-                w->click("deleteCancel"));
+        QVERIFY(w->part("bulkDeleteConfirm")->isEnabled() && !w->part("bulkDeleteProblems") &&
+                w->click("bulkDeleteCancel"));
 
         QVERIFY(select("traefik/http/middlewares/staff/") && w->trigger("keys.delete"));
         QVERIFY(lists("bulkDeleteProblems", "Middleware “staff” is used by http/routers/admin/"));

@@ -60,8 +60,8 @@ protected:
         trace += "\n    highlighted " + rows.join(' ');
         if (meant.isEmpty() || !run("keys.delete"))
             return;
-        if (shows("deleteConfirm")) {
-            if (meant.size() != 1 || !soon([&] { return says("deleteTitle", meant.first()); }, 2'000))
+        if (shows("deleteQuestion")) {
+            if (meant.size() != 1 || !soon([&] { return says("bulkDeleteTitle", meant.first()); }, 2'000))
                 fail("another key than the highlighted one is offered for deletion", rows.join(' '));
             return;
         }

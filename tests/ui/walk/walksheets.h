@@ -121,7 +121,7 @@ private:
         }
         for (const auto &[part, answer] : {std::pair{"saveConfirm", &WalkSheets::answerSave},
                                            {"resolvePage", &WalkSheets::answerResolve},
-                                           {"deleteConfirm", &WalkSheets::answerDelete},
+                                           {"deleteQuestion", &WalkSheets::answerDelete},
                                            {"bulkDeleteConfirm", &WalkSheets::answerBulkDelete},
                                            {"renameConfirm", &WalkSheets::answerRename},
                                            {"timeToLivePopover", &WalkSheets::answerTimeToLive},
@@ -201,14 +201,14 @@ private:
 
     void answerDelete()
     {
-        soon([this] { return isOn("deleteConfirm"); }, 500);
-        if (chance(40) ? press("deleteStage") && !shows("deleteConfirm") : false)
+        soon([this] { return isOn("bulkDeleteConfirm"); }, 500);
+        if (chance(40) ? press("bulkDeleteStage") && !shows("bulkDeleteConfirm") : false)
             return count("stage deletion");
         for (const auto &[key, one] : stored) {
-            if (says("deleteTitle", key))
+            if (says("bulkDeleteTitle", key))
                 promised[key] = std::nullopt;
         }
-        chance(70) && press("deleteConfirm") ? count("delete") : (void)press("deleteCancel");
+        chance(70) && press("bulkDeleteConfirm") ? count("delete") : (void)press("bulkDeleteCancel");
     }
 
     void answerBulkDelete()

@@ -31,7 +31,7 @@ private slots:
                 << "texts";
         const QByteArray wanted =
             "AboutDialog AccountPage AccountSheet AcquireSheet AlarmsPage BreakSheet BulkRunView "
-            "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage DeleteKeySheet "
+            "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage "
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog "
             "ResultTable "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "

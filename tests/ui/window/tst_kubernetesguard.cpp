@@ -254,7 +254,7 @@ private slots:
         ETCDSCOPE_SOON(textOf("valueReader").contains("\"size\": 3"));
         QVERIFY(!w->part("noteUnlock") && !w->part<CodeEditor>("valueReader")->isReadOnly());
         for (const QByteArray &key : {"/deploy/widget"_ba, QByteArray(web + "-broken")}) {
-            QVERIFY(goTo(key) && w->trigger("keys.delete") && w->confirm("delete"));
+            QVERIFY(goTo(key) && w->trigger("keys.delete") && w->confirm("bulkDelete"));
             ETCDSCOPE_SOON(!exists(key));
         }
     }

@@ -360,7 +360,7 @@ private slots:
         QVERIFY(pickForTableRow("two", "History"));
         ETCDSCOPE_SOON(w->part("keyHistoryPage"));
         QCOMPARE(w->view->findChild<KeysWorkspace *>()->current().key(), "/app/two");
-        QVERIFY(goTo("/app/") && pickForTableRow("one", "&Delete…") && w->confirm("delete"));
+        QVERIFY(goTo("/app/") && pickForTableRow("one", "&Delete…") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(all() == "/a 1 /app/two second");
     }
 

@@ -182,7 +182,7 @@ private slots:
                 w->trigger("keys.stage") && edit("/same", "1") && w->trigger("keys.stage") && goTo("/edit"));
         QCOMPARE(textOf("valueText"), "2");
         QVERIFY(w->says("keyChange", "staged value") && edit("/edit", "3") && w->trigger("keys.stage"));
-        QVERIFY(goTo("/d/gone") && w->trigger("keys.delete") && w->click("deleteStage"));
+        QVERIFY(goTo("/d/gone") && w->trigger("keys.delete") && w->click("bulkDeleteStage"));
         QVERIFY(edit("/old", "moved") && w->trigger("keys.stage") && w->trigger("keys.rename") &&
                 w->type("renameName", "/renamed") && w->click("renameStage"));
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") && w->click("newKeyStage") &&

@@ -213,8 +213,12 @@ void TestTwoApis::menusMeanTheTreeInFront()
         return shown == sheets.end() ? nullptr : *shown;
     };
     QWidget *question = nullptr;
-    const auto title = [&] { return question->findChild<QLabel *>(QStringLiteral("deleteTitle"))->text(); };
-    const auto confirm = [&] { return question->findChild<QPushButton *>(QStringLiteral("deleteConfirm")); };
+    const auto title = [&] {
+        return question->findChild<QLabel *>(QStringLiteral("bulkDeleteTitle"))->text();
+    };
+    const auto confirm = [&] {
+        return question->findChild<QPushButton *>(QStringLiteral("bulkDeleteConfirm"));
+    };
     QTRY_VERIFY((question = shownSheet()) && confirm()->isEnabled());
     QVERIFY2(title().contains(QStringLiteral("(v2)")), qPrintable(title()));
     confirm()->click();

@@ -72,7 +72,7 @@ private slots:
         undo();
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") && w->click("newKeyCreate"));
         undo();
-        QVERIFY(goTo("/a") && w->trigger("keys.delete") && w->confirm("delete"));
+        QVERIFY(goTo("/a") && w->trigger("keys.delete") && w->confirm("bulkDelete"));
         undo();
     }
 
@@ -80,7 +80,7 @@ private slots:
     {
         ctl("put /a 1");
         open();
-        QVERIFY(edit("/a", "2") && w->trigger("keys.delete") && w->confirm("delete"));
+        QVERIFY(edit("/a", "2") && w->trigger("keys.delete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(w->says("keyMessage", "You deleted"));
         QVERIFY(w->trigger("changes.undoWrite") && apply());
         QCOMPARE(all(), "/a 1");
@@ -224,7 +224,8 @@ private slots:
         ctl("put /a 1");
         ctl("put /gone 1");
         open();
-        QVERIFY(save("/a", "it's $2") && goTo("/gone") && w->trigger("keys.delete") && w->confirm("delete"));
+        QVERIFY(save("/a", "it's $2") && goTo("/gone") && w->trigger("keys.delete") &&
+                w->confirm("bulkDelete"));
         putOnStage(keys(), {Write::create("/b", "x\n\xff"), Write::create("/c", "END")});
         QVERIFY(apply() && w->trigger("view.log") && w->click("log.writes"));
         auto *const table = w->part<QAbstractItemView>("log.table");

@@ -10,7 +10,6 @@
 #include "core/timeline/sessionobservers.h"
 #include "ui/keybulk/bulkrunview.h"
 #include "ui/keybulk/bulktext.h"
-#include "ui/keybulk/deletekeysheet.h"
 #include "ui/keybulk/deletesheet.h"
 #include "ui/keybulk/renamesheet.h"
 #include "ui/keyeditor/commandplaces.h"
@@ -330,39 +329,37 @@ void KeyPanel::showNewKey(const QByteArray &key, NewKeyPage::Make make)
     m_newKey->focusKey();
 }
 
+DeleteSheet &KeyPanel::deleteSheet()
+{
+    if (m_delete)
+        return *m_delete;
+    m_delete = new DeleteSheet(m_keys, m_target, this);
+    connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
+    connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
+    connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
+    connect(m_delete, &DeleteSheet::keyConfirmed, this,
+            [this](const QByteArray &key, const std::optional<Entry> &entry) {
+                emit sheetLeft();
+                if (entry)
+                    m_key.remove(*entry, m_delete->consent());
+                else
+                    m_key.removeUnread(key, m_delete->consent());
+            });
+    return *m_delete;
+}
+
 void KeyPanel::showDeleteKey(const QByteArray &key)
 {
-    if (!m_deleteKey) {
-        m_deleteKey = new DeleteKeySheet(m_keys, m_target, this);
-        connect(m_deleteKey, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
-        connect(m_deleteKey, &DeleteKeySheet::confirmed, this,
-                [this](const QByteArray &name, const std::optional<Entry> &entry) {
-                    emit sheetLeft();
-                    if (entry)
-                        m_key.remove(*entry, m_deleteKey->consent());
-                    else
-                        m_key.removeUnread(name, m_deleteKey->consent());
-                });
-    }
-    show(m_deleteKey);
-    m_deleteKey->present(key, m_key.key() == key ? m_key.current() : std::nullopt);
+    deleteSheet().presentKey(key, m_key.key() == key ? m_key.current() : std::nullopt);
+    show(m_delete);
+    m_delete->focusFirst();
 }
 
 // --- many keys ---
 
 void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
 {
-    if (!m_delete) {
-        m_delete = new DeleteSheet(m_keys, m_target, this);
-        connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
-        connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
-        connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
-        connect(m_delete, &DeleteSheet::unreadChosen, this, [this](const QByteArray &key) {
-            m_key.removeUnread(key, m_delete->consent());
-            emit sheetLeft();
-        });
-    }
-    m_delete->present(selection, query);
+    deleteSheet().present(selection, query);
     show(m_delete);
     m_delete->focusFirst();
 }

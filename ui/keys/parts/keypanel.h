@@ -23,7 +23,6 @@ namespace etcdscope {
 class ActionRegistry;
 class BulkRunView;
 class CommandPlaces;
-class DeleteKeySheet;
 class DeleteSheet;
 class EmptyView;
 class FolderPage;
@@ -128,6 +127,7 @@ protected:
 
 private:
     void makeNewKeyPage();
+    [[nodiscard]] DeleteSheet &deleteSheet();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
     void showKept(const QString &kept, const std::function<void()> &resume);
@@ -161,7 +161,6 @@ private:
     MessageBar *m_kept;             // what was typed and left
     MessageBar *m_note;
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
-    DeleteKeySheet *m_deleteKey = nullptr;
     RenameSheet *m_rename = nullptr;
     KeyHistoryPage *m_history = nullptr;
     FolderPage *m_folder = nullptr;
