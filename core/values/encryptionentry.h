@@ -15,8 +15,7 @@ namespace etcdscope {
 /// Clears `bytes`, and first zeroes their memory unless another QByteArray still shares it.
 void wipe(QByteArray &bytes);
 
-/// One key of an EncryptionConfiguration, a KMS plugin, or the provider `identity`. Internal to
-/// EncryptionKeys.
+/// One key of an EncryptionConfiguration, a KMS plugin, or the provider `identity`. For internal use.
 struct EncryptionKey
 {
     std::optional<EncryptedBy> by = {}; ///< std::nullopt for the provider `identity`, which does not encrypt

@@ -105,8 +105,7 @@ bool SettingsText::isAt(QByteArrayView signs) const
     return m_at < m_text.size() && signs.contains(m_text[m_at]);
 }
 
-/// Returns the size of the blank at `at`, or 0. In an import, no-break spaces from a web page and byte order
-/// marks from concatenated files are blanks too.
+/// Returns the size of the blank at `at`, or 0. An import also skips no-break spaces and byte order marks.
 qsizetype SettingsText::blankAt(qsizetype at) const
 {
     const QByteArrayView text = m_text.sliced(at);

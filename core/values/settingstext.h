@@ -15,7 +15,7 @@ public:
         /// For a stored value. Accepts whatever a shell, dotenv, Docker or Java accepts, such as `export A`
         /// and `A="$B"/c`.
         Decoding,
-        /// Refuses lines whose meaning would be a guess. A no-break space counts as a blank.
+        /// Refuses unclear lines. Skips no-break spaces (web pages) and byte order marks (joined files).
         Import,
         /// Like Import, but a quoted escape for a newline or tab, and ` #` after a value, are plain text.
         LiteralImport,

@@ -58,8 +58,7 @@ void TextMasks::reserve(QByteArrayView text)
 QByteArray TextMasks::hide(const QByteArray &text, const std::vector<SecretSpan> &secrets)
 {
     reserve(text);
-    // If the text contains a character that is already a mask, restore() would turn it into that secret. So
-    // such a character is masked too.
+    // Also mask a character that is already in use as a mask, or restore() would turn it into that secret.
     std::vector<SecretSpan> spans = secrets;
     char32_t code = 0;
     for (qsizetype at = indexOfLastPlane(text, 0, code); at >= 0; at = indexOfLastPlane(text, at + 1, code)) {

@@ -49,7 +49,7 @@ public:
     void reserve(QByteArrayView text);
 
     [[nodiscard]] bool isEmpty() const { return m_masks.isEmpty(); }
-    /// Whether hideInValue() has returned a single mask. Such a text must not be edited.
+    /// Whether hideInValue() has made the whole text one mask. Such a text must not be edited.
     [[nodiscard]] bool isWhole() const { return m_isWhole; }
     /// Null if no mask begins there. `at` may be outside the text.
     [[nodiscard]] const Mask *maskAt(QStringView text, qsizetype at) const;

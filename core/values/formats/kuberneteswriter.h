@@ -14,8 +14,7 @@ namespace etcdscope {
 /// Encodes a new object: as protobuf if its kind is in our table of built-in types, and otherwise as JSON.
 [[nodiscard]] QByteArray writeNewKubernetesObject(Coding &coding, const Datum &wanted);
 
-/// Like writeKubernetesObject(), but for the raw fields from readKubernetesEnvelope(). Values are not
-/// checked.
+/// Like writeKubernetesObject(), but for the raw fields from readKubernetesEnvelope(). It checks no value.
 [[nodiscard]] QByteArray writeKubernetesEnvelope(Coding &coding, const Datum &wanted, const Datum *former);
 
 } // namespace etcdscope
