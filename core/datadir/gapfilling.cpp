@@ -162,7 +162,7 @@ private:
         for (; isStoredUpTo(m_next, m_keys.revision()); ++m_next) {
             const StoredVersion stored = m_stored.at(m_next);
             const std::optional<StoredVersion> found = m_keys.find(stored.key.toByteArray());
-            // A transaction can delete a key and create it again.
+            // A deleted key may still exist, if the same transaction created it again.
             const bool matches = stored.isDelete() ? !found || found->createRevision == stored.modRevision
                                                    : found && metadata(*found) == metadata(stored);
             if (!matches && !hasLostRevision(m_start, stored.modRevision, stored.modRevision))

@@ -21,7 +21,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int maxTxnDepth = 128;     // etcd's own limit, unless --max-txn-ops is raised
+constexpr int maxTxnDepth = 128;     // etcd's default --max-txn-ops also limits nesting
 constexpr int maxTxnParts = 200'000; // a decoded part needs 100 times the memory of its shortest encoding
 
 /// Reads fields 1 to 8 of a protobuf message. A field that is absent or has another type reads as 0 or empty.

@@ -99,7 +99,7 @@ public:
         std::vector<RaftLogFault> faults = {}; ///< only the first 100
     };
 
-    /// Where the data of a row begins.
+    /// The file and offset at which a row's data begins.
     struct Place
     {
         std::shared_ptr<const RawFile> file = {}; ///< null = the file no longer has the row's data

@@ -345,7 +345,7 @@ bool BoltSalvager::isFreeListValid(quint64 id)
     }
     qint64 at = bolt::pageHeadSize;
     quint64 count = bolt::numberAt<quint16>(*page, 10);
-    if (count == 0xffff) { // a larger count is stored as the first element
+    if (count == 0xffff) { // the real count is then the first element
         count = bolt::numberAt<quint64>(*page, at);
         at += 8;
     }

@@ -44,7 +44,7 @@ public:
         std::vector<BoltReader::Item> items = {}; ///< in a damaged leaf, only the readable items
         std::optional<Damage> damage = {};        ///< the first damage found in this leaf
 
-        /// How many bytes of `part`, which is inside `bytes`, lie in sectors that have only zeros.
+        /// How many bytes of `part` lie in zeroed sectors. `part` must be a view into `bytes`.
         [[nodiscard]] qint64 zeroedBytesOf(QByteArrayView part) const;
         /// Whether `part` has a run of zeros that begins and ends at sector boundaries. That suggests a lost
         /// sector, because zeros that a user stored are rarely aligned.
