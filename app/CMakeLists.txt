@@ -159,6 +159,8 @@ add_library(
   tabs/linkopener.h
   tabs/linksocket.cpp
   tabs/linksocket.h
+  tabs/playgroundopener.cpp
+  tabs/playgroundopener.h
   tabs/productionoffer.cpp
   tabs/productionoffer.h
   tabs/rememberedtabs.cpp
@@ -169,6 +171,8 @@ add_library(
   tabs/tabconnections.h
   tabs/tabhandover.cpp
   tabs/tabhandover.h
+  tabs/tabopener.cpp
+  tabs/tabopener.h
   tour/playgroundlauncher.cpp
   tour/playgroundlauncher.h
   tour/samplecluster.cpp
@@ -187,6 +191,8 @@ add_library(
   tour/troublemenu.h
   window/application.cpp
   window/application.h
+  window/commandlinetask.cpp
+  window/commandlinetask.h
   window/copydiffcommand.cpp
   window/copydiffcommand.h
   window/programdialogs.cpp

@@ -6,10 +6,7 @@
 #include "core/profiles/secretstore.h"
 
 #include <QObject>
-#include <QPointer>
-#include <QUuid>
 
-#include <functional>
 #include <memory>
 
 class QSettings;
@@ -17,26 +14,24 @@ class QSettings;
 namespace etcdscope {
 
 class Arrival;
-class CacheShelf;
+class CommandLineTask;
 class LinkOpener;
 class LinkServer;
 class MainWindow;
-class PlaygroundLauncher;
+class PlaygroundOpener;
 class ConnectionFinder;
 struct ProfileServices;
 class ProgramDialogs;
-class Session;
 class SessionRestore;
 class SessionView;
 class FileOpener;
 class FileReopener;
 class StartList;
-struct RememberedTab;
 class StartPage;
 class TabConnections;
+class TabOpener;
 class UserDefinitions;
 class WorkKeyring;
-struct SessionSettings;
 
 /// Creates all parts of the program and connects them. No other object knows all of them. Create it after the
 /// QApplication.
@@ -68,41 +63,16 @@ signals:
 
 private:
     bool eventFilter(QObject *watched, QEvent *event) override;
-    void openEndpoints(const EndpointSet &endpoints, const QList<QUrl> &older);
-    void openRemembered(const RememberedTab &tab, Prompting prompting);
-    void openUnasked(const Profile &profile);
-    void openUnsaved(const Profile &way, const std::optional<QString> &password);
-    [[nodiscard]] SessionView *viewOf(const QUuid &id) const;
-    SessionView *openByAddress(SessionSettings settings, Prompting prompting = Prompting::Allowed);
+    void buildOpeners(UserDefinitions &definitions);
+    void buildFiles();
+    void connectStartList();
+    void connectTab(SessionView &view);
+    void fillStartPage(StartPage *page);
     void openNamed(const QString &name);
-    void showConnection(const QUuid &id);
-    void showConnectionThen(const QUuid &id, const std::function<void(SessionView &)> &then);
-    void openAutomatically();
-    void openSettings(const SessionSettings &settings, Prompting prompting);
     void showProblem(const QString &text, const QString &details);
     void tellOfConnections(const QString &text, const QString &details);
-    void failErrand(const QString &text, const QString &details);
     void tellOfTabs(const QString &details);
-    void buildFiles();
-    void buildLinks();
-    void buildStartList();
-    void fillStartPage(StartPage *page);
-    void openPlayground();
-    void cancelPlayground();
-    void playgroundReady(std::unique_ptr<Session> &session);
-    void playgroundFailed(const QString &text, const QString &details);
-    void snapshotReady(std::unique_ptr<Session> &session);
-    SessionView *showFiles(std::unique_ptr<Session> session, SessionView *replaced);
-    void fileFailed(const QString &text, const QString &details);
-    /// `prompting` is for the first ssh of its tunnel.
-    [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings,
-                                                       Prompting prompting = Prompting::Allowed) const;
-    /// Shows the session in a new tab, or in place of `replaced`.
-    SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
-    void followView(SessionView *view);
-    void replaceSession(SessionView *view, const SessionSettings &settings);
     void applyStorageSettings();
-    void takeScreenshot();
     void chooseTheme(ThemeChoice theme);
 
     const CommandLine m_commandLine;
@@ -116,17 +86,15 @@ private:
     std::unique_ptr<ProgramDialogs> m_dialogs;
     std::unique_ptr<TabConnections> m_tabs;
     std::unique_ptr<SessionRestore> m_restore; // null = tabs are neither saved nor restored
-    std::unique_ptr<PlaygroundLauncher> m_playground;
+    std::unique_ptr<PlaygroundOpener> m_playground;
     std::unique_ptr<FileOpener> m_files;
     std::unique_ptr<FileReopener> m_reopener;
     std::unique_ptr<LinkOpener> m_links;
     std::unique_ptr<LinkServer> m_linkServer;
     std::unique_ptr<StartList> m_startList;
-    QPointer<SessionView> m_playgroundView;
-    QString m_loadProblem;          // from loading the connections; still to be shown
-    CacheShelf *m_caches = nullptr; // null without a folder for state
-    UserDefinitions *m_definitions = nullptr;
-    bool m_firstShown = false;
+    QString m_loadProblem; // from loading the connections; still to be shown
+    CommandLineTask *m_task = nullptr;
+    TabOpener *m_opener = nullptr;
 };
 
 } // namespace etcdscope
