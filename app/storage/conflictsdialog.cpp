@@ -141,7 +141,7 @@ void ConflictsDialog::merge(qsizetype id, const Draft &stored, const Draft &pres
                                               .arg(printable(present.key)));
             Draft both = present;
             both.value = merged.bytes;
-            m_keys.drafts().replace(both);
+            m_keys.pending().replaceEdit(both);
             m_conflicts.resolve({id}, ConflictSide::New);
         });
 }

@@ -6,7 +6,8 @@ namespace etcdscope {
 HistoryKeeper::HistoryKeeper(KeySpace &keys, const QString &path, QObject *parent)
     : QObject(parent)
     , m_keys(keys)
-    , m_keeper(m_drafts, keys.journal(), m_stage, m_templates, path)
+    , m_stored(keys.journal(), keys.preferences())
+    , m_keeper(m_stored, keys.journal(), m_templates, path)
 {
     // The keeper's last save reads the journal.
     connect(&keys, &KeySpace::closing, this, [this] { delete this; });
@@ -14,15 +15,12 @@ HistoryKeeper::HistoryKeeper(KeySpace &keys, const QString &path, QObject *paren
 
 SavedWork HistoryKeeper::storedWork() const
 {
-    return workOf(m_drafts, m_keys.journal(), m_stage, m_templates);
+    return workOf(m_stored.drafts(), m_keys.journal(), m_stored.stage(), m_templates);
 }
 
 void HistoryKeeper::removeStoredEdits()
 {
-    for (const QByteArray &key : m_drafts.keys())
-        m_drafts.remove(key);
-    m_drafts.setNewKey({});
-    m_stage.dropIf([](const StagedChange &) { return true; });
+    m_stored.clear();
 }
 
 void HistoryKeeper::stop()

@@ -29,8 +29,7 @@ public:
 
 private:
     KeySpace &m_keys;
-    DraftStore m_drafts;
-    Stage m_stage;
+    PendingChanges m_stored;
     TemplateStore m_templates;
     WorkKeeper m_keeper;
 };

@@ -97,10 +97,7 @@ void WorkCleanup::offerEdits(const SavedWork &left, const QString &path, const s
     const auto restore = [this, &space, remove, left, topic] {
         m_view.messages().dismiss(topic);
         // A key that is edited here keeps this edit, and the other one stays on disk.
-        bool isAllBack = space.pending().restoreStaged(left.staged) == 0;
-        for (const Draft &draft : left.drafts)
-            isAllBack = space.drafts().restore(draft) && isAllBack;
-        if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
+        if (space.pending().restoreUnwritten(left))
             remove();
     };
     const auto discard = [this, remove, topic] {

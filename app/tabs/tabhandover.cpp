@@ -43,10 +43,7 @@ bool moveWork(KeySpace &from, KeySpace &to)
         (void)keeper->save(); // the tab reports a failure
     }
     from.stopKeepingWork();
-    for (const Draft &draft : work.drafts)
-        from.drafts().remove(draft.key);
-    from.drafts().setNewKey({});
-    from.pending().discardStaged([](const StagedChange &) { return true; });
+    from.pending().clear();
     return true;
 }
 
