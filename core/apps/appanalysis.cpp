@@ -18,10 +18,10 @@ namespace etcdscope {
 
 namespace {
 
-/// Looking for a similar name reads all names, so it is only done for the first missing targets.
+/// Suggesting a similar name scans all names, so only this many missing targets get a suggestion.
 constexpr int maxSuggestions = 20;
 
-/// Unlike isNearMiss(), this also takes "api-v3" for "api-v2": the name is known to be wrong.
+/// `typed` is known to name no object. So, unlike isNearMiss(), this also suggests "api-v2" for "api-v3".
 bool isSimilarName(const QByteArray &typed, const QByteArray &known)
 {
     const qsizetype shorter = std::min(typed.size(), known.size());
@@ -75,7 +75,7 @@ private:
     {
         std::vector<AppObject> &objects = m_analysis.objects;
         QHash<QByteArray, quint32> folders;
-        // The next keys of a folder belong to its object, unless an earlier type can claim one of them.
+        // Whether all keys in an object's folder belong to it, because no earlier type can match them.
         const auto ownsFolder = [this](const AppObjectType *type) {
             return std::all_of(m_definition.types.data(), type + 1, [type](const AppObjectType &one) {
                 return one.path.isFolder && one.path.segments.size() <= type->path.segments.size();
@@ -153,7 +153,7 @@ private:
         for (const auto &[name, expression] : object.type->computed) {
             const std::vector<AppValue> values = evaluate(expression, m_analysis, object);
             if (fields.kind != Datum::Kind::Map) {
-                Datum whole = std::exchange(fields, {Datum::Kind::Map, "value"}); // marked for @value
+                Datum whole = std::exchange(fields, {Datum::Kind::Map, "value"}); // the text marks a wrapper
                 fields.add(Datum::ofText("value"), std::move(whole));
             }
             if (!values.empty())
@@ -186,7 +186,7 @@ private:
     int m_suggestions = 0;
 };
 
-/// Freeing the trees of a large app would stall the window.
+/// Deletes a large analysis on a worker, because freeing its trees would stall the GUI thread.
 void releaseAnalysis(const AppAnalysis *analysis)
 {
     const QCoreApplication *const application = QCoreApplication::instance();
@@ -228,7 +228,7 @@ const AppObject *AppAnalysis::objectOf(const QByteArray &key) const
     const auto place = installation.placeOf(key);
     if (!place)
         return nullptr;
-    // Objects are in the order of their first keys, which begin with their paths.
+    // Objects are sorted by their first keys, and an object's first key begins with the object's path.
     const auto firstKey = [this](const AppObject &object) {
         return keys.entries[object.entries.front()].key;
     };

@@ -18,7 +18,7 @@ class QueryMatcher;
 struct AppKeys
 {
     std::vector<Entry> entries = {}; ///< in byte order
-    KeyRanges unread = {};           ///< nothing is known of these; a key in them is never called missing
+    KeyRanges unread = {};           ///< keys not read yet or forbidden; never reported as missing
 
     /// The entries whose keys begin with `prefix`.
     [[nodiscard]] std::span<const Entry> below(const QByteArray &prefix) const;
@@ -39,17 +39,17 @@ struct AppReference
     enum class State { Found, Missing, Unread };
 
     AppSpot spot = {};
-    const AppField *field = nullptr; ///< it has AppField::reference
+    const AppField *field = nullptr; ///< the field's definition; its `reference` is set
     QByteArray name = {};
-    /// The problem that the reference would have, with its place but without a cause.
+    /// The reference's position in its value, as a Problem without a cause. missingTarget() adds the cause.
     Problem place = {};
     State state = State::Missing;
-    std::vector<quint32> targets = {}; ///< in AppAnalysis::objects; several for a DNS name
+    std::vector<quint32> targets = {}; ///< indexes in AppAnalysis::objects; a DNS name can have several
 };
 
 struct AppProblem
 {
-    AppSpot spot = {}; ///< for a field that a folder lacks, the first key of the folder
+    AppSpot spot = {}; ///< a field that is missing from a folder is reported at the folder's first key
     Problem problem = {};
 };
 
@@ -59,14 +59,14 @@ struct AppObject
     const AppObjectType *type = nullptr;
     QByteArray path = {}; ///< the key, or the folder
     QByteArray id = {};
-    std::vector<quint32> entries = {}; ///< in AppKeys::entries; never none
-    /// Its fields, with the computed ones. In a folder, every scalar is text, subfolders with numbered names
-    /// are lists, and Datum::begin is an index in AppKeys::entries.
+    std::vector<quint32> entries = {}; ///< indexes in AppKeys::entries; never empty
+    /// The object's fields, including the computed ones. If the object is a folder, every scalar is text, a
+    /// subfolder with numbered keys is a list, and Datum::begin is an index in AppKeys::entries.
     DecodedValue value = {};
     bool isReadable = true; ///< false = its value is broken, or some of its keys are unread
     std::vector<AppReference> references = {};
     std::vector<AppProblem> problems = {};
-    std::vector<quint32> users = {}; ///< the objects that refer to it
+    std::vector<quint32> users = {}; ///< indexes of the objects that refer to this object
 };
 
 /// An installation at one moment: its objects, their references and their problems. It never changes, so
@@ -77,19 +77,19 @@ struct AppAnalysis
     AppKeys keys = {};
     std::vector<AppObject> objects = {}; ///< in byte order
 
-    /// Takes about 5 microseconds for each key; call it on a worker. The last owner frees the result on a
-    /// worker. After `isCancelled`, the result is useless.
+    /// Builds the analysis in about 5 microseconds per key; call it on a worker. A large result is also freed
+    /// on a worker. If `isCancelled` becomes true, the result is incomplete.
     [[nodiscard]] static std::shared_ptr<const AppAnalysis>
     of(AppInstallation installation, AppKeys keys, const FormatRules &rules,
        const std::atomic<bool> *isCancelled = nullptr);
 
-    /// The object that this key belongs to, or that this folder is; null if there is none.
+    /// Returns the object that contains the key or folder `key`; null if there is none.
     [[nodiscard]] const AppObject *objectOf(const QByteArray &key) const;
     /// The key or the folder that a reference leads to; empty unless it is Found.
     [[nodiscard]] QByteArray targetOf(const AppReference &reference) const;
-    /// Whether a condition is true for the fields of `object`. `@key` is its path below the app's folder.
+    /// Whether `condition` is true for `object`. In the condition, `@key` is relative to the app's folder.
     [[nodiscard]] bool holds(QueryMatcher &condition, const AppObject &object) const;
-    /// Only the keys that have problems.
+    /// Returns the problems of all objects, by key. A key without problems has no entry.
     [[nodiscard]] AppProblems problems() const;
 };
 

@@ -102,7 +102,7 @@ private:
                 return std::tie(entry.key, entry.value, entry.lease);
             };
         };
-        // Keys that are put into an empty folder disturb no running app.
+        // No change warning if the app's folder was empty: no running app can be disturbed then.
         const bool isRunning = !m_before.objects.empty() || !m_before.keys.unread.isEmpty();
         if (isRunning && !(former && std::ranges::equal(former->entries, object.entries, {}, state(m_before),
                                                         state(m_after))))
@@ -112,7 +112,7 @@ private:
             addUnread(firstKey(m_after, object));
     }
 
-    /// Returns the places of the references whose targets the changes remove.
+    /// Reports the references of `object` that the changes break. Returns those whose target was removed.
     std::vector<AppSpot> judgeReferences(const AppObject &object, const AppObject *former)
     {
         std::vector<AppSpot> broken;
@@ -148,8 +148,8 @@ private:
             problem.app.users += QString::fromUtf8(user.path.mid(m_after.installation.root.size()));
     }
 
-    /// Each former problem excuses one of the same kind. Places in a value do not count, since they move.
-    /// Nor does the key of a problem that a folder has as a whole.
+    /// Reports the object's new problems, and all problems of written keys. A problem is not new if `former`
+    /// has an equal one. The comparison ignores positions, which move, and the key of a folder-wide problem.
     void judgeProblems(const AppObject &object, const AppObject *former, const std::vector<AppSpot> &broken,
                        const ChangedEntries &written)
     {
@@ -176,7 +176,8 @@ private:
     const AppAnalysis &m_after;
     const AppDefinition &m_definition;
     const FormatRules &m_rules;
-    std::map<QByteArray, std::pair<Problem, const AppObject *>> m_inUse; // with the last user
+    // By the path of a removed target: its "in use" problem, and the user that was added last.
+    std::map<QByteArray, std::pair<Problem, const AppObject *>> m_inUse;
     AppProblems m_problems;
 };
 
@@ -218,7 +219,7 @@ AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &chang
 {
     const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
     AppProblems problems = ChangeJudge(before, *after, rules).run(writtenBelow(before, changes));
-    // Keys that are removed unread may be anything, such as a leader's.
+    // Deleting unread keys is reported as "not checked", because they could be anything, even a leader key.
     if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty())
         problems.try_emplace(
             unknown.front().begin,

@@ -4,7 +4,7 @@
 #include "core/apps/appanalysis.h"
 #include "core/edit/guard/appchecker.h"
 
-// What changes would do to an app. Nothing here does I/O; call it on a worker.
+// Predicts the effect of writes and deletes on an app. These functions do no I/O; call them on a worker.
 
 namespace etcdscope {
 
@@ -14,13 +14,12 @@ namespace etcdscope {
 /// Whether the changes write or remove a key that begins with `prefix`.
 [[nodiscard]] bool touches(const AppChanges &changes, const QByteArray &prefix);
 
-/// Returns the analysis after the changes.
 [[nodiscard]] SharedAnalysis withChanges(const AppAnalysis &before, const AppChanges &changes,
                                          const FormatRules &rules,
                                          const std::atomic<bool> *isCancelled = nullptr);
 
-/// Returns what AppChecker::check() answers for one installation. A target that is removed while it is in use
-/// has one problem, at its key or folder.
+/// Returns the problems that `changes` cause in one installation; see AppChecker::check(). Removing an object
+/// that others still refer to gives one problem, at the removed key or folder.
 [[nodiscard]] AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &changes,
                                             const FormatRules &rules,
                                             const std::atomic<bool> *isCancelled = nullptr);

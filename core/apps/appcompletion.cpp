@@ -9,7 +9,7 @@ namespace {
 
 struct TypingPlace
 {
-    FieldPath path = {}; ///< of the value, or of the object that the name is in; a list adds "0"
+    FieldPath path = {}; ///< the field being typed, or its parent if `isName`; a list element is "0"
     QByteArray typed = {};
     bool isName = false;
     bool needsQuotes = false;
@@ -18,7 +18,7 @@ struct TypingPlace
 TypingPlace placeInJson(const QByteArray &text)
 {
     TypingPlace place{.needsQuotes = true};
-    QByteArray open; // brackets
+    QByteArray open; // the brackets that are not closed yet
     for (qsizetype i = 0; i < text.size(); ++i) {
         const char c = text[i];
         if (!place.needsQuotes && c != '"') {
@@ -44,7 +44,7 @@ TypingPlace placeInJson(const QByteArray &text)
     return place;
 }
 
-/// For `name: value` below less indented names, and for `a.b=value`.
+/// Finds the field being typed at the end of `text`, in YAML (`name: value`) or properties (`a.b=value`).
 TypingPlace placeInLines(const QByteArray &text)
 {
     static const QRegularExpression form(QStringLiteral(R"(^([\s-]*)(?:([\w.-]+)\s*[:=]\s*)?["']?(.*))"));
@@ -64,7 +64,7 @@ TypingPlace placeInLines(const QByteArray &text)
     return place;
 }
 
-/// The elements of a list without a field of their own are judged by the list's.
+/// Returns the definition of the field at `path`. A list element without a definition uses its list's.
 const AppField *fieldAt(const AppDefinition &definition, const AppField *field, const FieldPath &path)
 {
     for (const QByteArray &name : path) {

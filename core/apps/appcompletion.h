@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// Ways to go on typing: field names, allowed values, and the names of the objects that a field can refer to.
+/// Completions for the editor: field names, allowed values, and the objects that a field can refer to.
 struct AppCompletions
 {
     static constexpr qsizetype maxChoices = 200;
@@ -16,7 +16,7 @@ struct AppCompletions
     /// `text` is the value of `key` up to the cursor. It may be JSON, YAML, properties or plain text.
     [[nodiscard]] static AppCompletions ofValue(const AppAnalysis &analysis, const QByteArray &key,
                                                 const QByteArray &text);
-    /// For the beginning of a key in a folder that is an object.
+    /// Completes a partly typed key name with field names, if the key is in a folder that is an app object.
     [[nodiscard]] static AppCompletions ofKey(const AppAnalysis &analysis, const QByteArray &key);
 };
 

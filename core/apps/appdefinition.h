@@ -28,13 +28,13 @@ struct AppField
         enum class Missing { Report, OnWrite, Ignore };
 
         QByteArray target = {}; ///< the id of an AppObjectType
-        /// Group 1 of each match is a name. Without it, the whole text is one.
+        /// Extracts target names from the value, as group 1 of each match. If unset, the value is the name.
         std::optional<QRegularExpression> extract = {};
         Missing missing = Missing::Report;
-        bool isByName = false; ///< the names of the field's members refer, not their values
+        bool isByName = false; ///< the field's member names are the references, not their values
     };
 
-    QByteArray name = {}; ///< `*` = every other member, and the elements of a list
+    QByteArray name = {}; ///< `*` matches list elements, and members without a definition of their own
     unsigned types = 0;   ///< 0 = any
     bool isRequired = false;
     bool isClosed = false; ///< a member that is not in `fields` is a problem
@@ -42,18 +42,18 @@ struct AppField
     std::optional<double> min = {};
     std::optional<double> max = {};
     std::optional<QRegularExpression> pattern = {};
-    QString message = {}; ///< for `pattern`
+    QString message = {}; ///< shown when a value does not match `pattern`
     QString effect = {};
-    std::optional<Reference> reference = {}; ///< also holds for the elements of a list
+    std::optional<Reference> reference = {}; ///< for a list, this applies to each element
     std::vector<AppField> fields = {};
 
-    /// The field with this name, else `*`, else null.
+    /// Returns the member field with this name, or else the wildcard member `*`, or else null.
     [[nodiscard]] const AppField *member(QByteArrayView memberName, bool ignoresCase) const;
 };
 
 struct AppRule
 {
-    Query when = {}; ///< true = the object has the problem
+    Query when = {}; ///< an object that matches this condition breaks the rule
     FieldPath field = {};
     QString message = {};
     QString effect = {};
@@ -63,49 +63,49 @@ struct AppColumn
 {
     QString title = {};
     AppExpression value = {};
-    /// Instead of `value`: the first text whose condition is true.
+    /// If not empty, this replaces `value`: the cell shows the first text whose condition is true.
     std::vector<std::pair<QString, Query>> cases = {};
 };
 
-/// Keys of one kind, or folders whose keys are the fields of one thing.
+/// A kind of object in an app, such as a router. An object is one key, or a folder with a key per field.
 struct AppObjectType
 {
     enum class Role { None, Leader, Instance };
 
     QByteArray id = {};
     AppPattern path = {};
-    QString title = {};       ///< "Routers"; the id if the file has none
-    QString noun = {};        ///< "Router"
-    QByteArray format = {};   ///< the id of a ValueDecoder; empty = as for any other key
-    Role role = Role::None;   ///< a leader's value is its name; an instance's folder is its service
-    bool hasDnsNames = false; ///< references spell its id as a DNS name, and may mean a folder of objects
+    QString title = {};       ///< plural, such as "Routers"; the id by default
+    QString noun = {};        ///< singular, such as "Router"
+    QByteArray format = {};   ///< the id of a ValueDecoder; empty = detected as for any other key
+    Role role = Role::None;   ///< Leader: the value names the leader. Instance: the folder is a service.
+    bool hasDnsNames = false; ///< references write the id "a/b" as "b.a", and may name a whole folder
     AppField value = {};
     std::vector<std::pair<QByteArray, AppExpression>> computed = {};
     std::vector<AppRule> rules = {};
-    std::vector<AppColumn> columns = {}; ///< none = it has no table
-    QList<FieldPath> secrets = {};       ///< may have `*`; an empty path is the whole value
-    QString effect = {};                 ///< of a value that cannot be read, and of fields without their own
-    QString unknownEffect = {};          ///< of a field that the app does not know
+    std::vector<AppColumn> columns = {}; ///< empty = this type has no table
+    QList<FieldPath> secrets = {};       ///< the fields to mask; may contain `*`; empty path = whole value
+    QString effect = {};                 ///< how a problem affects the app, if the field does not say
+    QString unknownEffect = {};          ///< how an unknown field affects the app
     QString changeWarning = {};
     QString deleteWarning = {};
 };
 
-/// One way to recognize an app's folder. All of its parts have to hold.
+/// One way to recognize an app's folder. A folder fits the shape if it meets all the conditions below.
 struct AppShape
 {
-    QByteArray prefix = {};            ///< the folder itself; empty = any
-    QByteArray folder = {};            ///< a glob for the folder's last name; empty = any
-    std::vector<AppPattern> keys = {}; ///< with AppPattern::isFolder, the key that ends with the slash
-    std::optional<Query> where = {};   ///< true for a key of the first pattern
+    QByteArray prefix = {};            ///< the folder's full path; empty = any
+    QByteArray folder = {};            ///< a glob for the last segment of that path; empty = any
+    std::vector<AppPattern> keys = {}; ///< each must match a key; `a/` matches only the key named "a/"
+    std::optional<Query> where = {};   ///< must be true for a sample key that matches `keys[0]`
 };
 
 struct AppDefinition
 {
     QString name = {};
     QString file = {};        ///< empty = built in
-    bool ignoresCase = false; ///< in the fixed names of paths and fields
+    bool ignoresCase = false; ///< applies to the literal parts of paths, and to field names
     std::vector<AppShape> shapes = {};
-    std::vector<AppObjectType> types = {}; ///< a key belongs to the first that matches
+    std::vector<AppObjectType> types = {}; ///< a key belongs to the first type whose path matches
 
     [[nodiscard]] const AppObjectType *type(QByteArrayView id) const;
 };
@@ -113,10 +113,10 @@ struct AppDefinition
 using SharedDefinition = std::shared_ptr<const AppDefinition>;
 using AppDefinitions = QList<SharedDefinition>;
 
-/// A folder that an app owns.
+/// A recognized app: its definition, and the folder that holds its keys.
 struct AppInstallation
 {
-    /// Where a key stands in the app.
+    /// The app object that a key belongs to.
     struct Place
     {
         const AppObjectType *type = nullptr;
@@ -129,7 +129,7 @@ struct AppInstallation
 
     /// std::nullopt if the definition does not describe this key.
     [[nodiscard]] std::optional<Place> placeOf(const QByteArray &key) const;
-    /// The types with columns whose objects lie below `folder`.
+    /// Returns the object types that have a table and whose objects can lie below `folder`.
     [[nodiscard]] std::vector<const AppObjectType *> tablesAt(const QByteArray &folder) const;
 
     bool operator==(const AppInstallation &) const = default;

@@ -10,24 +10,24 @@
 
 namespace etcdscope {
 
-/// What a column shows or a rule computes: a field, a number, a name of the object, or a function of these.
-/// docs/app-definitions.md lists them.
+/// An expression in a table column or a computed field: a field, a number, a name such as `@folder`, or a
+/// function call. docs/app-definitions.md lists them.
 struct AppExpression
 {
     enum class Kind {
-        Field,  ///< `path`, in which `*` stands for every member
-        Number, ///< `text`
+        Field,  ///< the field at `path`, in which `*` matches every member
+        Number, ///< the literal in `text`
         Value,  ///< @value
         Name,   ///< @name
         Folder, ///< @folder
-        Ttl,    ///< @ttl; only as a whole column, which a table fills by itself
+        Ttl,    ///< @ttl; it cannot be nested, because the table computes it, not evaluate()
         First,
         Sum,
         Difference,
         Max,
         Same,
         Names,
-        Other, ///< the field `path` of the key `text`
+        Other, ///< other(key, field): the field `path` of the object that `text` names
         Dns,
         Expiry,
         Children,
@@ -40,7 +40,7 @@ struct AppExpression
     QByteArray text = {};
     std::vector<AppExpression> arguments = {};
 
-    /// Returns the expression, or in English what is wrong with it.
+    /// Returns the parsed expression, or an error message in English.
     [[nodiscard]] static std::variant<AppExpression, QString> parse(const QByteArray &text);
 };
 

@@ -15,7 +15,7 @@ constexpr size_t maxObjectProblems = 100;
 constexpr size_t maxObjectReferences = 1'000;
 constexpr qsizetype maxFolderDepth = 32;
 
-/// Puts `leaf` into `map` at the names of `path`. A subfolder wins over a key of the same name.
+/// Inserts `leaf` into nested maps at `path`, such as "a/b". A subfolder replaces a key of the same name.
 void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, bool ignoresCase,
                 qsizetype depth = 0)
 {
@@ -23,7 +23,7 @@ void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, boo
     const QByteArrayView name = cut < 0 ? path : path.first(cut);
     if (name.isEmpty())
         return;
-    // Keys come in order, so an existing member is among the last ones.
+    // Keys arrive sorted, so only the last members of the map need to be searched for `name`.
     constexpr size_t maxLookBack = 64;
     Datum *member = nullptr;
     for (size_t i = map.items.size(); i > 0 && map.items.size() - i < maxLookBack && !member; i -= 2) {
@@ -49,7 +49,7 @@ bool isIndexName(const std::string &name)
     return name.size() < 10 && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
 }
 
-/// Turns the maps below `map` whose names are all numbers into lists.
+/// Converts each map below `map` into a list if all its member names are numbers.
 void makeLists(Datum &map)
 {
     for (size_t i = 1; i < map.items.size(); i += 2) {
@@ -69,7 +69,7 @@ void makeLists(Datum &map)
     }
 }
 
-/// The types that a text can be read as, by the rules of Go, in which most of etcd's users are written.
+/// Returns the AppField::Type bits that `text` can be parsed as. It uses Go's rules, as most etcd apps do.
 unsigned typesOfText(QByteArrayView text)
 {
     static constexpr std::array<QByteArrayView, 12> booleans{"1", "t", "T", "true",  "TRUE",  "True",
@@ -202,7 +202,7 @@ private:
         return part.kind == Datum::Kind::Boolean ? AppField::Boolean : AppField::String;
     }
 
-    /// Whether the first `depth` names of the current path lead into a secret.
+    /// Whether the first `depth` names of m_path name a secret field, or a field inside a secret.
     [[nodiscard]] bool isSecret(size_t depth) const
     {
         return std::ranges::any_of(m_type.secrets, [&](const FieldPath &secret) {
@@ -217,7 +217,7 @@ private:
         });
     }
 
-    /// The name of the field that is being checked. An element has that of its list.
+    /// The name of the field being checked, or of its list for a list element. Empty inside a secret.
     [[nodiscard]] QString fieldName() const
     {
         const auto named = std::find_if_not(m_path.rbegin(), m_path.rend(), isIndexName);
@@ -252,7 +252,7 @@ private:
 
     void check(const Datum &part, const AppField &field)
     {
-        // A null counts as a missing field, and what an alias stands for is not known.
+        // Skip nulls, which count as missing fields, and tagged values such as unresolved YAML aliases.
         if ((part.kind == Datum::Kind::Null && !m_path.empty()) || part.kind == Datum::Kind::Tagged ||
             m_object.problems.size() >= maxObjectProblems)
             return;
@@ -292,7 +292,7 @@ private:
         return m_type.path.isFolder ? m_entries[part.begin].value : m_document.text;
     }
 
-    /// Returns the cause and the detail of what is wrong with a scalar.
+    /// Returns which rule of `field` the scalar `text` breaks, with a detail; Cause::None if it is valid.
     [[nodiscard]] static std::pair<Cause, QString> judge(const QByteArray &text, const AppField &field)
     {
         bool isNumber = false;
@@ -322,7 +322,7 @@ private:
 
     void addReferences(const Datum &part, const AppField &field)
     {
-        // A link or a missing target would show the secret.
+        // A secret field gets no references, because a link or a "missing target" message would reveal it.
         if (m_hasTooManyReferences || isSecret(m_path.size()))
             return;
         const AppProblem place = at(part);
@@ -370,7 +370,7 @@ private:
 
     void checkUnknown(const Datum &name, const Datum &map, const AppField &field)
     {
-        // In a folder, `middleware/0` beside `middlewares/0` is a typo all the same.
+        // A closed field suggests `middlewares` for `middleware` even if `middlewares` is present too.
         const auto meant = std::ranges::find_if(field.fields, [&](const AppField &known) {
             return isNearMiss(name.text, known.name.toStdString()) &&
                    (field.isClosed || !memberOf(map, known.name, m_definition.ignoresCase));
@@ -438,7 +438,7 @@ AppProblem placeOfField(const AppObject &object, const AppAnalysis &analysis, co
     AppProblem found{value.spot};
     if (object.type->path.isFolder)
         found.problem = problemInValue(text, 0, text.size());
-    else if (!object.type->format.isEmpty()) // otherwise the offsets may count inside a wrapper
+    else if (!object.type->format.isEmpty()) // a detected format may be wrapped, with other offsets
         found.problem = problemInValue(text, value.part->begin, value.part->end);
     found.problem.field = QString::fromUtf8(field.last());
     return found;

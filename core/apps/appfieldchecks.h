@@ -5,15 +5,15 @@
 
 namespace etcdscope {
 
-/// Fills in the value of `object`, its references without their targets, and the problems of its fields.
+/// Parses `object`, and fills in its value, its field problems, and its references (still unresolved).
 void readAppObject(AppObject &object, const AppAnalysis &analysis, const FormatRules &rules);
 
-/// Returns a problem without a cause at this field, or at the object if it lacks the field.
+/// Returns a Problem that only has a location: `field`, or the object's first key if the field is missing.
 [[nodiscard]] AppProblem placeOfField(const AppObject &object, const AppAnalysis &analysis,
                                       const FieldPath &field);
 
-/// Turns `problem`, which lies at `text` in `value`, into one of whitespace around that text, with its fix.
-/// Returns false if there is no such whitespace.
+/// If `text` has leading or trailing whitespace, turns `problem` into a whitespace problem with a fix that
+/// trims it, and returns true. `text` is the part of `value` that `problem` points at.
 bool explainByWhitespace(Problem &problem, const QByteArray &value, const QByteArray &text);
 
 } // namespace etcdscope

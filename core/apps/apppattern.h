@@ -8,18 +8,18 @@
 
 namespace etcdscope {
 
-/// Whether `name` is `glob`, in which one `*` may stand for any text that is not empty.
+/// Whether `name` matches `glob`. The glob may have one `*`, which matches any non-empty text.
 [[nodiscard]] bool matchesGlob(QByteArrayView name, QByteArrayView glob, bool ignoresCase = false);
 
-/// A path below an app's folder, such as `http/routers/*/`. A segment is a glob, and a last `**` stands for
-/// the rest of a key. With a slash at the end, the pattern names folders.
+/// A path pattern relative to an app's folder, such as `http/routers/*/`. Each segment is a glob, and a final
+/// `**` matches the rest of a key. A pattern that ends with a slash matches folders.
 struct AppPattern
 {
     struct Match
     {
-        qsizetype size = 0; ///< of the key, or of its folder with the slash
-        QByteArray id =
-            {}; ///< the segments that have matched a `*`, joined by slashes; else the last segment
+        qsizetype size = 0; ///< the matched length: the whole key, or its folder with the slash
+        /// The segments that matched a `*`, joined by slashes. Without a `*`, the last segment.
+        QByteArray id = {};
     };
 
     QByteArrayList segments = {};
@@ -29,9 +29,9 @@ struct AppPattern
     [[nodiscard]] static std::optional<AppPattern> parse(const QByteArray &text);
     /// `key` is relative to the app's folder.
     [[nodiscard]] std::optional<Match> match(QByteArrayView key, bool ignoresCase) const;
-    /// Whether the relative `folder` lies above keys or folders of this pattern.
+    /// Whether matches of this pattern can lie inside `folder`, which is relative to the app's folder.
     [[nodiscard]] bool isBelow(QByteArrayView folder) const;
-    /// The segments before the first asterisk, each with its slash.
+    /// The folders before the first `*`: "http/routers/" for `http/routers/*/`.
     [[nodiscard]] QByteArray head() const;
 };
 

@@ -103,7 +103,7 @@ bool AppReader::isIdle() const
            !isSignalConnected(QMetaMethod::fromSignal(&AppReader::changed));
 }
 
-/// Pausing for as long as an analysis takes keeps a busy app from using a whole core.
+/// The next analysis is delayed by the duration of the last, so that a busy app does not use a whole core.
 void AppReader::schedule()
 {
     m_isStale = true;
@@ -148,7 +148,7 @@ void AppReader::update()
 
 void AppReader::answerWaiters()
 {
-    // Later changes are not waited for, or a busy app would hold up every write.
+    // A waiter waits only for the changes read so far. Otherwise a busy app would delay every write.
     for (Waiter &waiter : m_waiters) {
         if (!waiter.needed && (m_reader.isSettled() || error()))
             waiter.needed = m_analyses + int(m_analyzing.isActive()) + int(m_isStale);
@@ -163,7 +163,7 @@ void AppReader::answerWaiters()
     });
     if (m_waiters.empty())
         m_waiting.stop();
-    const SharedAnalysis analysis = m_stored; // an answer may delete the reader
+    const SharedAnalysis analysis = m_stored; // copied, because a callback may delete this reader
     for (const Promise<SharedAnalysis> &promise : due)
         promise.finish(analysis);
 }

@@ -16,28 +16,27 @@ class AppReader final : public QObject
     Q_DISABLE_COPY_MOVE(AppReader)
 
 public:
-    /// Further keys stay unread.
+    /// The most keys and bytes that are read for one app. Further keys stay unread.
     static constexpr FolderReader::Limit limit{200'000, qint64(64) * 1024 * 1024};
 
-    /// `keys` is borrowed.
     AppReader(KeySpace &keys, AppInstallation installation);
     ~AppReader() override;
 
     [[nodiscard]] const AppInstallation &installation() const { return m_installation; }
-    /// The keys as the store has them. Never null; at first, all keys are unread.
+    /// The analysis of the keys as they are in etcd. Never null; at first, all keys count as unread.
     [[nodiscard]] const SharedAnalysis &stored() const { return m_stored; }
-    /// The same with the staged changes.
+    /// The analysis of the keys with the staged changes applied.
     [[nodiscard]] const SharedAnalysis &staged() const { return m_staged; }
 
-    /// Whether the analyses still lack keys that are about to be read for the first time.
+    /// Whether the first read of the keys is still under way, so that the analyses are incomplete.
     [[nodiscard]] bool isLoading() const { return m_isLoading && !error(); }
     [[nodiscard]] const std::optional<Error> &error() const { return m_reader.error(); }
     void retry() { m_reader.readUpTo(limit); }
 
-    /// Answers with stored() once that has every change that the index knows, after an error, or after
-    /// `timeout` milliseconds. It never fails, and also answers if the reader ends.
+    /// Answers with stored() once it includes every change that the key index has seen. It also answers after
+    /// a read error, after `timeout` milliseconds, or if the reader is destroyed. It never fails.
     [[nodiscard]] Call<SharedAnalysis> current(int timeout);
-    /// Whether nobody is connected to changed(), and nobody has asked for current() for a minute.
+    /// Whether changed() has no receiver, and requestCurrentAnalysis() was not called for a minute.
     [[nodiscard]] bool isIdle() const;
 
 signals:
@@ -48,7 +47,7 @@ private:
     {
         Promise<SharedAnalysis> promise;
         QDeadlineTimer deadline;
-        std::optional<qint64> needed = {}; ///< m_analyses that suffice; known once the reader has caught up
+        std::optional<qint64> needed = {}; ///< answer when m_analyses reaches this; unset while reading
     };
 
     void schedule();
@@ -67,8 +66,8 @@ private:
     QTimer m_update;
     QTimer m_waiting;
     QElapsedTimer m_asked;
-    qint64 m_cost = 0;     // milliseconds of the last analysis
-    qint64 m_analyses = 0; // that have finished
+    qint64 m_cost = 0;     // how long the last analysis took, in milliseconds
+    qint64 m_analyses = 0; // the number of finished analyses
     bool m_isStale = false;
     bool m_isLoading = true;
 };

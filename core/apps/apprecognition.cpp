@@ -27,7 +27,7 @@ public:
 
     void run(DirectoryId folder, qsizetype step = 0)
     {
-        if (step == m_pattern.segments.size()) // the key that ends with the slash
+        if (step == m_pattern.segments.size()) // a folder pattern `a/` needs a key named "a/"
             return visitNamed(folder, {}, step);
         const QByteArray &glob = m_pattern.segments[step];
         const bool wantsFolder = m_pattern.isFolder || step + 1 < m_pattern.segments.size();
@@ -67,7 +67,7 @@ private:
     const KeyIndex &m_index;
     const AppPattern &m_pattern;
     const size_t m_wanted;
-    int m_budget = 64; // rows
+    int m_budget = 64; // how many more rows the search may visit
 };
 
 bool hasFixedName(const AppShape &shape)

@@ -8,26 +8,26 @@
 
 namespace etcdscope {
 
-/// A folder whose names fit a shape.
+/// A folder whose key names fit an AppShape. A sample value may still have to confirm the app.
 struct AppCandidate
 {
     AppInstallation installation = {};
     const AppShape *shape = nullptr;
-    /// Keys of which one has to fulfill the shape's condition. None = the names are enough.
+    /// One of these keys must satisfy the shape's condition. Empty = the key names are proof enough.
     std::vector<QByteArray> samples = {};
-    /// Whether fixed names or a lease hint at the app. Otherwise most folders are such a candidate.
+    /// False if neither a literal name nor a lease points to the app. Most folders fit such a vague shape.
     bool isLikely = true;
 
     [[nodiscard]] bool isProvenBy(const Entry &sample) const;
 };
 
-/// Returns the candidates whose root is `folder`, in the order of the definitions. It looks at a few rows of
-/// each level only. An index with another separator than the slash has none.
+/// Returns the apps that `folder` could be the root of, in the order of the definitions. It checks only a few
+/// rows on each level. The result is empty unless the index's separator is the slash.
 [[nodiscard]] std::vector<AppCandidate> candidatesAt(const KeyIndex &index, DirectoryId folder,
                                                      const AppDefinitions &definitions);
 
-/// Returns all installations among entries that are in byte order. The time grows with their number.
-/// With `maxFolders`, it tries only the top folders, and in most of them only the likely candidates.
+/// Recognizes the apps in `entries`, which are in byte order. The time grows with their number. `maxFolders`
+/// limits the breadth-first search, which then tries unlikely candidates only in the first 200 folders.
 [[nodiscard]] QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries,
                                                    const AppDefinitions &definitions, int maxFolders = 0);
 

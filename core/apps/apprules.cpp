@@ -23,7 +23,7 @@ bool areSameProblems(const StoredAppProblems &one, const StoredAppProblems &othe
     return one.unchecked == other.unchecked && std::ranges::equal(one.keys, other.keys, isSame);
 }
 
-/// Returns patterns for the folders in which objects of this type may lie.
+/// Returns glob patterns for the app roots below which the secrets of `type` are masked.
 QByteArrayList scopesOfSecrets(const AppDefinition &definition, const AppObjectType &type,
                                const QByteArrayList &roots)
 {
@@ -49,7 +49,7 @@ AppSecrets secretsOfApp(const AppDefinition &definition, const QByteArrayList &r
         for (const QByteArray &scope : scopesOfSecrets(definition, type, roots)) {
             const QByteArray object = QByteArray(scope + type.path.segments.join('/')).toLower();
             for (FieldPath field : type.secrets) {
-                // The elements of a list have no name in a scanned path, and a number in a key.
+                // Drop list indexes. Field paths inside a value omit them, and in a key `*` matches them.
                 field.removeIf([](const QByteArray &name) { return name == "0" || name.toUInt() > 0; });
                 while (field.endsWith("*"))
                     field.removeLast();
@@ -142,7 +142,7 @@ void AppRules::publishSecrets()
         m_roots.emplace(one.definition->name, one.root);
     AppSecrets all;
     for (const SharedDefinition &definition : definitions) {
-        // Without recognition, any folder may be the app's.
+        // While recognition is off, any folder could be the app's root, so mask below all of them.
         QByteArrayList roots(known && known->isIgnored({}) ? 1 : 0, "*/");
         for (const auto &[name, root] : m_roots) {
             if (name == definition->name)
@@ -163,7 +163,7 @@ void AppRules::wantProblems(KeySpace &keys, QObject *user, bool isWanted)
     rules->m_users.removeAll(user);
     if (isWanted) {
         rules->m_users += user;
-        // Queued, because the user's window may be half destroyed.
+        // Queued, because the window that contains `user` may be half destroyed when the signal comes.
         connect(user, &QObject::destroyed, rules, &AppRules::publishProblems,
                 Qt::ConnectionType(Qt::QueuedConnection | Qt::UniqueConnection));
     }
@@ -191,7 +191,7 @@ void AppRules::publishProblems()
     if (isFirst && !roots.empty())
         m_keys.preferences().setAppProblems(
             std::make_shared<StoredAppProblems>(StoredAppProblems{.unchecked = KeyRanges(roots)}));
-    // A new object restarts the searches, so an equal one is not published.
+    // Publishing a new pointer restarts all searches, so reuse the previous one if the problems are equal.
     const auto collect = [analyses, former = m_keys.preferences().rules().appProblems()] {
         const auto found = problemsOfApps(analyses);
         return found && former && areSameProblems(*found, *former) ? former : found;

@@ -25,13 +25,13 @@ class AppRules final : public QObject
     Q_DISABLE_COPY_MOVE(AppRules)
 
 public:
-    /// Creates it if necessary, which masks the secrets of the built-in definitions. It reads no key.
+    /// Returns the AppRules of `keys`. The first call masks the built-in apps' secrets. It reads no key.
     static AppRules &of(KeySpace &keys);
-    /// The rules have the problems, and follow their changes, only while some `user` wants them.
+    /// Registers or unregisters `user`. App problems are computed and updated only while there is a user.
     static void wantProblems(KeySpace &keys, QObject *user, bool isWanted);
 
     void setDefinitions(const AppDefinitions &definitions);
-    /// For a past revision: takes the definitions of `present`, and masks what is masked there.
+    /// For a key space at a past revision: keeps its definitions and masked fields in step with `present`.
     void follow(KeySpace &present);
 
 private:
@@ -41,18 +41,18 @@ private:
     void publishProblems();
 
     KeySpace &m_keys;
-    std::set<std::pair<QString, QByteArray>> m_roots; // all that an app of this name has had
+    std::set<std::pair<QString, QByteArray>> m_roots; // name and root of every app recognized so far
     QList<QPointer<QObject>> m_users;
     std::unique_ptr<QObject> m_following; // the context of the connections to the readers
     Call<void> m_collecting;
 };
 
-/// Returns the problems of the analyses for a query; null if there is nothing to add. Call it on a worker.
+/// Collects the problems of `apps` for `@problem` queries; null if there are none. Call it on a worker.
 [[nodiscard]] std::shared_ptr<const StoredAppProblems>
 problemsOfApps(const std::vector<SharedAnalysis> &apps);
 
-/// Returns the patterns for the secrets of a definition. Where the definition has no fixed name to go by,
-/// they apply below `roots`.
+/// Returns the masking patterns for the secrets of a definition. If neither the shape nor the object's path
+/// has a literal name, the patterns apply only below `roots`.
 [[nodiscard]] AppSecrets secretsOfApp(const AppDefinition &definition, const QByteArrayList &roots);
 
 } // namespace etcdscope

@@ -14,22 +14,22 @@ namespace etcdscope {
 namespace {
 
 constexpr const char *ignoredChoice = "ignoresApp";
-constexpr int maxRowsOfFolder = 500; // that a search descends into
+constexpr int maxRowsOfFolder = 500; // a search looks for subfolders only among this many rows
 constexpr qint64 maxSampledBytes = qint64(1024) * 1024;
 constexpr size_t samplesAtOnce = 16;
-constexpr size_t maxLookedAtFolders = 64; // for one check
-constexpr size_t maxCheckedApps = 64;     // the same
+constexpr size_t maxLookedAtFolders = 64; // per call of candidatesAbove()
+constexpr size_t maxCheckedApps = 64;     // per call of check()
 constexpr int checkTimeout = 5'000;       // ms
 
 using Analyses = std::vector<SharedAnalysis>;
 
-/// One key may be a sample for several apps, and for several of the folders above it.
+/// The key for m_sampled. It includes shape and root, as one key can be a sample for several candidates.
 QByteArray sampleName(const AppCandidate &candidate, const QByteArray &key)
 {
     return QByteArray::number(quintptr(candidate.shape)) + ' ' + candidate.installation.root + '\0' + key;
 }
 
-/// Answers once all calls have.
+/// Returns a call that answers with all results once every call in `calls` has answered.
 Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>> &calls, QObject *context)
 {
     if (calls->empty())
@@ -168,7 +168,7 @@ void Apps::searchThoroughly()
 
 void Apps::scheduleSearch()
 {
-    // The pause grows with the number of folders, so that a busy cluster costs little.
+    // The delay between searches grows with the number of folders, to limit the work on a busy cluster.
     if (!isSearching() && m_searchedKeys != m_keys.index().keySet() &&
         m_keys.feed().state() != LiveFeed::State::Loading && !isIgnored({}))
         m_soon.start(m_searchedKeys ? 500 + 2 * m_foldersSeen : 0);
@@ -183,7 +183,7 @@ void Apps::search()
     m_recognized.removeIf([&](const AppInstallation &one) {
         const bool isGone = m_keys.feed().state() == LiveFeed::State::Live && !index.findDirectory(one.root);
         if (isGone)
-            m_sampledFolders.remove(one.root); // a service may come back
+            m_sampledFolders.remove(one.root); // sample it again if the app comes back
         return isGone;
     });
     publish();
@@ -192,7 +192,7 @@ void Apps::search()
     m_slicer.start([this] { return searchNextFolder(); });
 }
 
-/// Folders are kept by name, because ids are reused between two slices.
+/// Searches the next queued folder. The queue has names, as a DirectoryId may be reused between slices.
 bool Apps::searchNextFolder()
 {
     const KeyIndex &index = m_keys.index();
@@ -201,7 +201,7 @@ bool Apps::searchNextFolder()
     ++m_foldersSeen;
     if (!folder)
         return !m_folders.empty();
-    // An earlier definition that needs a value goes before one that the names prove.
+    // Earlier definitions win. So once a candidate waits for a sample value, the later ones wait too.
     bool isWaiting = false;
     for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
         if (candidate.samples.empty() && !isWaiting) {
@@ -282,7 +282,8 @@ Call<void> Apps::prove(const std::vector<AppCandidate> &candidates)
         });
 }
 
-/// A folder is not tried again until one of its samples has changed.
+/// Returns the candidates among the parent folders of `keys`, except those whose samples were already read
+/// and have not changed.
 std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &keys) const
 {
     constexpr int maxDepth = 16;
@@ -302,7 +303,7 @@ std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &k
             const auto isNew = [&](const QByteArray &key) {
                 return m_sampled.value(sampleName(candidate, key)) != index.row(*index.find(key)).modRevision;
             };
-            // A sample that says nothing about the keys in question is not worth a request.
+            // An unlikely candidate is only worth a request if its definition covers one of `keys`.
             const auto isDescribed = [&candidate](const QByteArray &key) {
                 return key.endsWith('/') ? !candidate.installation.tablesAt(key).empty()
                                          : candidate.installation.placeOf(key).has_value();
@@ -351,7 +352,7 @@ Call<AppProblems> Apps::check(AppChanges changes)
         keys.push_back(changes.written[i].key);
     for (size_t i = 0; i < std::min(changes.removed.size(), maxLookedAtKeys); ++i)
         keys.push_back(changes.removed[i].begin);
-    // A write is not held up for a guess: only hinted apps are worth a request.
+    // Reading samples delays the write, so do it only for likely candidates.
     std::vector<AppCandidate> candidates = candidatesAbove(keys);
     std::erase_if(candidates, [](const AppCandidate &candidate) { return !candidate.isLikely; });
 

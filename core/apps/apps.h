@@ -10,31 +10,31 @@
 
 namespace etcdscope {
 
-/// The apps of one key space. Once the keys are loaded, it looks through the top folders in slices, and reads
-/// a few values. An app stays recognized until its folder is empty.
+/// Recognizes the apps in one key space. Once the keys are loaded, it searches the top folders in time
+/// slices, and reads a few sample values. An app stays recognized until its folder is empty.
 class Apps final : public AppChecker
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(Apps)
 
 public:
-    static constexpr int maxFolders = 3'000; ///< of one search
-    static constexpr int maxValues = 200;    ///< that all searches read together
+    static constexpr int maxFolders = 3'000; ///< the most folders that one search visits
+    static constexpr int maxValues = 200;    ///< the most sample values that all searches read in total
 
     /// Returns the apps of `keys`, and creates them with the built-in definitions if necessary. They end when
     /// the key space closes.
     static Apps &of(KeySpace &keys);
-    /// Null before of().
+    /// Returns null if of() has not been called for `keys` yet.
     [[nodiscard]] static Apps *find(const KeySpace &keys);
     ~Apps() override;
 
     [[nodiscard]] const AppDefinitions &definitions() const { return m_definitions; }
-    /// Forgets what was recognized, and searches again. An earlier definition wins a folder.
+    /// Forgets the recognized apps, and searches again. If several definitions fit a folder, the first wins.
     void setDefinitions(const AppDefinitions &definitions);
 
-    /// With the ignored ones.
+    /// All recognized apps, including those that the user has chosen to ignore.
     [[nodiscard]] const QList<AppInstallation> &recognized() const { return m_recognized; }
-    /// Without the ignored ones.
+    /// The recognized apps that the user has not chosen to ignore.
     [[nodiscard]] QList<AppInstallation> installations() const;
     /// The innermost installation that a key or a folder lies in, unless it is ignored.
     [[nodiscard]] std::optional<AppInstallation> at(const QByteArray &key) const;
@@ -44,18 +44,18 @@ public:
     [[nodiscard]] bool isIgnored(const QByteArray &root) const;
     void setIgnored(const QByteArray &root, bool isIgnored);
 
-    /// Tries the folders above a key, or a folder and those above it, which the search may have left out. It
-    /// reads a few values at most, and never fails. The result is in at().
+    /// Tries to recognize an app at each folder on the path of `key`, which the background search may have
+    /// skipped. It reads a few values at most, and never fails. Afterwards, at() has the result.
     [[nodiscard]] Call<void> lookAt(const QByteArray &key);
-    /// From now on, searches also read a value of folders that nothing hints at, and up to maxFolders values.
-    /// It is for a query that reads all values anyway.
+    /// From now on, searches also sample unlikely candidates, and read up to maxFolders values instead of
+    /// maxValues. Call it for a query that reads all values anyway.
     void searchThoroughly();
-    /// Whether a search is under way or due.
+    /// Whether a search is running or scheduled.
     [[nodiscard]] bool isSearching() const;
-    [[nodiscard]] int valuesRead() const { return m_valuesRead; } ///< by searches
+    [[nodiscard]] int valuesRead() const { return m_valuesRead; } ///< the number of values that searches read
 
-    /// Starts to read the installation, unless that is under way. The reader is deleted when it isIdle(), and
-    /// before changed() says that its installation is gone or ignored. So keep it in a QPointer.
+    /// Returns the installation's reader, and creates it if necessary. Keep it in a QPointer: it is deleted
+    /// when it is idle, and just before changed() reports that its installation is gone or ignored.
     AppReader &reader(const AppInstallation &installation);
 
     [[nodiscard]] Call<AppProblems> check(AppChanges changes) override;
@@ -82,17 +82,17 @@ private:
     QList<AppInstallation> m_published;
     qsizetype m_publishedRecognized = 0;
     std::map<QByteArray, std::unique_ptr<AppReader>> m_readers; // by root
-    QHash<QByteArray, qint64> m_sampled;                        // the revisions of the keys that were read
-    QSet<QByteArray> m_sampledFolders;                          // by searches
+    QHash<QByteArray, qint64> m_sampled; // the mod revision of each sample that was read
+    QSet<QByteArray> m_sampledFolders;   // the folders that searches have sampled
 
-    // The search.
+    // The state of the background search.
     std::deque<QByteArray> m_folders;
     std::deque<AppCandidate> m_unproven;
     int m_foldersSeen = 0;
     int m_valuesRead = 0;
     qint64 m_bytesRead = 0;
     bool m_isThorough = false;
-    std::optional<quint64> m_searchedKeys; // KeyIndex::keySet()
+    std::optional<quint64> m_searchedKeys; // KeyIndex::keySet() when the last search began
     Slicer m_slicer;
     Call<void> m_proving;
     QTimer m_soon;

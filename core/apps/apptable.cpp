@@ -20,7 +20,8 @@ namespace etcdscope {
 
 namespace {
 
-/// For `@problem` in the filter: gives the problems of each object to the key that AppAnalysis::holds() sees.
+/// Returns the rules that a filter with `@problem` needs. They list each object's problems under its relative
+/// path, which AppAnalysis::matchesCondition() uses as the key.
 FormatRules rulesOfFilter(const Query &filter, const AppAnalysis &analysis)
 {
     const auto all = std::make_shared<StoredAppProblems>();
@@ -127,7 +128,7 @@ private:
                  (!former || std::ranges::none_of(former->problems, isSame))))
                 continue;
             m_table.report.rows.append({one.spot.key, one.problem});
-            // The offsets of a fix count inside the value's wrappers.
+            // A fix has offsets in the decoded text, so drop it if the value is wrapped, as in base64.
             const QByteArray &value = m_source.analysis->keys.find(one.spot.key)->value;
             if (one.problem.fix && !row.object->type->path.isFolder &&
                 Document::read(value, m_source.rules.ruleOf(one.spot.key).encoding, {}).text != value)
@@ -146,7 +147,7 @@ private:
         QByteArrayList texts;
         for (const AppCell &cell : row.cells)
             texts += cell.text;
-        if (m_text.pattern().kind == KeyPattern::Kind::Wildcard) // it may come from a pasted link
+        if (m_text.pattern().kind == KeyPattern::Kind::Wildcard) // a pasted link matches whole keys
             texts += row.object->path;
         return (m_source.type->hasDnsNames &&
                 QByteArray(row.object->id + '/').startsWith(pathOfDnsName(m_searched.toUtf8()) + '/')) ||
@@ -213,11 +214,11 @@ private:
         return fieldText(copy);
     }
 
-    /// Marks the links and the problems of the value that ends the cell's text.
+    /// Adds spans for the links and problems of the value just appended to `cell.shown`, at `begin`.
     static void addSpans(AppCell &cell, qsizetype begin, const AppSpot &spot, const AppAnalysis &analysis,
                          const AppObject &object)
     {
-        // A problem without a place in the value is one of the whole object.
+        // A problem with neither a field path nor a text range is about the whole object, and marks no cell.
         const bool isFaulty = std::ranges::any_of(object.problems, [&spot](const AppProblem &one) {
             return one.spot == spot && one.problem.kind != Problem::Kind::NotChecked &&
                    (!spot.path.isEmpty() || one.problem.end > one.problem.begin);
@@ -247,7 +248,7 @@ private:
     std::map<const Query *, QueryMatcher> m_cases;
 };
 
-/// Freeing many cells would stall the window.
+/// Deletes a large table on a worker, because freeing many cells would stall the GUI thread.
 void releaseAppTable(const AppTable *table)
 {
     if (table->rows.size() < 1'000 || QCoreApplication::closingDown())

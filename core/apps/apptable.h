@@ -8,10 +8,10 @@ namespace etcdscope {
 
 struct AppCell
 {
-    QByteArray text = {};             ///< the values with masks, joined by commas
+    QByteArray text = {};             ///< the values, joined by commas, with secrets masked
     QString shown = {};               ///< `text` in one line, cut, and with whitespace marks
-    std::vector<CellSpan> spans = {}; ///< of `shown`
-    AppSpot spot = {};                ///< has a key only if the cell is one stored scalar that can be edited
+    std::vector<CellSpan> spans = {}; ///< the links and problems in `shown`
+    AppSpot spot = {};                ///< where an edit goes; the key is empty if the cell is not editable
     bool isStaged = false;
 };
 
@@ -19,7 +19,7 @@ struct AppRow
 {
     const AppObject *object = nullptr;
     std::vector<AppCell> cells = {};
-    const Problem *problem = nullptr; ///< the first one
+    const Problem *problem = nullptr; ///< the object's first problem; null = none
     bool isStaged = false;
 };
 
@@ -41,16 +41,16 @@ struct AppTable
 
     Source source = {};
     std::vector<AppRow> rows = {};
-    QHash<QByteArray, int> places = {}; ///< in `rows`, by AppObject::path
+    QHash<QByteArray, int> places = {}; ///< the index in `rows` for each AppObject::path
     std::vector<bool> isNumeric = {};   ///< for each column
-    /// Of the table's objects, or of all objects in the app's own folder. It leaves out the problems that the
-    /// staged values introduce, because the stage lists those. A fix applies to the key's whole value.
+    /// The problems of the table's objects, or of all objects if the folder is the app's root. Problems that
+    /// staged values introduce are left out, as the stage lists them. Fixes have offsets in the raw value.
     ProblemReport report = {};
 
-    // These ignore the filter.
+    // These counts ignore the filter.
     qint64 objects = 0;
     qint64 problems = 0;
-    qint64 unchecked = 0; ///< references and values
+    qint64 unchecked = 0; ///< references and values that could not be checked
     qint64 stagedKeys = 0;
 
     /// Call it on a worker. The result is useless once `isCancelled` is true.
@@ -59,7 +59,7 @@ struct AppTable
 
     /// The entry that an edit of this key is based on. It has no revision if the key is only staged.
     [[nodiscard]] Entry storedEntry(const QByteArray &key) const;
-    /// These rows for a spreadsheet, with masks for secrets. Call it on a worker.
+    /// Returns the selected rows as tab-separated text, with secrets masked. Call it on a worker.
     [[nodiscard]] QString text(const std::vector<int> &selected) const;
 };
 

@@ -74,7 +74,7 @@ private:
     [[nodiscard]] AppValues field(const FieldPath &path) const
     {
         AppValues values;
-        // A value without fields is wrapped in a map once it has computed ones.
+        // A non-map value with computed fields was wrapped in a map. An empty path means the original value.
         const Datum &whole = m_object.value.datum;
         const bool isWrapped = path.isEmpty() && whole.kind == Datum::Kind::Map && !whole.text.empty();
         collect({.part = isWrapped ? &whole.items[1] : &whole, .spot = {m_object.path}}, path, 0, values);
@@ -127,7 +127,7 @@ private:
         return {};
     }
 
-    /// Integers are exact up to 2^53.
+    /// Evaluates sum(), difference() and max(). It uses doubles, so integers are exact up to 2^53.
     [[nodiscard]] AppValues calculated(const AppExpression &expression) const
     {
         std::optional<double> result;
@@ -168,7 +168,7 @@ private:
         return values;
     }
 
-    /// The functions that work on each value of their first argument.
+    /// Evaluates same(), dns(), expiry() and names(), which apply to each value of their first argument.
     [[nodiscard]] AppValues converted(const AppExpression &expression) const
     {
         AppValues results;

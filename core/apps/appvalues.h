@@ -10,12 +10,12 @@ struct AppValue
 {
     QByteArray text = {};        ///< not masked
     const Datum *part = nullptr; ///< the stored field in AppObject::value; null = the text is computed
-    AppSpot spot = {};           ///< of `part`
+    AppSpot spot = {};           ///< where `part` is stored
     bool isInList = false;       ///< `spot.path` leads through a list
 };
 
-/// A path that ends at a list yields its elements. A missing field yields nothing, and so does a function
-/// that lacks an argument. The results are valid as long as `analysis`.
+/// Evaluates `expression` for `object`. A list field yields one result per element. A missing field yields no
+/// result, nor does a function of a missing field. The results point into `analysis`.
 [[nodiscard]] std::vector<AppValue> evaluate(const AppExpression &expression, const AppAnalysis &analysis,
                                              const AppObject &object);
 

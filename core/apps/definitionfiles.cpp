@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-// A static library's resources are only linked in when something asks for them, outside of any namespace.
+// Q_INIT_RESOURCE makes the linker keep a static library's resources. It must be outside any namespace.
 static void initAppResources()
 {
     Q_INIT_RESOURCE(apps);

@@ -13,7 +13,7 @@ struct DefinitionFiles
     static constexpr qint64 maxBytes = qint64(256) * 1024; ///< of one file
     static constexpr qsizetype maxFiles = 100;
 
-    /// The user's, by file name, and then the built-in ones whose names they do not have.
+    /// The user's definitions, sorted by file name, then the built-in ones that they do not replace by name.
     AppDefinitions definitions = {};
     QList<DefinitionError> errors = {}; ///< of the files that were skipped
 };

@@ -15,7 +15,7 @@ constexpr int maxDefinitionDepth = 16;
 struct DefinitionNode
 {
     YamlParser::Event::Type type = YamlParser::Event::Type::Scalar;
-    QByteArray name = {}; // in its mapping
+    QByteArray name = {}; // the node's key, if its parent is a mapping
     QByteArray text = {};
     std::vector<DefinitionNode> items = {};
     qint64 line = 0;
@@ -100,13 +100,13 @@ private:
         return node.items;
     }
 
-    /// A single item may stand for a list.
+    /// Returns the items of a list node. Any other node counts as a list of one item.
     static std::span<const Node> list(const Node &node)
     {
         return node.type == NodeType::List ? std::span(node.items) : std::span(&node, 1);
     }
 
-    /// Returns the place of the node's text among `choices`.
+    /// Returns the index of the node's text in `choices`.
     qsizetype choice(const Node &node, const QByteArrayList &choices)
     {
         const qsizetype at = choices.indexOf(text(node));
@@ -132,7 +132,7 @@ private:
 
     QRegularExpression expression(const Node &node)
     {
-        // `$` alone would also match before a final line feed, which is the most common slip.
+        // Replace a final `$` by `\z`, as `$` accepts a trailing line feed, the most common typo in values.
         QRegularExpression compiled(
             QString::fromUtf8(text(node))
                 .replace(QRegularExpression(QStringLiteral(R"((?<!\\)\$\z)")), QStringLiteral("\\z")));
@@ -171,7 +171,7 @@ private:
 
     void unknown(const Node &node) { fail(node, "unknown setting: %1", node.name); }
 
-    /// Creates the field at a dotted path, and those above it.
+    /// Returns the field at a dotted path such as "a.b". Missing fields on the path are created.
     AppField &fieldAt(AppField &parent, const Node &node, const QByteArray &path)
     {
         AppField *field = &parent;
@@ -360,7 +360,7 @@ private:
 
     AppDefinition definition(const Node &root)
     {
-        // A newer file has settings that are unknown here, and its version is the better explanation.
+        // Check the version first: for a newer file, that is a clearer error than "unknown setting".
         const auto version = std::ranges::find(members(root), QByteArray("version"), &Node::name);
         if (version == root.items.end())
             fail(root, "\"version: 1\" is missing");

@@ -14,8 +14,8 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t ledgerPeriods = 24;
-constexpr qint64 ledgerPeriodLength = 10'000; // at first
-constexpr size_t ledgerFolders = 256;         // in a period
+constexpr qint64 ledgerPeriodLength = 10'000; // milliseconds; merged periods are longer
+constexpr size_t ledgerFolders = 256;         // the most folders in one period
 constexpr size_t longestLedgerName = 256;
 
 } // namespace
@@ -40,7 +40,7 @@ void DeletedLedger::Period::add(std::string_view folder, const Sum &sum)
     all.lastRevision = std::max(all.lastRevision, sum.lastRevision);
 }
 
-/// A separator at the very start makes no folder.
+/// Returns the parent folder, or empty at the top level. A leading separator is not a folder of its own.
 std::string_view DeletedLedger::parentOf(std::string_view folder) const
 {
     const size_t at = folder.size() < 2 ? 0 : folder.rfind(m_separator, folder.size() - 2);
@@ -62,8 +62,8 @@ void DeletedLedger::add(QByteArrayView folder, const Sum &sum, qint64 time)
         shorten(m_periods.back());
 }
 
-/// Moves the smaller half of the folders up by one level, until a quarter of the room is free. Among equals
-/// the longer names go first.
+/// Merges the smaller half of the folders into their parents, until the period is at most three quarters
+/// full. Among folders of equal size, those with longer names are merged first.
 void DeletedLedger::shorten(Period &period) const
 {
     using Place = decltype(period.folders)::iterator;
@@ -87,7 +87,7 @@ void DeletedLedger::shorten(Period &period) const
     }
 }
 
-/// Joins the neighbours that are shortest for their age.
+/// Merges the two adjacent periods whose combined length is the smallest relative to their age.
 void DeletedLedger::joinTwoPeriods(qint64 time)
 {
     const auto coarseness = [this, time](size_t first) {

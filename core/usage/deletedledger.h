@@ -15,8 +15,8 @@
 
 namespace etcdscope {
 
-/// Sums up, by folder, the values of keys that were deleted. Memory is bounded: small folders go into their
-/// parents, and old times are told apart less finely.
+/// Sums up the values of deleted keys, by folder and by period of time. To bound its memory, it merges small
+/// folders into their parents, and old periods into longer ones.
 class DeletedLedger final
 {
 public:
@@ -33,7 +33,8 @@ public:
 
     /// `time` is in milliseconds, and never goes back.
     void add(QByteArrayView folder, const Sum &sum, qint64 time);
-    /// The most bytes first. The puts of a sum count as evenly spread over its revisions.
+    /// Returns what was put after `oldest` and then deleted, by folder, with the most bytes first. A Sum
+    /// whose revisions span `oldest` counts in proportion.
     [[nodiscard]] std::vector<WriteRates::Deleted> after(Position oldest) const;
     [[nodiscard]] size_t memoryUsage() const;
 

@@ -28,10 +28,10 @@ constexpr qsizetype sectionKeys = 256;
 constexpr qint64 namesInPage = 1'000;
 constexpr int pagesInSection = 5;
 constexpr double fewKeys = 100;
-constexpr size_t valuesSampled = 6;    // of each folder of a page
-constexpr qint64 smallestShare = 12;   // a smaller part of the deleted keys is not followed
-constexpr qint64 shortLife = 64;       // a life below this part of the history is not measured
-constexpr qint64 largeStore = 100'000; // keys; a count walks all of them, so fewer revisions are probed
+constexpr size_t valuesSampled = 6;    // values read per folder, to estimate their size
+constexpr qint64 smallestShare = 12;   // ranges with under 1/12 of the deleted keys are skipped
+constexpr qint64 shortLife = 64;       // lifetimes under 1/64 of the history are not measured
+constexpr qint64 largeStore = 100'000; // above this many keys, counts are slow: use fewer probes
 
 /// The deepest folder that holds both keys.
 QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char separator)
@@ -44,7 +44,7 @@ QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char sep
 
 struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
 {
-    /// Sections from `first` up to `last`, and their deleted keys.
+    /// The sections from `first` to before `last`, and the number of deleted keys in them.
     struct Stretch
     {
         size_t first;
@@ -105,7 +105,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         });
     }
 
-    /// Halves the stretch until single sections are left.
+    /// Bisects `whole` by counting keys, and lists the deleted keys in the sections that have many of them.
     Call<void> narrow(Stretch whole)
     {
         if (whole.deleted * smallestShare < most)
@@ -155,13 +155,14 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                             file(deleted, deleted.size());
                             return answered<void>({});
                         }
-                        // The last page takes in more, for folders that are many and each of some size.
+                        // On the last page, use the folder common to all pages, so that counting its rest
+                        // also covers many medium-sized subfolders.
                         const size_t folder = file(deleted, deleted.size(), pagesLeft == 1);
                         return countRest(range.startingAt(successorOf(last)), folder, pagesLeft - 1);
                     });
     }
 
-    /// Counts what the folder has beyond a page, and goes on after the folder.
+    /// Counts the deleted keys of `folder` beyond the page just read, then lists the keys after the folder.
     Call<void> countRest(const KeyRange &rest, size_t folder, int pagesLeft)
     {
         const KeyRange all = KeyRange::prefix(found[folder].prefix);
@@ -178,7 +179,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
             });
     }
 
-    /// Adds the folders of these keys, which are in order. Returns the place of the last key's folder.
+    /// Groups the sorted `keys` by folder into `found`. Returns the index of the last key's folder there.
     size_t file(std::span<const Entry> keys, size_t inPage, bool asOne = false)
     {
         const QByteArray prefix =
@@ -205,7 +206,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     void addFolder(const QByteArray &prefix, const std::vector<Entry> &keys)
     {
         const auto &probes = counts.probes();
-        // Keys that come and go all the time are deleted before the best probe too.
+        // If probes before and after the best one saw deleted keys too, keys are being deleted all the time.
         const bool isTurnover = firstSeen < best && best < lastSeen;
         DeletedFolder folder{.prefix = prefix,
                              .keys = double(keys.size()),
@@ -214,7 +215,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                              .to = lastSeen + 1 < probes.size() ? probes[lastSeen + 1] : counts.newest()};
         QSet<qint64> revisions;
         for (const Entry &key : keys) {
-            // Of the versions of an older key, most may have been compacted away.
+            // A key created before the oldest revision counts as one put: the others may have been compacted.
             folder.puts += (key.createRevision > probes.front() ? double(key.version) : 1) / folder.keys;
             folder.nameSize += double(key.key.size()) / folder.keys;
             revisions.insert(key.modRevision);
@@ -228,8 +229,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         found.push_back(folder);
     }
 
-    /// A few keys may stand for many that came and went, each in a folder of its own, such as /jobs/17/state.
-    /// So their folder has to have keys at another revision too. Otherwise its parent takes its place.
+    /// Short-lived keys may each have their own folder, such as /jobs/17/state, while one probe sees only a
+    /// few. So a small folder that is empty at another probe is replaced by its parent, here /jobs/.
     Call<void> widen(size_t folder)
     {
         const QByteArray &prefix = found[folder].prefix;
@@ -253,7 +254,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                            [self = shared_from_this()](size_t i) { return self->widen(i); });
     }
 
-    /// Asks at ever nearer revisions whether the folder's witness was still there.
+    /// Estimates the lifetime of a folder's keys: checks whether its sample key still existed `distance`
+    /// revisions after the best probe, and halves the distance until it did.
     Call<void> measureLife(size_t folder, qint64 distance)
     {
         if (distance <= (counts.newest() - counts.probes().front()) / shortLife)
@@ -300,14 +302,14 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     const SurvivorCounts counts;
     const char separator;
     QObject *const owner;
-    qint64 most = 0; // deleted keys at the best probe
+    qint64 most = 0; // the highest number of deleted keys at any probe; `best` is that probe
     size_t best = 0;
-    size_t firstSeen = SurvivorCounts::probeCount; // the probes that have deleted keys
+    size_t firstSeen = SurvivorCounts::probeCount; // the first probe that saw deleted keys
     size_t lastSeen = 0;
-    QSet<QByteArray> survivors; // of the section that is being read
-    QByteArray firstDeleted;    // likewise
+    QSet<QByteArray> survivors; // keys of the current section that still exist
+    QByteArray firstDeleted;    // the first deleted key of the current section
     std::vector<DeletedFolder> found;
-    std::vector<Entry> witnesses; // one key of each that is found
+    std::vector<Entry> witnesses; // one sample key for each folder in `found`
     std::vector<Sample> samples;
 };
 
@@ -320,7 +322,7 @@ SurvivorCounts::SurvivorCounts(HistorySpan span)
     const qint64 last = std::max(span.newest - 1, span.oldest);
     const qint64 steps = probeCount - 1;
     for (qint64 i = 0; i <= steps; ++i) {
-        // Both odd and even, because a queue may be empty at every second revision.
+        // Probes alternate between odd and even revisions, as a queue may be empty at every second revision.
         const qint64 revision = span.oldest + qint64(double(last - span.oldest) * double(i) / double(steps));
         m_probes[size_t(i)] = i == 0       ? revision
                               : i == steps ? last
@@ -345,7 +347,7 @@ void SurvivorCounts::add(const EntryBatch &batch)
 void SurvivorCounts::finish()
 {
     std::ranges::sort(m_sections, {}, &Section::begin);
-    // The section of the first key takes in what lies before it.
+    // Drop the empty initial section, and let the first real section begin at the start of the key space.
     if (m_sections.size() > 1)
         m_sections.erase(m_sections.begin());
     m_sections.front().begin.clear();

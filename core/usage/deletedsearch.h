@@ -12,24 +12,24 @@
 
 namespace etcdscope {
 
-/// Keys of one folder that no longer exist.
+/// Estimated figures for the deleted keys of one folder.
 struct DeletedFolder
 {
-    QByteArray prefix = {}; ///< empty = no folder
+    QByteArray prefix = {}; ///< empty = the root
     double keys = 0;
     // Averages for one key.
     double puts = 1;
     double nameSize = 0;
     double valueSize = 0;
-    double revisions = 1; ///< that its puts took; less than `puts` if transactions wrote several keys
-    double lifetime = 1;  ///< in revisions; one of them has lived at least that long
-    // They were deleted between these revisions.
+    double revisions = 1; ///< revisions used by its puts; below `puts` if transactions wrote several keys
+    double lifetime = 1;  ///< in revisions; a lower bound, measured on one sample key
+    // The keys were deleted between these revisions.
     qint64 from = 0;
     qint64 to = 0;
 };
 
-/// How many of today's keys existed at a few past revisions, for each section of the key space. Where the
-/// store counts more keys at such a revision, the others have been deleted since.
+/// Counts how many of the current keys already existed at a few past revisions (the probes), for each section
+/// of the key space. If etcd counts more keys at a probe, the excess has been deleted since.
 class SurvivorCounts final
 {
 public:
@@ -37,13 +37,13 @@ public:
 
     struct Section
     {
-        QByteArray begin; ///< it ends where the next one begins
+        QByteArray begin; ///< the first key; a section ends where the next one begins
         std::array<qint32, probeCount> survivors = {};
     };
 
     explicit SurvivorCounts(HistorySpan span);
 
-    /// `batch` has keys that follow each other. Batches may come in any order.
+    /// `batch` holds consecutive keys. Batches may come in any order.
     void add(const EntryBatch &batch);
     /// Call this after the last add(). The sections are in order then, and cover all keys.
     void finish();
@@ -60,9 +60,9 @@ private:
     qint64 m_newest;
 };
 
-/// Finds the folders with the most deleted keys at the probed revision that has the most of them. It counts
-/// keys, and reads a few pages of names and a few values, one request at a time. Requires the right to read
-/// all keys. `owner` must not outlive the store.
+/// Finds the folders with the most deleted keys, at the probe that shows the most deletions. It counts keys,
+/// and reads a few pages of names and a few values, one request at a time. Requires the right to read all
+/// keys. `owner` must not outlive the store.
 [[nodiscard]] Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts survivors,
                                                                char separator, QObject *owner);
 

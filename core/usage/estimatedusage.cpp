@@ -27,8 +27,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // then the server is held back
-// After so many compactions in a row, the survey reads nothing that the next one could take away.
+constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // above this backlog, the scan pauses
+// After this many restarts by compactions, the survey reads no past revision, so it cannot be hit again.
 constexpr int maxFreshStarts = 3;
 
 } // namespace
@@ -68,7 +68,7 @@ private:
 
     [[nodiscard]] bool readsThePast() const { return m_freshStarts < maxFreshStarts; }
 
-    /// Waits for one step. A failure ends this attempt.
+    /// Calls `next` when `call` succeeds. If `call` fails, the attempt is restarted or fails.
     template<class Next> void await(Call<void> call, Next next)
     {
         m_step = std::move(call).then(this, [this, next](const Result<void> &done) {
@@ -141,7 +141,7 @@ private:
         pump();
     }
 
-    /// A batch first gets its past versions from the server, and then goes to the worker.
+    /// Moves the batches on: first their versions at the oldest revision are read, then a worker counts them.
     void pump()
     {
         if (!m_step.isActive() && !m_unversioned.empty()) {
@@ -197,7 +197,7 @@ private:
         });
     }
 
-    /// One request, whose answer is a sixth of what the leases take in the file. A refusal is no failure.
+    /// Lists the lease IDs, which takes a sixth of the leases' size in the file. An error is ignored.
     void countLeases()
     {
         if (!m_choice.leases) {
@@ -212,7 +212,7 @@ private:
               [this] { checkNamespace(); });
     }
 
-    /// Other namespaces look like deleted keys: they take bytes and revisions that no key explains.
+    /// Checks for a namespacing gRPC proxy. Keys of other namespaces would be mistaken for deleted keys.
     void checkNamespace()
     {
         if (!m_choice.members) {
@@ -240,7 +240,7 @@ private:
               [this] { checkSpan(); });
     }
 
-    /// A compaction that no read has met still takes away history that was counted.
+    /// Reads at the oldest revision again, to detect a compaction that has removed history already counted.
     void checkSpan()
     {
         if (!readsThePast()) {
@@ -265,7 +265,7 @@ private:
             });
     }
 
-    /// `key` is in the range that was being read.
+    /// `key` identifies the range whose read failed. If permission was denied, the next attempt skips it.
     void failed(const Error &error, const QByteArray &key)
     {
         const KeyRange *const range = m_choice.ranges.find(key);

@@ -18,11 +18,11 @@ class KeySpace;
 class Leases;
 class Members;
 
-/// Reads the current values of a store, and estimates its history from the versions of each key now and at
-/// the oldest revision. It needs no more than the right to read keys, and opens no watch.
+/// Reads the current values of a store, and estimates its history from each key's version now and at the
+/// oldest revision. It needs only the right to read keys, and opens no watch.
 ///
-/// After a compaction it begins again. It leaves out the ranges that the server refuses, and fails with
-/// ErrorKind::PermissionDenied if none is left.
+/// A compaction restarts the estimate. Ranges that the server refuses are left out. If it refuses all of
+/// them, the estimate fails with ErrorKind::PermissionDenied.
 class EstimatedUsage final : public UsageSurvey
 {
     Q_OBJECT
@@ -34,16 +34,16 @@ public:
         UsageRequest request = {};
         KeyRanges ranges = {};
         FormatRules rules = {};
-        std::optional<MemberStatus> member = {}; ///< whose file is explained; empty = none tells its size
+        std::optional<MemberStatus> member = {}; ///< the member whose DB size is broken down, if known
         std::vector<WriteRates::Deleted> deleted = {};
-        /// Asks for `member` as it is now, whenever the survey begins. After an error the former status
-        /// stays.
+        /// Called at the start of each attempt to update `member`. If the call fails, `member` stays as it
+        /// is.
         std::function<Call<MemberStatus>()> askMember = {};
-        /// The oldest revision as the caller knows it; 0 = not known. After a compaction beyond it, `deleted`
-        /// is ignored.
+        /// The oldest revision as far as the caller knows; 0 = not known. If etcd has compacted further,
+        /// `deleted` is outdated and is ignored.
         qint64 assumedOldest = 0;
-        Members *members = nullptr; ///< borrowed; tells whether a proxy is in the way. Null = none is.
-        Leases *leases = nullptr;   ///< borrowed; null = they are not counted
+        Members *members = nullptr; ///< borrowed; used to detect a gRPC proxy; null = assume none
+        Leases *leases = nullptr;   ///< borrowed; null = leases are not counted
     };
 
     /// `keys` is borrowed. Its index may be empty.

@@ -24,14 +24,14 @@ namespace etcdscope {
 class ExactUsage::Private
 {
 public:
-    /// What the workers use, one after the other. Meanwhile only the two progresses may be touched.
+    /// Data that worker threads use, one at a time. Meanwhile, other threads may only use the two progresses.
     struct Work
     {
         bool append(const SnapshotReceiver::Piece &piece)
         {
             if (!scratch)
                 fault = scratch.emplace().create(piece.databaseSize);
-            // Without the checksum, the file has the size that the member reports.
+            // Leave out the trailing checksum, so that the file has the DB size that the member reports.
             if (!fault)
                 fault = scratch->append(piece.bytes.first(piece.databaseBytes));
             return !fault;
@@ -129,7 +129,7 @@ public:
     }
 
     ExactUsage &survey;
-    std::shared_ptr<Work> work = std::make_shared<Work>(); // null after the end
+    std::shared_ptr<Work> work = std::make_shared<Work>(); // null once the survey has ended
     std::unique_ptr<SnapshotReceiver> receiver;
     std::shared_ptr<const SnapshotContents> contents;
 };

@@ -29,7 +29,7 @@ public:
         quint64 memberId = 0; ///< for the report
     };
 
-    /// Where a snapshot would be kept while it is read.
+    /// The folder for a downloaded snapshot, and its free disk space.
     struct Room
     {
         QString folder = {};
@@ -38,17 +38,17 @@ public:
     };
 
     ExactUsage(std::shared_ptr<const SnapshotContents> contents, Choice choice);
-    /// Receives the snapshot into a file that has no name, and checks its checksum. A lack of space is
-    /// the fault NoSpace, another failure to write NotUnpacked, and a wrong checksum Damaged.
+    /// Downloads the snapshot into an unnamed temporary file, and verifies its checksum. fault() is NoSpace
+    /// if the disk is full, NotUnpacked for another write error, and Damaged for a wrong checksum.
     ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice);
     ~ExactUsage() override;
 
     /// Null unless SnapshotOpening has made `snapshot`.
     [[nodiscard]] static std::shared_ptr<const SnapshotContents> contentsOf(const SnapshotInfo &snapshot);
-    /// Asks the disk, so call it on a worker.
+    /// Checks whether a snapshot of `bytes` fits on the disk. It blocks, so call it on a worker.
     [[nodiscard]] static Room roomFor(qint64 bytes);
 
-    /// After Finished: for another request. A received file lives as long as somebody holds this.
+    /// Once Finished: the parsed file, for reuse by another survey. Holding it keeps a downloaded file alive.
     [[nodiscard]] std::shared_ptr<const SnapshotContents> contents() const;
 
     void stop() override;

@@ -28,7 +28,8 @@ namespace etcdscope {
 
 namespace {
 
-/// The two passes over the versions of a file: by key for the rows, and then by revision for the gains.
+/// Measures a database file in two passes over its versions: in key order for the sizes of the rows, then in
+/// revision order for the space that a compaction frees.
 class FileMeasuring final
 {
 public:
@@ -83,15 +84,15 @@ public:
     /// Call it after addKeys().
     void predict(UsageReport &report) const
     {
-        // Since 3.4.34 and 3.5.16, a compaction keeps the deletions of its own revision. A file names only
-        // the minor version.
+        // Since 3.4.34 and 3.5.16, a compaction keeps the tombstones of the compaction revision itself. A
+        // file records only the minor version, so assume this from 3.5 on.
         const bool keepsDeletions =
             QVersionNumber::fromString(QString::fromLatin1(m_contents.facts.clusterVersion)) >=
             QVersionNumber(3, 5);
         DefragmentedTree whole(m_contents.pages.pageSize);
         DefragmentedTree compacted(m_contents.pages.pageSize);
         UsageReport::Gain gain{.revision = report.oldest.value};
-        qint64 keptBytes = 0; // of the deletions of gain.revision
+        qint64 keptBytes = 0; // tombstones at gain.revision, which only a later compaction frees
         for (VersionNumber number = 0; number < m_log.size(); ++number) {
             const StoredVersion version = m_log.at(number);
             if (version.modRevision > gain.revision) {
@@ -122,7 +123,7 @@ public:
     }
 
 private:
-    /// By key, the versions lie scattered in memory, so they are asked for ahead.
+    /// Prefetches upcoming versions into the CPU cache, because in key order they are scattered in memory.
     void expect(std::span<const KeyOrder::Life> lives, size_t i) const
     {
         constexpr size_t ahead = 16;
@@ -158,8 +159,8 @@ private:
         return true;
     }
 
-    /// Keeps a gain that is 1 % more than the last one, so that a few thousand stand for all revisions. The
-    /// revision before it is kept too, because one transaction can make a jump.
+    /// Appends `gain` only if it is over 1 % above the last one, so a few thousand samples cover all
+    /// revisions. The preceding revision is appended too, so that a jump is not interpolated as a slope.
     static void noteGain(std::vector<UsageReport::Gain> &gains, UsageReport::Gain gain, bool isLast = false)
     {
         const UsageReport::Gain last = gains.empty() ? gain : gains.back();
@@ -170,10 +171,10 @@ private:
         gains.push_back(gain);
     }
 
-    /// The size of the file with this tree of keys. The other buckets are taken as they are.
+    /// Predicts the file size if the key bucket were `tree`. The other bbolt buckets keep their size.
     [[nodiscard]] qint64 fileBytesWith(const DefragmentedTree &tree, qint64 limit) const
     {
-        constexpr qint64 leftFreePages = 2; // those with which bbolt begins a file
+        constexpr qint64 leftFreePages = 2; // a new bbolt file begins with these, and later frees them
         const PageUse &pages = m_contents.pages;
         const qint64 others = pages.usedBytes - pages.keyBytes + m_contents.facts.fileSize - pages.allBytes;
         return std::min(tree.bytes() + others + leftFreePages * pages.pageSize, limit);
@@ -182,9 +183,9 @@ private:
     const SnapshotContents &m_contents;
     const VersionLog &m_log;
     FileWindow m_window;
-    // For each version:
+    // Indexed by version number. A footprint is the bytes that a version takes in the file.
     const std::vector<quint32> m_footprints;
-    std::vector<quint32> m_replacedBytes; // the footprint of the put that it has replaced or deleted
+    std::vector<quint32> m_replacedBytes; // the footprint of the put that this version replaced or deleted
     std::vector<bool> m_isCurrent;
 };
 
@@ -209,7 +210,7 @@ std::optional<SnapshotFault> measureFile(const SnapshotContents &contents, Usage
     progress.total = contents.log.size();
     FileMeasuring measuring(contents);
     std::optional<SnapshotFault> fault = measuring.addKeys(collector, progress);
-    if (contents.file.hasChanged()) // which also explains a failed read
+    if (contents.file.hasChanged()) // checked first, because a changed file also makes reads fail
         return SnapshotFault{SnapshotFault::Kind::Changed};
     if (fault)
         return fault;

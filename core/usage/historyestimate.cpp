@@ -19,15 +19,15 @@ namespace etcdscope {
 
 namespace {
 
-// Around name and value, a record has bbolt's element (16 bytes), its revision (17), and etcd's numbers.
+// A record's bytes besides key and value: bbolt's element header (16), the revision (17), etcd's metadata.
 constexpr double assumedRecordBytes = 47;
 constexpr double assumedPageBytes = 4'096;
 constexpr double emptyFileBytes = 4 * assumedPageBytes;
 constexpr size_t maxHotKeys = 8;
 constexpr qint64 hotRevisions = 2;
 
-/// What a record takes besides its value, among records of its size. etcd has bbolt fill a page to 90 %, with
-/// two records at least. Branch pages add a hundredth.
+/// Estimates a record's bytes besides its value, in pages with records of the same size. etcd makes bbolt
+/// fill a page to 90 %, with at least two records. Branch pages add 1 %.
 double assumedOverhead(double nameSize, double valueSize)
 {
     const double record = assumedRecordBytes + nameSize + valueSize;
@@ -50,7 +50,7 @@ double assumedSizeOfAll(const std::vector<DeletedFolder> &folders)
     return sum;
 }
 
-/// The version from which the key's history is still there.
+/// Returns the key's oldest version that is not compacted. `read` is its version at `oldest`, if known.
 PastVersion firstKeptVersion(const EntryBatch::Item &key, const PastVersion &read, qint64 oldest)
 {
     if (key.createRevision > oldest)
@@ -141,10 +141,10 @@ bool HistoryEstimate::holdBack(const EntryBatch &batch, qsizetype i, const PastV
     const qint64 revisions = batch.at(i).version - past.version;
     if (revisions < hotRevisions)
         return false;
-    // A value that is small now may have been large.
+    // Add a page to the size, because a value that is small now may have been large in the past.
     const double weight = double(revisions) * (double(batch.at(i).valueSize) + assumedPageBytes);
     const bool isFull = m_hot.size() == maxHotKeys;
-    // Each change of the list interrupts a run, so it has to be worth it.
+    // Replacing a hot key splits the collector's run, which costs memory. So require 25 % more weight.
     if (isFull && weight < 1.25 * m_hot.back().weight)
         return false;
     m_collector.endRun();
@@ -190,8 +190,8 @@ void HistoryEstimate::addKey(const QueriedKey &key, std::span<const PastVersion>
         const qint64 count = next.version - past[i].version;
         if (count <= 0)
             continue;
-        // The first of them was read, and the others lie between it and the next.
-        // Sizes far apart come from a jump, and the geometric mean does not credit it with much.
+        // Of these `count` versions, only the first was sampled. The others get the geometric mean of this
+        // sample and the next, so that one sudden jump in size does not inflate them all.
         const double between = std::sqrt((sizeOf(past[i]) + 1) * (sizeOf(next) + 1)) - 1;
         m_unreadRevisions += past[i].valueSize < 0 ? count : count - 1;
         const double size = (sizeOf(past[i]) + between * double(count - 1)) / double(count);
@@ -249,8 +249,8 @@ double HistoryEstimate::spareRevisions() const
     return double(m_span.newest - m_span.oldest) - m_revisionsExplained;
 }
 
-/// If every kept version was read, the rest of the used file is no history. It is unfilled pages, and pages
-/// that etcd counts as used until its next write.
+/// Returns the unexplained bytes if they cannot be history, because every retained version was read; else 0.
+/// They are unfilled pages, and pages that etcd counts as used until its next write.
 double HistoryEstimate::slack() const
 {
     const bool isAllRead = !m_isPartial && m_unreadRevisions == 0 && spareRevisions() <= 0;
@@ -263,8 +263,8 @@ bool HistoryEstimate::lacksMuch() const
            unexplained() - assumedSizeOfAll(m_watched) > double(m_usedBytes) / 5;
 }
 
-/// One revision shows only some of the keys that came and went. There can be as many more as the revisions
-/// and the bytes allow that nothing else explains, and as their lives fit into the history one after another.
+/// Scales up the deleted keys in `found`, because one revision shows only some of them. The factor is limited
+/// by the unexplained revisions and bytes, and by how many key lifetimes fit into the history.
 void HistoryEstimate::extrapolate(std::vector<DeletedFolder> &found) const
 {
     std::ranges::stable_sort(found, std::greater(), &DeletedFolder::lifetime);
@@ -292,7 +292,7 @@ void HistoryEstimate::extrapolate(std::vector<DeletedFolder> &found) const
 
 UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
 {
-    // The watch and the search may have seen the same keys. The search has seen the whole history.
+    // Where the watch and the search saw the same folder, keep only the search's, which covers all history.
     std::erase_if(m_watched, [&found](const DeletedFolder &seen) {
         return std::ranges::any_of(found, [&seen](const DeletedFolder &one) {
             if (one.prefix.isEmpty() || seen.prefix.isEmpty())
@@ -316,7 +316,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     m_collector.finish(report);
     if (m_usedBytes > 0) {
         fit(report);
-        // A member writes to its file a moment after it has answered, so the values may not all be in it.
+        // The counted values can exceed the reported size, as a member writes its file just after it answers.
         const qint64 used = std::max(m_usedBytes, report.total.storedBytes());
         report.fileBytes = std::max(report.fileBytes, used);
         if (m_member.databaseInUse > 0)
@@ -332,8 +332,8 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     return report;
 }
 
-/// Takes back what exceeds the used file, the least certain first: the unfilled part of pages, the history,
-/// and the records.
+/// Scales the estimate down if it exceeds the DB size in use. The least certain parts shrink first: unfilled
+/// page space, then history, then record overhead.
 void HistoryEstimate::fit(UsageReport &report) const
 {
     const UsageFigures &total = report.total;
@@ -365,9 +365,9 @@ std::vector<UsageReport::Gain> HistoryEstimate::gains(const UsageReport &report)
     double known = m_history;
     double unknown = 0;
     if (m_usedBytes > 0 && unexplained() < 0) {
-        // The estimate was too high. The history keeps the values that fit() has left to it.
+        // The estimate was too high. Reduce the gain, but not below the history that the report shows.
         known = std::max(m_history + unexplained(), double(report.total.historyBytes()));
-    } else if (!m_isPartial && unexplained() > m_current / 20) { // less is the error of the page model
+    } else if (!m_isPartial && unexplained() > m_current / 20) { // under 5 % is within the model's error
         unknown = unexplained() - slack();
     }
     for (size_t step = 0; step < gainSteps; ++step) {

@@ -15,14 +15,14 @@
 
 namespace etcdscope {
 
-/// The arithmetic of EstimatedUsage: turns what was read into a report. For one thread at a time. add() and
-/// finish() belong on a worker.
+/// Does the arithmetic for EstimatedUsage: turns the keys that were read into a report. Use it from one
+/// thread at a time, and call add() and finish() on a worker.
 class HistoryEstimate final
 {
     Q_DISABLE_COPY_MOVE(HistoryEstimate)
 
 public:
-    /// One of the keys with the most history. It is counted last, from samples of its past.
+    /// One of the few keys with the most history. It is counted last, after its past sizes were sampled.
     struct HotKey
     {
         Entry entry;
@@ -36,14 +36,14 @@ public:
     void add(const VersionedBatch &batch);
     /// After the last add(), the caller may replace HotKey::past.
     [[nodiscard]] std::vector<HotKey> &hotKeys() { return m_hot; }
-    /// Call this once. Afterwards survivors() is finished.
+    /// Counts the hot keys, and completes survivors(). Call it once, after the last add().
     void addHotKeys();
     [[nodiscard]] const SurvivorCounts &survivors() const { return m_survivors; }
-    /// Call this after addHotKeys(), and before lacksMuch() and finish().
+    /// Call this after addHotKeys(), and before hasMuchUnexplainedSpace() and finish().
     void addLeases(qint64 count);
-    /// The file has other keys than the store shows. Call this before lacksMuch() and finish().
+    /// Notes that a proxy hides keys of the file. Call it before hasMuchUnexplainedSpace() and finish().
     void markNamespaced() { m_isPartial = m_isNamespaced = true; }
-    /// Whether more than a fifth of the used file is unexplained, with all keys counted.
+    /// Whether over a fifth of the DB size in use is unexplained. Always false if only some ranges were read.
     [[nodiscard]] bool lacksMuch() const;
     [[nodiscard]] UsageReport finish(std::vector<DeletedFolder> found);
 
@@ -52,14 +52,14 @@ private:
 
     void addKey(const QueriedKey &key, std::span<const PastVersion> past);
     [[nodiscard]] bool holdBack(const EntryBatch &batch, qsizetype i, const PastVersion &past);
-    /// Counts records that a compaction frees between two revisions, and returns their overhead.
+    /// Adds old records that become compactable evenly from revision `from` to `to`. Returns their overhead.
     double addHistory(double records, double nameSize, double valueSize, qint64 from, qint64 to);
     void addDeleted(const DeletedFolder &folder);
     void extrapolate(std::vector<DeletedFolder> &found) const;
     void fit(UsageReport &report) const;
     [[nodiscard]] std::vector<UsageReport::Gain> gains(const UsageReport &report) const;
     [[nodiscard]] double unexplained() const;
-    [[nodiscard]] double spareRevisions() const; ///< that no existing key explains
+    [[nodiscard]] double spareRevisions() const; ///< revisions that wrote no existing key
     [[nodiscard]] double slack() const;
     [[nodiscard]] qint64 revisionOfStep(size_t step) const;
 
@@ -68,20 +68,20 @@ private:
     bool m_isPartial;
     bool m_isNamespaced = false;
     const MemberStatus m_member;
-    const qint64 m_usedBytes; // 0 = not known
+    const qint64 m_usedBytes; // the DB size in use; 0 = not known
     const std::shared_ptr<std::atomic<bool>> m_isCancelled;
     std::vector<DeletedFolder> m_watched;
     UsageCollector m_collector;
     SurvivorCounts m_survivors;
     std::vector<HotKey> m_hot;
-    std::array<double, gainSteps> m_gains = {}; // at each revisionOfStep()
-    double m_current = 0;                       // bytes, with overhead
-    double m_history = 0;                       // likewise
-    double m_leastOverhead = 0;                 // if all pages were full
+    std::array<double, gainSteps> m_gains = {}; // bytes freed by compacting to each revisionOfStep()
+    double m_current = 0;                       // bytes of current values, with overhead
+    double m_history = 0;                       // bytes of history, with overhead
+    double m_leastOverhead = 0;                 // the overhead if all pages were full
     double m_revisionsExplained = 0;
     std::optional<qint64> m_leases;
     double m_leaseBytes = 0;
-    qint64 m_unreadRevisions = 0; // old ones whose size is assumed
+    qint64 m_unreadRevisions = 0; // old revisions whose value size is guessed, not read
 };
 
 } // namespace etcdscope

@@ -12,18 +12,18 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// The newest managers of a few Kubernetes objects, read when they are first asked for.
+/// Caches the last writer (the newest manager in `managedFields`) of a few Kubernetes objects.
 class KnownManagers final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KnownManagers)
 
 public:
-    /// `keys` is borrowed. Unless it is a file, an answer is read again after a minute.
+    /// Unless `isFile`, a cached manager is read again after a minute.
     KnownManagers(KeySpace &keys, bool isFile);
     ~KnownManagers() override = default;
 
-    /// Empty = none, or not known yet.
+    /// Returns the cached manager, or empty. If necessary it starts a read, which may emit changed().
     [[nodiscard]] QByteArray of(const QByteArray &key);
 
 signals:

@@ -17,13 +17,13 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype keysWorthARequest = 64; // a listing of so many names costs as much as one more request
-constexpr qint64 bytesWorthARequest = 64 * 1024; // etcd reads the values for a listing of names too
+constexpr qsizetype keysWorthARequest = 64;      // listing this many unneeded keys costs one more request
+constexpr qint64 bytesWorthARequest = 64 * 1024; // etcd reads the values even for a keys-only listing
 constexpr size_t pastReadsAtOnce = 4;
 constexpr qint64 pastSamples = 6;
 
-/// Reads the entries from `first` to `last` with one listing, or more where many deleted keys lie between.
-/// A transaction of reads would take fewer requests. But a full etcd 3.4 refuses it, and raises its alarm.
+/// Reads the versions at `oldest` of the entries from `first` to `last`, usually with one listing. A
+/// transaction of reads would need fewer requests, but a full etcd 3.4 refuses it and raises NOSPACE.
 Call<void> readNeighbours(KeyStore &store, const std::shared_ptr<VersionedBatch> &batch, qsizetype first,
                           qsizetype last, qint64 oldest, QObject *owner)
 {

@@ -19,15 +19,15 @@ struct PastVersion
     qint64 valueSize = -1; ///< -1 = not known
 };
 
-/// Keys that follow each other, and what they were at the oldest revision.
+/// Consecutive keys, with their versions at the oldest revision that is not compacted.
 struct VersionedBatch
 {
     EntryBatch entries;
     std::vector<PastVersion> oldest = {}; ///< one for each entry; empty = none was read
 };
 
-/// Whether the number of a key's old revisions depends on its version at `oldest`. A key in its second
-/// version that has changed since then was in its first.
+/// Whether the key must be read at `oldest` to count its old revisions. Not if it is newer than `oldest`,
+/// unchanged since then, or at version 2, which means that it was at version 1 then.
 [[nodiscard]] inline bool needsOldestVersion(const EntryBatch::Item &key, qint64 oldest)
 {
     return key.createRevision <= oldest && key.modRevision > oldest && key.version > 2;

@@ -9,9 +9,9 @@
 
 namespace etcdscope {
 
-/// A proxy lists itself without an ID. etcd refuses to read the empty key, but inside a transaction the proxy
-/// puts its namespace before that key. Only a proxy gets the transaction, because a full etcd 3.4 answers it
-/// by raising NOSPACE.
+/// A gRPC proxy appears in the member list with ID 0. To test for a namespace, read the empty key in a
+/// transaction: etcd rejects that, unless the proxy has prepended a namespace. Only a proxy is tested,
+/// because a full etcd 3.4 answers any transaction by raising NOSPACE.
 Call<bool> mayBeNamespaced(KeyStore &store, Members &members)
 {
     return chained<bool>(members.list(), &store, [&store](const Result<std::vector<Member>> &listed) {

@@ -8,8 +8,8 @@ namespace etcdscope {
 class KeyStore;
 class Members;
 
-/// Whether `store` is behind `etcd grpc-proxy --namespace`, so that its database file also has keys that it
-/// does not show. A gRPC proxy that does not let this user find out counts too. The call never fails.
+/// Whether `store` is behind `etcd grpc-proxy --namespace`, so that the database file also has hidden keys.
+/// Also true for a gRPC proxy if the user lacks the rights to find out. The call never fails.
 [[nodiscard]] Call<bool> mayBeNamespaced(KeyStore &store, Members &members);
 
 } // namespace etcdscope

@@ -33,7 +33,7 @@ namespace {
 // In milliseconds.
 constexpr qint64 spanCheckInterval = 60'000;
 constexpr qint64 leastSpanCheckInterval = 10'000;
-constexpr qint64 compactionProbeInterval = 4'500; // five ticks
+constexpr qint64 compactionProbeInterval = 4'500; // every fifth tick of the one-second timer
 
 constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
 
@@ -83,7 +83,7 @@ public:
         timer.start(1'000);
     }
 
-    /// Late changes arrive at the rate of the link, which is not the rate of their writer.
+    /// Counts rates only while the watch is live and not lagging. A backlog would show the network's rate.
     void followWatching()
     {
         const LiveFeed &feed = keys.feed();
@@ -102,18 +102,18 @@ public:
         if (feed.state() == LiveFeed::State::Live && survey &&
             survey->step() == UsageSurvey::Step::Estimating && survey->error() &&
             survey->error()->mayPass()) {
-            dropSurvey(); // its error is past
+            dropSurvey(); // the connection is back, so clear the error
             emit q.surveyChanged();
         }
-        // A session learns the rights of its user only when the server has refused keys.
+        // The feed's ranges change when the server has refused keys to this user. Then restart the estimate.
         const bool isEstimating = survey && survey->step() == UsageSurvey::Step::Estimating &&
                                   survey->state() != Job::State::Stopped;
         if (isEstimating && feed.ranges() != surveyedRanges && !feed.ranges().isEmpty())
             start(surveyed);
     }
 
-    /// Unless compactions are followed, an idle cluster is not asked. A busy one is asked each minute, and
-    /// sooner when its data has shrunk.
+    /// Checks for compactions: every five seconds after startPollingCompactions(). Otherwise once a minute if
+    /// keys have changed, and sooner if the DB size in use has shrunk.
     void tick()
     {
         if (followsCompactions) {
@@ -134,7 +134,7 @@ public:
         emit q.ticked();
     }
 
-    /// Otherwise the address may lead to another history by now.
+    /// Whether the feed is connected. If not, the cluster may have been restored or replaced unnoticed.
     [[nodiscard]] bool isHistoryConfirmed() const
     {
         const LiveFeed &feed = keys.feed();
@@ -204,7 +204,7 @@ public:
         const MemberState *const member = monitor ? monitor->state().find(whole->memberId) : nullptr;
         if (!member || !member->status || whole->fileBytes == 0)
             return keys.feed().position() > whole->at && steadyNow() - reportedTime > spanCheckInterval;
-        // A measurement was costly, so it serves for longer.
+        // An exact report is expensive, so it tolerates a size change of 20 %, and an estimate only 5 %.
         const qint64 tolerance = std::max(whole->fileBytes / (whole->isExact ? 5 : 20), noticeableBytes);
         const MemberStatus &now = *member->status;
         const bool isUseOther =
@@ -260,7 +260,7 @@ public:
         emit q.surveyChanged();
     }
 
-    /// The survey may be the sender.
+    /// Uses deleteLater(), because this may be called from a signal of the survey.
     void dropSurvey()
     {
         if (UsageSurvey *const former = std::exchange(survey, nullptr)) {
@@ -270,7 +270,7 @@ public:
         }
     }
 
-    /// A request for a snapshot goes on to the next member if the first fails before it answers.
+    /// Sets the report's member to the connected one. Needed if the snapshot request failed over to it.
     [[nodiscard]] std::shared_ptr<const UsageReport> ofMemberInUse(UsageReport report) const
     {
         const std::vector<MemberState> &members = monitor->state().members;
@@ -316,7 +316,7 @@ public:
     std::optional<WriteRates> rates;
     QTimer timer;
 
-    SharedContents contents;       // of the file, or the measured snapshot
+    SharedContents contents;       // the opened snapshot file, or the one downloaded by measure()
     UsageSurvey *survey = nullptr; // a child of q
     UsageRequest request;
     UsageRequest surveyed;
@@ -328,16 +328,16 @@ public:
     bool isOfOtherHistory = false;
     KnownManagers managers{keys, session.snapshot() != nullptr};
 
-    // Times are as steadyNow(), but for lastCompaction.
+    // The times below are steadyNow() values, except lastCompaction, which is wall-clock time.
     Call<HistorySpan> spanCheck;
     Call<ReadResult> compactionProbe;
     bool followsCompactions = false;
     qint64 probedTime = 0;
     Position checkedAt;
     qint64 checkedTime = steadyNow();
-    qint64 mostInUse = 0; // since that check
+    qint64 mostInUse = 0; // the highest DB size in use since checkedTime
     qint64 reportedTime = 0;
-    qint64 oldest = 0; // 0 = not known
+    qint64 oldest = 0; // the oldest revision that is not compacted; 0 = not known
     qint64 oldestSince = 0;
     qint64 lastCompaction = 0;
 };
@@ -350,7 +350,7 @@ SessionUsage::SessionUsage(Session &session)
 
 SessionUsage::~SessionUsage()
 {
-    // Surveys borrow from the session, so they do not wait for QObject to delete them.
+    // Delete the surveys now. They refer to the session, and ~QObject would delete them too late.
     qDeleteAll(findChildren<UsageSurvey *>(Qt::FindDirectChildrenOnly));
 }
 
@@ -369,7 +369,7 @@ const MemberState *SessionUsage::fullestMember() const
     if (!cluster())
         return nullptr;
     const MemberState *fullest = nullptr;
-    // A member that is down keeps its last sizes, which no compaction changes.
+    // Prefer members that answer. A member that is down keeps its last size, even after a compaction.
     const auto rank = [](const MemberState &one) {
         return std::pair(one.answers(), one.status->databaseSize);
     };
@@ -395,7 +395,7 @@ void SessionUsage::refresh()
 qint64 SessionUsage::slowEstimateTime() const
 {
     constexpr qint64 maxUnaskedTime = 10'000;
-    constexpr qint64 assumedKeyBytes = 1'024; // where no member tells its size
+    constexpr qint64 assumedKeyBytes = 1'024; // per key, if no member reports its DB size
     const MemberState *const member = fullestMember();
     const std::optional<MemberStatus> &status = member ? member->status : d->link.pulse().status();
     qint64 bytes = d->keys.feed().totalKeys() * assumedKeyBytes;
@@ -407,7 +407,7 @@ qint64 SessionUsage::slowEstimateTime() const
 
 void SessionUsage::refreshIfQuick()
 {
-    // Just after opening, the size is not known yet.
+    // Just after connecting, the DB size is unknown. On a slow link, start nothing until it is known.
     const StorePulse &pulse = d->link.pulse();
     const bool awaitsSize = d->keys.store().linkSpeed().isSlow() && !pulse.status() &&
                             d->keys.feed().totalKeys() == 0 && !d->keys.feed().isComplete();
@@ -432,7 +432,7 @@ void SessionUsage::measure()
     if (!stream)
         return;
     const std::optional<MemberStatus> &status = d->link.pulse().status();
-    d->contents.reset(); // the disk need not hold two
+    d->contents.reset(); // frees the previous snapshot, so that the disk need not hold two
     auto survey =
         std::make_unique<ExactUsage>(std::move(stream), d->exactChoice({}, status ? status->memberId : 0));
     d->measuredEndpoint = d->session.endpointInUse();
@@ -447,7 +447,7 @@ void SessionUsage::setRequest(const UsageRequest &request)
     if (isSame && (hasReport || d->isSurveying()))
         return;
     if (!request.isPlain()) {
-        // After a survey of all keys, the one for the request follows by itself.
+        // If a survey of all keys is running or due, storeFinishedReport() starts this one after it.
         const bool waits = !d->whole && !d->isSurveying() && slowEstimateTime() > 0;
         if (!waits && (!d->isSurveying() || !d->surveyed.isPlain()))
             d->start(request);

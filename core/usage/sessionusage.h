@@ -17,79 +17,77 @@ namespace etcdscope {
 
 class Session;
 
-/// What a session knows of the space of its cluster or snapshot. It counts the writes that the session's
-/// watch brings, and reads keys only when it is asked to.
+/// Holds the usage reports and write rates of a session's cluster or snapshot. It counts writes from the
+/// session's watch all the time, but reads keys only on request.
 class SessionUsage final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SessionUsage)
 
 public:
-    /// `session` is open, its first link is v3, and it outlives this object.
+    /// `session` must be open, have a v3 link first, and outlive this object.
     explicit SessionUsage(Session &session);
     ~SessionUsage() override;
 
-    /// A snapshot: its reports are exact, and it has no rates and no members to ask.
+    /// Whether the session shows a snapshot file. Then reports are exact, and there are no rates or members.
     [[nodiscard]] bool isFile() const;
     /// Null for a file.
     [[nodiscard]] const ClusterState *cluster() const;
-    /// The member with the largest file, whose size an estimate explains; null if none tells its size.
+    /// The member with the largest DB size, which an estimate breaks down; null if none reports its size.
     [[nodiscard]] const MemberState *fullestMember() const;
     /// Null for a file.
     [[nodiscard]] const WriteRates *rates() const;
 
     /// Starts a survey of all keys. For a cluster it is an estimate, and a measured snapshot is dropped.
     void refresh();
-    /// How long an estimate may take, in milliseconds, if the link makes that more than ten seconds; else 0.
-    /// Such an estimate starts only with refresh(). It counts all bytes in use, and no compression.
+    /// The expected duration of an estimate in milliseconds if it is over ten seconds, else 0. It assumes
+    /// that all bytes in use are transferred, uncompressed. Only refresh() starts such a slow estimate.
     [[nodiscard]] qint64 slowEstimateTime() const;
-    /// refresh(), unless there is a slowEstimateTime(). For whatever the user has not asked for.
+    /// Calls refresh(), unless the estimate would be slow. Use this for automatic refreshes.
     void refreshIfQuick();
-    /// refreshIfQuick(), unless a survey runs, or there is a report that still fits the file and its
-    /// compaction.
+    /// Calls refreshIfQuick() if no survey runs, and the report is missing or out of date.
     void refreshIfStale();
-    /// Starts to read a snapshot of the member in use. Needs root, and is listed among the session's jobs.
+    /// Downloads a snapshot from the connected member for an exact report, as a session job. Needs root.
     void measure();
-    /// Starts a survey for other rows, from the measured snapshot if there is one. The plain request needs
-    /// none. With a slowEstimateTime() and no report yet, the request waits for refresh().
+    /// Sets the filter and grouping, and starts a survey for them, from the measured snapshot if there is
+    /// one. The default request needs no survey. A slow first estimate waits for refresh().
     void setRequest(const UsageRequest &request);
     [[nodiscard]] const UsageRequest &request() const;
 
     /// The survey that runs, or the last one if it was stopped or has failed; else null.
     [[nodiscard]] UsageSurvey *survey() const;
-    /// The newest report of all keys by folder; null before the first.
+    /// The newest report without a filter or grouping; null until the first survey has finished.
     [[nodiscard]] std::shared_ptr<const UsageReport> whole() const;
-    /// The newest report that was made for a request; its own `request` says for which. Else whole().
+    /// The newest filtered or grouped report, or else wholeReport(). It may be for an earlier request().
     [[nodiscard]] std::shared_ptr<const UsageReport> shown() const;
-    [[nodiscard]] UsageCulprit culprit() const; ///< of whole()
+    [[nodiscard]] UsageCulprit culprit() const; ///< the largest consumer in wholeReport()
 
-    /// whole() is a measurement of this cluster. It was costly, so a page should not replace it unasked.
+    /// Whether wholeReport() is an exact report of a live cluster. It was costly, so do not auto-refresh it.
     [[nodiscard]] bool isMeasured() const;
-    /// A compaction is known to have taken history that whole() counts.
+    /// Whether the cluster is known to have been compacted since wholeReport() was made.
     [[nodiscard]] bool isCompactedSince() const;
-    /// The status of the member of whole(), if its file or the used part of it has changed by a tenth since.
+    /// The status of wholeReport()'s member, if its DB size or size in use has since changed by a tenth.
     [[nodiscard]] std::optional<MemberStatus> changedSizes() const;
-    /// The newest manager of a Kubernetes object, or empty. Reads the key if need be; ticked() follows.
+    /// The last writer of a Kubernetes object, or empty. It may start a read, and emit ticked() afterwards.
     [[nodiscard]] QByteArray managerOf(const QByteArray &key);
-    /// When the oldest revision was last seen to move, in milliseconds since 1970; 0 = not since the session
-    /// opened.
+    /// When a compaction was last detected, in milliseconds since 1970; 0 = none since the session opened.
     [[nodiscard]] qint64 lastCompaction() const;
-    /// From now on, asks every five seconds whether the cluster has compacted. That is one read of one key,
-    /// which the member in use answers alone. historySpanRead() tells the answers.
+    /// From now on, checks for a compaction every five seconds, with a serializable read of one key.
+    /// historySpanRead() reports each result.
     void followCompactions();
-    /// Asks that now.
+    /// Checks for a compaction once, immediately.
     void checkCompaction();
-    /// The notes of usageNotes() as they are now.
+    /// Returns usageNotes() for the current report and rates.
     [[nodiscard]] std::vector<ClusterFinding> notes() const;
 
 signals:
     /// survey() or its state has changed.
     void surveyChanged();
-    /// whole() or shown() is another report.
+    /// wholeReport() or shownReport() has changed.
     void reportChanged();
     /// About each second: rates, sizes and notes may have changed.
     void ticked();
-    /// The history began at `oldest` at some moment from `askedAt` on, in milliseconds since 1970.
+    /// etcd has reported its oldest and newest revision. The request was sent at `askedAt` (ms since 1970).
     void historySpanRead(qint64 oldest, qint64 newest, qint64 askedAt);
 
 private:

@@ -26,7 +26,7 @@ constexpr int samplesOfResource = 3;
 constexpr int samplesOfAllResources = 300;
 constexpr int maxPrefixProbes = 10'000;
 
-/// An empty segment is none.
+/// Returns segment number `level` of `key`, counted from 1; empty if the key has no such segment.
 QByteArrayView segmentAtLevel(QByteArrayView key, int level, char separator)
 {
     qsizetype begin = key.startsWith(separator) ? 1 : 0;
@@ -44,7 +44,7 @@ QueryCell managerCellOf(QueryMatcher &matcher, const QueriedKey &key)
     return matcher.cells(key, {QuerySubject{QuerySubject::Kind::Manager}}).front();
 }
 
-/// The prefixes of API servers: the usual ones, and others as soon as an object has shown them.
+/// Collects Kubernetes API server prefixes: the standard ones, and those detected from the scanned objects.
 class PassingPrefixes
 {
 public:
@@ -52,7 +52,7 @@ public:
 
     [[nodiscard]] const QByteArrayList &all() const { return m_prefixes; }
 
-    /// One key of a folder is enough, so most keys cost one comparison.
+    /// Only one value per folder is inspected, so most keys cost just one comparison.
     [[nodiscard]] bool wantsValueOf(QByteArrayView key) const
     {
         return isInNewFolder(key) && mayShowPrefix(key);
@@ -101,7 +101,7 @@ private:
     }
 
     QByteArrayList m_prefixes = usualApiServerPrefixes();
-    std::string m_folder; // of the last key that was looked at
+    std::string m_folder; // the folder of the last inspected key
     int m_probesLeft = maxPrefixProbes;
 };
 
@@ -132,7 +132,7 @@ public:
             matching = std::make_unique<UsageTree>(separator);
     }
 
-    /// The first keys of each resource are samples, until one has a manager.
+    /// Whether to inspect this value: the first few of each resource are, until one has `managedFields`.
     [[nodiscard]] bool isSample(QByteArrayView key) const
     {
         if (samplesLeft == 0)
@@ -185,7 +185,7 @@ public:
     QueryMatcher matcher;
 
     UsageTree whole;
-    // A request that is not plain has one of these.
+    // At most one is set: `groups` for a grouping, `matching` for a filter without a grouping.
     std::unique_ptr<UsageTree> matching;
     std::unique_ptr<UsageGroups> groups;
     UsageRanking largestValues{largestValuesListed};

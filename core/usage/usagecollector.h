@@ -11,10 +11,10 @@
 
 namespace etcdscope {
 
-/// Makes the rows of a report from its keys. For one thread at a time, which is a worker.
+/// Sums up keys into the rows of a report. Use it on one worker thread at a time.
 ///
-/// The memory is bounded: a folder lists its largest children, and has one row for the rest. Every figure
-/// that is listed is the exact sum of what was added, and the largest keys are always in the tree.
+/// Its memory is bounded: a folder lists its largest children, and has one row for the rest. Every listed
+/// figure is the exact sum of what was added, and the largest keys are always in the tree.
 class UsageCollector final
 {
     Q_DISABLE_COPY_MOVE(UsageCollector)
@@ -25,18 +25,18 @@ public:
                    std::shared_ptr<std::atomic<bool>> isCancelled = {});
     ~UsageCollector();
 
-    /// Whether add() needs the value of this key. For a plain request, that is so for a few samples.
+    /// Whether add() needs this key's value. Without a filter or grouping, it needs only a few samples.
     [[nodiscard]] bool wantsValueOf(QByteArrayView key) const;
-    /// Keys come once each, in runs of keys that follow each other in byte order. Runs may come in any order.
-    /// `key` has the facts of the newest put.
+    /// Add each key once. Keys come in runs: a run is consecutive keys in byte order, and ends with endRun().
+    /// Runs may come in any order. `key` has the metadata of the key's newest put.
     void add(const QueriedKey &key, const UsageFigures &figures);
-    /// Keys of which only the folder is known; empty = the root. They count in its rest. No filter matches
-    /// them. Call it after the last add(). A small folder may have been forgotten by then, and its named keys
-    /// stay in the rest of its parent.
+    /// Adds keys of which only the folder is known (empty = the root), to that folder's "more keys" row. They
+    /// match no filter. Call it after the last add(). If the folder was already dropped as too small, its
+    /// named keys stay in the remainder row of its parent.
     void addUnnamed(const QByteArray &folder, const UsageFigures &figures);
-    /// The next key need not follow the last one. The folders at both ends of each run stay in memory.
+    /// Ends a run, so that the next key may be anywhere. The folders at both ends of a run stay in memory.
     void endRun();
-    /// Fills in request, separator, total, root, tally, the leaders, and what is known of Kubernetes.
+    /// Fills in the report's request, separator, total, root, tally, largest… lists and Kubernetes fields.
     void finish(UsageReport &report);
 
 private:
@@ -45,8 +45,8 @@ private:
     std::unique_ptr<Private> d;
 };
 
-/// Returns the query that finds the keys of a row with a name, with the filter of the request. std::nullopt
-/// if the language cannot say that. For the group of a field, it also finds lists with that element.
+/// Returns a query for the keys of `row`, including the report's filter; std::nullopt if no query can express
+/// it. For a group by field value, the query also matches lists that contain that value.
 [[nodiscard]] std::optional<QueryText> queryOfRow(const UsageReport &report, const UsageRow &row);
 
 /// The newest manager in the `managedFields` of a Kubernetes object; empty = the value has none.

@@ -10,14 +10,14 @@ namespace etcdscope {
 
 namespace {
 
-/// Less than this is normal for the free pages and the overhead of an almost empty file.
+/// Free pages, leases and unexplained bytes are no culprit below this size: even an empty file has some.
 constexpr qint64 leastNamelessCulprit = 128 * 1'024;
 
-/// The largest part of `figures`. Their overhead is shared out by the number of records.
+/// Returns the largest part of `figures`: current, old or deleted. Overhead is split by record count.
 UsageCulprit largestPartOf(const UsageFigures &figures)
 {
     using enum UsageCulprit::Kind;
-    // A deletion is a record too.
+    // Each deleted key also has a tombstone record.
     const double perRecord =
         double(figures.overheadBytes) / double(std::max<qint64>(1, figures.versions() + figures.deletedKeys));
     const qint64 ofDeleted = qRound64(perRecord * double(figures.deletedRevisions + figures.deletedKeys));
@@ -34,7 +34,8 @@ UsageCulprit largestPartOf(const UsageFigures &figures)
     return largest;
 }
 
-/// Among several clusters in one etcd, the prefix of one is worth naming.
+/// Whether `folder` holds a whole Kubernetes cluster, and so says nothing as a culprit. That is so for a
+/// standard prefix, and for a custom prefix unless several clusters with custom prefixes share this etcd.
 bool isOnlyApiServerPrefix(const UsageReport &report, const QByteArray &folder)
 {
     const QByteArrayList &usual = usualApiServerPrefixes();
@@ -59,7 +60,7 @@ UsageCulprit culpritOf(const UsageReport &report)
            standsOut(row->children.front().figures.storedBytes()))
         row = &row->children.front();
     if (report.isKubernetes && isOnlyApiServerPrefix(report, row->name))
-        row = &report.root; // it holds everything
+        row = &report.root; // a folder such as /registry/ holds everything, so do not name it
     UsageCulprit culprit = largestPartOf(row == &report.root ? report.total : row->figures);
     culprit.name = row->name;
     culprit.isFolder = row->kind == UsageRow::Kind::Folder;

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// What stands out in a database file: whatever takes a third of it.
+/// The largest consumer of space in a database file. It must take at least a third of the file.
 struct UsageCulprit
 {
     enum class Kind {
@@ -15,24 +15,24 @@ struct UsageCulprit
         CurrentValues,
         OldRevisions,
         DeletedKeys,
-        ManyKeys, ///< their names and records take more than their values
+        ManyKeys, ///< key names and record overhead take more space than the values
         FreePages,
         Leases,
-        Unexplained, ///< an estimate cannot tell; often deleted keys
+        Unexplained, ///< bytes that an estimate cannot attribute; often deleted keys
         Uncounted,   ///< keys outside the ranges of a partial report
     };
 
     Kind kind = Kind::Nothing;
     QByteArray name = {}; ///< the deepest key or folder that takes a third; empty = no single one does
     bool isFolder = false;
-    qint64 bytes = 0; ///< of that kind, with its overhead
+    qint64 bytes = 0; ///< the size of the part that `kind` names, with its overhead
     double share = 0; ///< of the file; of all that is counted if the size of the file is not known
     UsageFigures figures = {};
 
     friend bool operator==(const UsageCulprit &, const UsageCulprit &) = default;
 };
 
-/// Requires a plain request.
+/// `report` must have no filter and no grouping.
 [[nodiscard]] UsageCulprit culpritOf(const UsageReport &report);
 
 } // namespace etcdscope

@@ -9,13 +9,14 @@ namespace etcdscope {
 
 namespace {
 
-constexpr size_t givenUpBits = size_t(1) << 26; // 8 MiB: 1 new name in 20 is mistaken after 10,000,000
+constexpr size_t givenUpBits = size_t(1) << 26; // 8 MiB; 5 % false positives after 10,000,000 names
 constexpr size_t keysOfAllGroups = 8'000;
 constexpr size_t leastKeysOfGroup = 3;
 
 std::array<size_t, 3> givenUpBitsOf(const QByteArray &name)
 {
-    // Qt's hash is as wide as size_t, and its seeds need not give independent results.
+    // Derive all three bits from one mixed hash. qHash may have only 32 bits, and different seeds need not
+    // give independent results.
     const quint64 hash = quint64(qHash(name)) * 0x9e37'79b9'7f4a'7c15U;
     const quint64 first = hash >> 38;
     const quint64 step = (hash >> 12) | 1;
@@ -88,7 +89,7 @@ void UsageGroups::keepLargest(size_t kept)
     }
 }
 
-/// Takes the group's own out of `leaders`.
+/// Builds the row of `group`, and moves the group's keys from `leaders` into the row's children.
 UsageRow UsageGroups::rowOf(UsageRow row, Group &group, std::map<qint64, std::vector<UsageRow>> &leaders)
 {
     row.figures = group.figures;

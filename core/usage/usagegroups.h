@@ -18,15 +18,15 @@ namespace etcdscope {
 
 /// Adds up keys by group, in any order and in bounded memory.
 ///
-/// Among too many groups the small ones are given up, and count in the rest from then on. A Bloom filter
-/// remembers their names. So a group that is listed has all its keys, and a large one may still come late.
+/// If there are too many groups, the small ones are merged into a remainder. A Bloom filter sends their later
+/// keys there too. So a listed group has exact sums, and a large group that first appears late is listed.
 class UsageGroups final
 {
 public:
     static constexpr size_t maxListed = 2'000;
     static constexpr size_t maxCounted = 20'000;
 
-    /// The text of `group` is its name.
+    /// `group.text` is the name of the key's group. Without it, the key counts as ungrouped.
     void add(const QueryCell &group, QByteArrayView key, const UsageFigures &figures);
     void addUnnamed(const QueryCell &group, const UsageFigures &figures);
     /// Returns the root. Call it once.
@@ -55,9 +55,9 @@ private:
                                         std::map<qint64, std::vector<UsageRow>> &leaders);
 
     std::unordered_map<QByteArray, Group, NameHash> m_named;
-    std::map<std::optional<QueryVerdict>, Group> m_ungrouped; // by obstacle
+    std::map<std::optional<QueryVerdict>, Group> m_ungrouped; // by the reason why the group is unknown
     Group m_rest;
-    std::vector<bool> m_givenUp; // the Bloom filter; empty until it is needed
+    std::vector<bool> m_givenUp; // Bloom filter of the merged groups' names; empty until needed
     qint64 m_lastId = 0;
     size_t m_keysOfGroup = maxKeysOfGroup;
     UsageRanking m_largestKeys{UsageReport::mostLeaders}; // tagged with the ids of their groups

@@ -15,8 +15,8 @@ namespace etcdscope {
 
 namespace {
 
-/// "Long" is more than the hour between two periodic compactions of etcd. A history that is very large may
-/// not wait so long.
+/// Returns a note if a large history was not compacted for 75 minutes, which exceeds the hour between etcd's
+/// periodic compactions. For a very large history, 15 minutes are enough.
 std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
 {
     constexpr qint64 minute = 60'000;
@@ -39,7 +39,7 @@ std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
 
 using RateMeasure = double WriteRate::Rates::*;
 
-/// The folder under which a program keeps everything, such as /registry/, has all writes and tells nothing.
+/// Whether `folder` is just a common root such as /registry/: it has nearly all writes, and a busy subfolder.
 bool isCommonRoot(const WriteRate &folder, const std::vector<WriteRate> &leaders, const WriteRate &total)
 {
     return folder.now.writes >= 0.95 * total.now.writes &&
@@ -49,12 +49,13 @@ bool isCommonRoot(const WriteRate &folder, const std::vector<WriteRate> &leaders
            });
 }
 
-/// `least` is the rate from which one key is worth a note. A folder needs ten times as much.
+/// Returns a note if one key or folder has over half of `measure`. A key must also reach the rate `least`,
+/// and a folder ten times that rate.
 std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
                                            const std::vector<WriteRate> &leaders, const WriteRate &total,
                                            const QByteArrayList &apiServerPrefixes)
 {
-    constexpr qint64 lasting = 10'000; // milliseconds
+    constexpr qint64 lasting = 10'000; // the writer must have been active for this many milliseconds
     const WriteRate *deepest = nullptr;
     for (const WriteRate &one : leaders) {
         if (2 * (one.now.*measure) > total.now.*measure &&
@@ -79,9 +80,9 @@ std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
 
 std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
 {
-    constexpr double leastBytes = 10 * 1024; // fills the default quota in two and a half days
+    constexpr double leastBytes = 10 * 1024; // per second; fills the default quota in two and a half days
     constexpr double leastWrites = 10;
-    constexpr size_t enoughLeaders = 32; // for the folders above a key, and those beside them
+    constexpr size_t enoughLeaders = 32; // enough for a busy key, its parent folders and their siblings
     if (!evidence.rates)
         return std::nullopt;
     const WriteRate total = evidence.rates->total(evidence.now);
@@ -96,7 +97,8 @@ std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
     return busyWriterBy(&WriteRate::Rates::writes, leastWrites, leaders, total, prefixes);
 }
 
-/// etcd does not tell its limit. A value above the default shows that the limit is another one.
+/// Returns a note if the largest value is near etcd's default request limit. etcd does not report its real
+/// limit, so a value above the default means that the limit was raised, and gets no note.
 std::optional<ClusterFinding> largeValueNote(const UsageEvidence &evidence)
 {
     if (!evidence.report || evidence.report->largestValues.empty())

@@ -12,15 +12,15 @@
 
 namespace etcdscope {
 
-/// The number of keys that `figures` stand for; at least 1.
+/// The number of existing and deleted keys in `figures`; at least 1.
 [[nodiscard]] inline qint64 keysCountedIn(const UsageFigures &figures)
 {
     const qint64 keys = figures.keys + figures.deletedKeys;
     return keys > 1 ? keys : 1;
 }
 
-/// Keeps the names with the highest scores; among equal scores, the earlier ones. It reuses its memory, and
-/// an offer takes constant time on average.
+/// Keeps the `capacity` names with the highest scores. On a tie at the cutoff, a new name loses. Adding takes
+/// amortized constant time, and memory is reused.
 class UsageRanking final
 {
 public:
@@ -29,7 +29,7 @@ public:
         qint64 score = 0;
         std::string name = {};
         UsageFigures figures = {};
-        qint64 tag = 0; ///< the caller's
+        qint64 tag = 0; ///< for the caller's own use
 
         [[nodiscard]] UsageRow row(UsageRow::Kind kind) const;
     };
@@ -39,7 +39,7 @@ public:
     {
     }
 
-    /// Returns whether the name is kept for now. Scores are not negative.
+    /// Returns whether the name was added. Higher scores may still displace it. Scores are not negative.
     bool offer(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag = 0)
     {
         if (score <= m_floor)
@@ -47,7 +47,7 @@ public:
         keep(score, name, figures, tag);
         return true;
     }
-    /// No kept name has a lower score.
+    /// A new name needs a higher score than this to be added. No kept name has a lower score.
     [[nodiscard]] qint64 floor() const { return m_floor; }
     void clear()
     {
@@ -66,7 +66,7 @@ private:
     void trim();
 
     size_t m_capacity;
-    std::vector<Item> m_items; // up to twice the capacity; those from m_size on are spare
+    std::vector<Item> m_items; // only the first m_size are in use; up to twice the capacity
     size_t m_size = 0;
     qint64 m_floor = -1;
 };
@@ -77,7 +77,7 @@ void sortUsageRows(std::vector<UsageRow> &rows);
 /// Adds `key` unless `keys` has it.
 void addUsageRowOnce(std::vector<UsageRow> &keys, UsageRow key);
 
-/// Returns the row for what `listed` leaves of `count` things with these figures; std::nullopt = nothing.
+/// Returns the remainder row: `figures` and `count` minus the `listed` rows; std::nullopt if nothing is left.
 [[nodiscard]] std::optional<UsageRow> restOfUsageRows(UsageRow::Kind kind, UsageFigures figures, qint64 count,
                                                       const std::vector<UsageRow> &listed);
 

@@ -39,7 +39,7 @@ qint64 UsageReport::overheadBytes() const
 
 qint64 UsageReport::spareLeaseBytes() const
 {
-    constexpr qint64 leastBytes = qint64(64) * 1024; // for fewer leases, the size of a page matters more
+    constexpr qint64 leastBytes = qint64(64) * 1024; // below this, rounding to pages outweighs the saving
     return leaseBytes < leastBytes
                ? 0
                : std::max<qint64>(0, leaseBytes - leases.value_or(0) * bytesPerPackedLease);
@@ -71,7 +71,7 @@ std::optional<qint64> UsageReport::sizeAfterDefragmenting(qint64 revision) const
     if (fileBytes == 0 || !freeBytes)
         return std::nullopt;
     const qint64 inUse = fileBytes - *freeBytes - spareLeaseBytes();
-    // An estimated gain can be too high, but the current values stay in any case.
+    // An estimated gain can be too high, so never predict less than the size of the current values.
     return std::max(inUse - (revision > 0 ? compactionGain(revision) : 0),
                     std::min(inUse, total.currentBytes));
 }

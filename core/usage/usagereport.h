@@ -15,17 +15,17 @@
 
 namespace etcdscope {
 
-/// What some keys take of a database file. Sizes are bytes of values, as the window shows them elsewhere.
+/// The space that a set of keys takes in a database file. Except overheadBytes, sizes count only values.
 struct UsageFigures
 {
     qint64 currentBytes = 0;
-    qint64 oldBytes = 0;      ///< former values of keys that exist
+    qint64 oldBytes = 0;      ///< previous values of keys that still exist
     qint64 deletedBytes = 0;  ///< all values of keys that no longer exist
     qint64 overheadBytes = 0; ///< names, the records around the values, and their share of unfilled pages
-    qint64 keys = 0;          ///< that exist
+    qint64 keys = 0;          ///< the number of keys that still exist
     qint64 deletedKeys = 0;
     qint64 oldRevisions = 0;     ///< the number of values in oldBytes and deletedBytes
-    qint64 deletedRevisions = 0; ///< those of them in deletedBytes
+    qint64 deletedRevisions = 0; ///< the number of values in deletedBytes
 
     [[nodiscard]] qint64 historyBytes() const { return oldBytes + deletedBytes; }
     [[nodiscard]] qint64 valueBytes() const { return currentBytes + historyBytes(); }
@@ -37,16 +37,16 @@ struct UsageFigures
     friend bool operator==(const UsageFigures &, const UsageFigures &) = default;
 };
 
-/// A row of the table and a tile of the treemap. Its children add up to it, if it has any.
+/// A node of a report, shown as a table row and a treemap tile. Its children's figures add up to its own.
 struct UsageRow
 {
     enum class Kind {
         Root,
         Folder,
         Key,
-        Group,     ///< its children are its largest keys
+        Group,     ///< keys grouped by UsageGrouping; the children are the largest of them
         Ungrouped, ///< the group of the keys that lack the level or the field
-        // The rest of a parent, which is not listed one by one. These have no name.
+        // Remainder rows, which sum up the children that are not listed. They have no name.
         MoreFolders,
         MoreKeys,
         MoreGroups,
@@ -55,28 +55,28 @@ struct UsageRow
     Kind kind = Kind::Root;
     QByteArray name = {}; ///< a whole key, a whole prefix, or what the keys of a group have in common
     UsageFigures figures = {};
-    qint64 count = 0; ///< of what a rest stands for; 0 = not known
-    /// The most storedBytes() first, the rests last.
+    qint64 count = 0; ///< how many keys, folders or groups a remainder row sums up; 0 = not known
+    /// Sorted by storedBytes(), the largest first. Remainder rows come last.
     std::vector<UsageRow> children = {};
-    /// Of Ungrouped: why the group of its keys is not known. std::nullopt = they are known to have none.
+    /// For Ungrouped: why the keys' group could not be determined. std::nullopt = the keys have no group.
     std::optional<QueryVerdict> obstacle = {};
 };
 
-/// What makes the rows.
+/// How keys are grouped into the rows of a report.
 struct UsageGrouping
 {
     enum class Kind {
         Folder,
-        Level,   ///< a segment of the name
-        Subject, ///< a field or a fact of the newest value, also of a deleted key if a file has it
-        // Only for Kubernetes. Kind and namespace come from the name, so encrypted objects have them too.
+        Level,   ///< by one segment of the key name
+        Subject, ///< by a field or key metadata; in a snapshot, a deleted key uses its last value
+        // Kubernetes only. Kind and namespace come from the key name, so encrypted objects have them too.
         ObjectKind,
         Namespace,
         Writer, ///< the newest manager in `managedFields`
     };
 
     Kind kind = Kind::Folder;
-    int level = 1; ///< 1 = "a" in "/a/b" and in "a/b"
+    int level = 1; ///< the segment for Kind::Level; 1 is "a" in both "/a/b" and "a/b"
     QuerySubject subject = {};
 
     friend bool operator==(const UsageGrouping &, const UsageGrouping &) = default;
@@ -95,8 +95,8 @@ struct UsageRequest
 struct UsageReport
 {
     static constexpr size_t mostLeaders = 100;
-    /// What a lease takes of the file. Its record has 38 bytes. etcd leaves the pages of leases half full,
-    /// and a defragmentation fills them to 90 %.
+    /// The bytes that one lease takes in the file, before and after a defragmentation. Its record has 38
+    /// bytes. etcd leaves lease pages half full, and a defragmentation fills them to 90 %.
     static constexpr qint64 bytesPerLease = 78;
     static constexpr qint64 bytesPerPackedLease = 43;
 
@@ -108,52 +108,52 @@ struct UsageReport
     };
 
     bool isExact = false;
-    bool isPartial = false;    ///< only `ranges` are counted: the user's rights, or the connection's prefixes
-    bool isNamespaced = false; ///< isPartial, because a gRPC proxy may show only one namespace of the file
-    bool isDamaged = false;    ///< of a salvaged database, in which keys are missing or uncertain
+    bool isPartial = false;    ///< only `ranges` were read, due to permissions or configured prefixes
+    bool isNamespaced = false; ///< partial, because a gRPC proxy may hide other namespaces
+    bool isDamaged = false;    ///< the database was salvaged, so keys are missing or uncertain
     KeyRanges ranges = {};
     Position at = {};
-    Position oldest = {}; ///< that can be read; 1 = never compacted
+    Position oldest = {}; ///< the oldest revision that can be read; 1 = never compacted
     qint64 time = 0;      ///< milliseconds since 1970
-    quint64 memberId = 0; ///< whose file it is; 0 = a snapshot, or not known
+    quint64 memberId = 0; ///< the member that owns the file; 0 = a snapshot, or not known
     char separator = '/';
 
-    // The whole file, whatever the request: fileBytes = total.valueBytes() + freeBytes + overheadBytes().
-    qint64 fileBytes = 0;                 ///< 0 = the member does not say
-    std::optional<qint64> freeBytes = {}; ///< etcd before 3.4 does not say
-    /// The part of freeBytes behind the last page of a member's own file. bbolt grows its file 16 MiB ahead,
-    /// also after a defragmentation, and the quota does not count that.
+    // These figures ignore the filter. fileBytes = total.valueBytes() + freeBytes + overheadBytes().
+    qint64 fileBytes = 0;                 ///< 0 = the member does not report it
+    std::optional<qint64> freeBytes = {}; ///< etcd before 3.4 does not report it
+    /// The part of freeBytes that is preallocated after the last page of a member's file. bbolt grows the
+    /// file up to 16 MiB ahead, also after a defragmentation. The quota does not count that space.
     qint64 reservedBytes = 0;
-    /// The size of the file after a defragmentation alone, and with a compaction to `at` before it; 0 = not
-    /// known.
+    /// The predicted file size after a defragmentation, and after a compaction to `at` plus a
+    /// defragmentation; 0 = not known.
     qint64 defragmentedBytes = 0;
     qint64 compactedBytes = 0;
-    std::optional<qint64> leases = {}; ///< their number; std::nullopt = the member does not list them
-    qint64 leaseBytes = 0;             ///< the part of overheadBytes() that they take
+    std::optional<qint64> leases = {}; ///< the number of leases; std::nullopt = not known
+    qint64 leaseBytes = 0;             ///< the part of overheadBytes() that leases take
     UsageFigures total = {};
-    std::vector<Gain> gains = {}; ///< by revision; the last is for `at`
-    // The most valueBytes() first, without children. Folders are of any depth.
+    std::vector<Gain> gains = {}; ///< in ascending order of revision; the last is for `at`
+    // Flat lists, sorted by valueBytes(), the largest first. The folders can be at any depth.
     std::vector<UsageRow> largestKeys = {};
     std::vector<UsageRow> largestFolders = {};
     std::vector<UsageRow> largestValues = {}; ///< the ten with the most currentBytes
     bool isKubernetes = false;
-    /// Of API servers: the usual ones, and those that an object has shown. The longest come first.
+    /// The key prefixes of Kubernetes API servers, both standard and detected. The longest come first.
     QByteArrayList apiServerPrefixes = {};
     bool hasManagers = false; ///< some object has `managedFields`
 
     UsageRequest request = {};
-    UsageRow root = {};    ///< of the keys that match the request
-    QueryTally tally = {}; ///< of its filter
+    UsageRow root = {};    ///< the tree of the keys that match the request's filter
+    QueryTally tally = {}; ///< statistics from evaluating the filter
 
-    /// All of the file that is neither a value nor free. In an estimate that includes unseen deleted keys,
-    /// and with isPartial the keys that are not counted.
+    /// The bytes of the file that are neither values nor free pages. In an estimate, this includes deleted
+    /// keys that were not found, and with isPartial the keys that were not read.
     [[nodiscard]] qint64 overheadBytes() const;
     /// The part of overheadBytes() that belongs neither to a counted key nor to a lease.
     [[nodiscard]] qint64 unexplainedBytes() const
     {
         return overheadBytes() - total.overheadBytes - leaseBytes;
     }
-    /// What a defragmentation frees of leaseBytes.
+    /// The part of leaseBytes that a defragmentation would free.
     [[nodiscard]] qint64 spareLeaseBytes() const;
     /// What a compaction to `revision` frees inside the file.
     [[nodiscard]] qint64 compactionGain(qint64 revision) const;

@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// QRegularExpression::escape() would put a backslash before every slash, and people read this query.
+/// Escapes `bytes` for a readable regular expression. QRegularExpression::escape() escapes every slash.
 QString expressionOfBytes(QByteArrayView bytes)
 {
     QString text;
@@ -34,7 +34,7 @@ QString expressionOfBytes(QByteArrayView bytes)
     return escaped;
 }
 
-/// "nodes" is kept in "minions", and "widgets.example.com" in "example.com/widgets".
+/// Returns a resource's etcd folder: "minions" for "nodes", "example.com/widgets" for "widgets.example.com".
 QByteArray folderOfGroup(const QByteArray &resource)
 {
     for (const BuiltInResource &builtIn : BuiltInResource::all()) {
@@ -45,7 +45,8 @@ QByteArray folderOfGroup(const QByteArray &resource)
     return dot < 0 ? resource : resource.sliced(dot + 1).append('/').append(resource.first(dot));
 }
 
-/// Writes the condition of one row. It minds case also in a query that does not. Empty = there is none.
+/// Writes the query condition that matches the keys of a row; empty if there is none. The condition is
+/// case-sensitive even if the rest of the query is not.
 class RowCondition
 {
 public:
@@ -103,8 +104,8 @@ private:
         return equals(QStringLiteral("@key"), printable(key), key);
     }
 
-    /// Kinds and namespaces are grouped by the names of keys, also of those that hold no object. So @kind and
-    /// @namespace could find other keys, and would read all values.
+    /// Matches key names below the API server prefixes, as the grouping by kind or namespace did. @kind and
+    /// @namespace would read all values, and could match other keys, as not every key holds an object.
     [[nodiscard]] QString belowPrefixes(const QString &expression) const
     {
         QStringList prefixes;
@@ -143,11 +144,11 @@ private:
             return ofKey(fromPrintable(text));
         case QuerySubject::Kind::Field:
         case QuerySubject::Kind::Value:
-            // A list, a text that is cut, and a mask are not what the value has.
+            // No query if the cell differs from the stored value: a joined list, or cut or masked text.
             if (cell.contains(", ") || cell.endsWith("…") || cell.contains(secretMask) ||
                 text.toUtf8() != cell)
                 return {};
-            // An expression looks inside a map, and an empty list has nothing to match.
+            // Use `=`: `matches` would search inside a map, and cannot match an empty list.
             if (cell.startsWith('{') || cell == "[]")
                 return subject + QLatin1String(" = ") + querysyntax::inQuotes(text);
             return equals(subject, text, cell);
@@ -158,8 +159,8 @@ private:
             return ofText(subject, cell);
         case QuerySubject::Kind::Lease:
             return subject + QLatin1String(" = 0x") + text;
-        case QuerySubject::Kind::Format:  // `=` also finds a format inside wrappers
-        case QuerySubject::Kind::Problem: // a cell may list several
+        case QuerySubject::Kind::Format:  // no query: `=` would also match a format inside a wrapper
+        case QuerySubject::Kind::Problem: // no query: a cell may list several problems
         case QuerySubject::Kind::TimeToLive:
             return {};
         default:
@@ -196,7 +197,7 @@ std::optional<QueryText> queryOfRow(const UsageReport &report, const UsageRow &r
     if (row.kind == UsageRow::Kind::Root)
         return report.request.filter;
     const Query filter(report.request.filter);
-    // A key that is listed has passed the filter.
+    // The row of a single key needs no filter, because that key has already passed it.
     const bool isFiltered = filter.kind() != Query::Kind::Empty && row.kind != UsageRow::Kind::Key;
     const bool matchCase = !isFiltered || filter.text().pattern.matchCase;
     QString text = RowCondition(report, matchCase).of(row);

@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// Finds out what fills a database. It starts when it is made, and finished() comes from the event loop.
-/// Destroying it cancels.
+/// A job that produces a UsageReport. It starts when it is constructed, and emits finished() from the event
+/// loop. Destroying it cancels it.
 class UsageSurvey : public Job
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] Step step() const { return m_step; }
     /// Null unless Finished.
     [[nodiscard]] const std::shared_ptr<const UsageReport> &report() const { return m_report; }
-    // One of these says why it has Failed.
+    // If the state is Failed, either error() or fault() has the reason.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_fault; }
 

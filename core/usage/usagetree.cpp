@@ -17,7 +17,7 @@ namespace etcdscope {
 class UsageTree::Cutoff
 {
 public:
-    /// So that the `count` largest of `sizes` pass.
+    /// Sets the threshold so that exactly the `count` largest of `sizes` pass.
     Cutoff(std::vector<qint64> sizes, size_t count)
     {
         if (sizes.size() <= count)
@@ -79,7 +79,7 @@ void UsageTree::add(QByteArrayView key, const UsageFigures &figures)
         open.keys.offer(figures.storedBytes(), key, figures);
 }
 
-/// Of the folder of `key` directly in the deepest open one; 0 = there is none.
+/// Returns the name length of the next folder of `key` below the deepest open folder; 0 = there is none.
 qsizetype UsageTree::nextFolderSize(QByteArrayView key) const
 {
     if (isInSlot(key, m_separator))
@@ -133,7 +133,7 @@ void UsageTree::takeKeys(OpenFolder &open)
     m_rows += open.folder.keys.size();
 }
 
-/// The sums of `parent` include `child` already.
+/// Stores `child` in `parent`, merged with any folder of the same name. The parent's sums already include it.
 void UsageTree::adopt(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child)
 {
     std::unique_ptr<Folder> &kept = parent.folders[name];
@@ -165,7 +165,7 @@ bool UsageTree::isPinned(const Sums &sums) const
     return sums.isAtRunEnd || (sums.leaderBytes >= 0 && sums.leaderBytes >= m_largestKeys.floor());
 }
 
-/// Forgets the folders directly in `folder` that are too small to be listed there.
+/// Drops the subfolders of `folder` that are not among its maxChildren largest, unless they are pinned.
 void UsageTree::trim(Folder &folder) const
 {
     std::vector<qint64> sizes;
@@ -180,7 +180,7 @@ void UsageTree::trim(Folder &folder) const
     folder.trimAt = 2 * std::max(maxChildren, folder.folders.size());
 }
 
-/// Forgets the smallest rows of the whole tree. No row is larger than its folder, so the rest is a tree.
+/// Drops the smallest rows of the whole tree. No row is larger than its folder, so none loses its parent.
 void UsageTree::prune()
 {
     std::vector<qint64> sizes;
@@ -199,7 +199,7 @@ void UsageTree::collectSizes(const Folder &folder, std::vector<qint64> &sizes) c
     for (const UsageRow &key : folder.keys)
         sizes.push_back(key.figures.storedBytes());
     for (const auto &inner : folder.folders) {
-        // Many of these may be forgotten in the end, so they must not raise the floor.
+        // Skip folders at the end of a run: they may be dropped later, so must not raise the cutoff.
         if (!inner.second->sums.isAtRunEnd)
             sizes.push_back(inner.second->sums.storedBytes());
         collectSizes(*inner.second, sizes);
@@ -221,7 +221,7 @@ size_t UsageTree::cut(Folder &folder, Cutoff &cutoff) const
     return rows;
 }
 
-/// After the last run, the folders at the ends of runs are like any other.
+/// After the last run, ranks the folders that were kept because a run ended in them, and drops small ones.
 void UsageTree::settle(Folder &folder)
 {
     for (const auto &[name, inner] : folder.folders) {
@@ -243,7 +243,7 @@ UsageTree::Rows UsageTree::finish()
 
     for (const UsageRow &key : rows.largestKeys) {
         Folder *folder = &root;
-        // Only the last folder that is not after the key can have it.
+        // Descend to the key's folder. Only the last subfolder that sorts before the key can contain it.
         for (auto after = folder->folders.upper_bound(key.name);
              after != folder->folders.begin() && key.name.startsWith(std::prev(after)->first);
              after = folder->folders.upper_bound(key.name))
@@ -252,7 +252,7 @@ UsageTree::Rows UsageTree::finish()
     }
     rows.root = rowOf({}, root);
 
-    // Unnamed keys may have been added to a folder that lies inside another run.
+    // Skip duplicates: a folder is ranked twice if addUnnamed() has reopened it after it was closed.
     QSet<QByteArray> names;
     for (UsageRow &folder : m_largestFolders.rows(UsageRow::Kind::Folder)) {
         if (names.contains(folder.name))

@@ -14,18 +14,18 @@
 
 namespace etcdscope {
 
-/// Adds up keys by folder, for UsageCollector, which has the rules for runs. Folders are those of KeyIndex.
+/// Adds up keys by folder, with the same folders as KeyIndex. UsageCollector::add() explains runs of keys.
 ///
-/// Only the folders of the current key are open. When the keys leave a folder, its figures are final, so a
-/// small one can be forgotten. The folders at the ends of a run may go on in another run, and are all kept.
+/// Only the folders of the current key are open. Once the keys have moved past a folder, its sums are final,
+/// so a small one can be dropped. Folders at either end of a run are kept, as another run may continue them.
 class UsageTree final
 {
     Q_DISABLE_COPY_MOVE(UsageTree)
 
 public:
     static constexpr size_t maxDepth = 16;
-    static constexpr size_t maxChildren = 250; ///< keys of a folder, and as many folders
-    static constexpr size_t maxRows = 8'000;   ///< besides the rests, and the largest keys with their folders
+    static constexpr size_t maxChildren = 250; ///< a folder lists this many keys and this many subfolders
+    static constexpr size_t maxRows = 8'000; ///< plus remainder rows, and the largest keys and their folders
 
     struct Rows
     {
@@ -38,7 +38,7 @@ public:
     ~UsageTree() = default;
 
     void add(QByteArrayView key, const UsageFigures &figures);
-    /// In a run of its own.
+    /// Adds keys of which only the folder is known. This ends the current run.
     void addUnnamed(QByteArrayView folder, const UsageFigures &figures);
     void endRun();
     /// Call it once.
@@ -51,7 +51,7 @@ private:
         UsageFigures ofFolders = {};
         qint64 keys = 0;
         qint64 folders = 0;
-        qint64 leaderBytes = -1; // of the largest key below it that m_largestKeys has taken
+        qint64 leaderBytes = -1; // value bytes of the largest key below that entered m_largestKeys
         bool isAtRunEnd = false;
 
         [[nodiscard]] UsageFigures all() const { return UsageFigures(ofKeys) += ofFolders; }
@@ -63,7 +63,7 @@ private:
         Sums sums = {};
         std::vector<UsageRow> keys = {};
         std::map<QByteArray, std::unique_ptr<Folder>> folders = {};
-        qint64 floor = -1; // a folder in it must be larger to be listed
+        qint64 floor = -1; // a subfolder must be larger than this to be listed
         size_t trimAt = 2 * maxChildren;
     };
 
@@ -74,7 +74,7 @@ private:
         UsageRanking keys{maxChildren};
     };
 
-    /// Lets the rows above a size pass, and a number of those with exactly that size.
+    /// A size threshold. Larger rows pass, and so does a limited number of rows of exactly that size.
     class Cutoff;
 
     [[nodiscard]] qsizetype nextFolderSize(QByteArrayView key) const;
@@ -92,12 +92,12 @@ private:
     [[nodiscard]] static UsageRow rowOf(const QByteArray &name, Folder &folder);
 
     char m_separator;
-    std::vector<OpenFolder> m_open; // the root, then up to m_depth the folders of the last key
+    std::vector<OpenFolder> m_open; // [0] is the root, and [1] to [m_depth] are the last key's folders
     size_t m_depth = 0;
     std::string m_path; // begins with the name of the deepest open folder
     bool m_isInRun = false;
-    qint64 m_floor = -1; // any row must be larger to be listed
-    size_t m_rows = 0;   // at least as many as are kept
+    qint64 m_floor = -1; // a row must be larger than this to be listed
+    size_t m_rows = 0;   // an upper bound for the number of rows kept
     size_t m_pruneAt = 2 * maxRows;
     UsageRanking m_largestKeys{UsageReport::mostLeaders};
     UsageRanking m_largestFolders{UsageReport::mostLeaders};

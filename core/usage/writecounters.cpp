@@ -30,7 +30,7 @@ size_t WriteCounters::Set::adopt(QByteArrayView name, quint64 hash, qint64 time)
         way = size_t(std::ranges::min_element(weights) - weights.begin());
         hasDropped = true;
     }
-    // The new name has not had the counter that goes now, so its bound is the one from before.
+    // The new name inherits the bound from before this eviction: the evicted writes were another name's.
     const TwoHours inherited = mostDropped;
     mostDropped = {std::max(mostDropped[0], mostWrites[way][0]),
                    std::max(mostDropped[1], mostWrites[way][1])};
@@ -44,7 +44,7 @@ size_t WriteCounters::Set::adopt(QByteArrayView name, quint64 hash, qint64 time)
     return way;
 }
 
-/// Weights halve each minute, so that former leaders make room for those of now.
+/// Halves the weights for each elapsed minute, so that names that are no longer written lose their counters.
 void WriteCounters::Set::age(qint64 now)
 {
     const float share = std::exp2(float(minute - now));

@@ -35,7 +35,7 @@ template<class T, qint64 Count, qint64 Length> class PeriodSums
 public:
     static constexpr qint64 length = Length;
 
-    /// The oldest period that counts at `time`.
+    /// The number of the oldest period that sum() includes at `time`.
     [[nodiscard]] static qint64 firstAt(qint64 time)
     {
         return std::max<qint64>(time / Length - Count + 1, 0);
@@ -75,10 +75,10 @@ private:
 template<class T> using MinuteSums = PeriodSums<T, 30, 2'000>;
 template<class T> using HourSums = PeriodSums<T, 60, 60'000>;
 
-/// What is known of the changes of one key or folder. Times are milliseconds since counting began.
+/// The write and delete counts of one key or folder. Times are milliseconds since counting began.
 struct WriteCounter
 {
-    /// Values that were put and have not been deleted. Of a folder, only the first value of each key.
+    /// The puts to keys that have not been deleted yet. A folder counts only the puts that created a key.
     struct Undeleted
     {
         qint64 puts = 0;
@@ -89,8 +89,8 @@ struct WriteCounter
     struct Facts
     {
         qint64 made = 0;
-        qint64 uncertainWrites = 0; ///< of the hour before `made`
-        qint64 since = -1;          ///< -1 = no change has counted for the rates
+        qint64 uncertainWrites = 0; ///< the most writes missed in the hour before this counter was `made`
+        qint64 since = -1;          ///< when the current burst of changes began; -1 = none yet
         qint64 last = -1;
         qint64 lease = 0;
         Undeleted undeleted = {};
@@ -113,16 +113,16 @@ class WriteCounters final
 public:
     static constexpr size_t ways = 8;
 
-    /// `count` is a multiple of `ways`. Memory is taken as names come.
+    /// `count` is the number of counters, a multiple of `ways`. They are allocated on demand.
     explicit WriteCounters(size_t count);
 
-    /// Returns the counter of `name`, after adding `weight` to it. With a weight of 0, no other name loses
-    /// its counter, and the result may be null. `isWrite` counts the change for uncertainWrites().
+    /// Returns the counter of `name`, evicting another name if needed, and adds `weight` to it. A weight of 0
+    /// never evicts, so the result may be null. `isWrite` counts the change for uncertainWrites().
     WriteCounter *take(QByteArrayView name, quint64 hash, float weight, bool isWrite, qint64 time);
     [[nodiscard]] const WriteCounter *find(QByteArrayView name, quint64 hash) const;
     /// The most writes that a name without a counter can have had in the last hour.
     [[nodiscard]] qint64 uncertainWrites(quint64 hash, qint64 time) const;
-    /// Whether a name with this hash can have lost its counter.
+    /// Whether this hash's set has ever evicted a name. If not, the counts of its names are complete.
     [[nodiscard]] bool hasDropped(quint64 hash) const;
 
     template<class Visitor> void visit(const Visitor &visitor) const
@@ -135,7 +135,7 @@ public:
     [[nodiscard]] size_t memoryUsage() const;
 
 private:
-    /// Of the hour that runs, and of the one before.
+    /// Write counts for the current hour [0] and the previous hour [1].
     using TwoHours = std::array<quint32, 2>;
 
     struct Set
@@ -146,10 +146,10 @@ private:
         quint32 used = 0;
         bool hasDropped = false;
         TwoHours mostDropped = {};
-        std::array<TwoHours, ways> mostWrites = {}; ///< those counted, and those inherited
+        std::array<TwoHours, ways> mostWrites = {}; ///< upper bounds: counted plus inherited writes
         std::array<std::unique_ptr<WriteCounter>, ways> counters = {};
 
-        [[nodiscard]] size_t wayOf(QByteArrayView name, quint64 hash) const; ///< `ways` = none
+        [[nodiscard]] size_t wayOf(QByteArrayView name, quint64 hash) const; ///< `ways` = not found
         [[nodiscard]] size_t adopt(QByteArrayView name, quint64 hash, qint64 time);
         void age(qint64 now);
     };

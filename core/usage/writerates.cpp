@@ -26,7 +26,7 @@ constexpr size_t folderCounters = 2'048;
 constexpr qsizetype longestCountedName = 1'024;
 constexpr int deepestCountedFolder = 16;
 constexpr qint64 rateMinute = 60'000;
-constexpr qint64 shortestRateTime = 1'000; // one write in the first millisecond is not 1,000 a second
+constexpr qint64 shortestRateTime = 1'000; // else a write in the first millisecond would be 1,000/s
 
 quint64 hashWithPiece(quint64 hash, QByteArrayView piece)
 {
@@ -57,13 +57,13 @@ struct RecentWrites
     }
 
 private:
-    /// A key says more than the folders that have nothing else.
+    /// Breaks ties: a key or a deep folder ranks above a parent folder with the same counts.
     [[nodiscard]] size_t nearness() const { return 2 * counter->name.size() + (isFolder ? 0 : 1); }
 };
 
 } // namespace
 
-/// Times are milliseconds since `began`.
+/// All times in this class are milliseconds since `began`.
 class WriteRates::Private
 {
 public:
@@ -73,7 +73,7 @@ public:
     {
     }
 
-    /// A time never lies before one that was counted.
+    /// Converts `now` to the time since `began`. The result is never before the last counted change.
     [[nodiscard]] qint64 timeOf(qint64 now) const { return began ? std::max(now - *began, latest) : 0; }
     qint64 advance(qint64 now)
     {
@@ -102,7 +102,7 @@ public:
     void put(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
     void remove(QByteArrayView key, bool isNow, qint64 time);
 
-    /// How much of the time from `from` to `to` lies in the watching that goes on.
+    /// Returns how many milliseconds between `from` and `to` fall into the current interval of watching.
     [[nodiscard]] qint64 openPart(qint64 from, qint64 to) const
     {
         return isWatching ? std::max<qint64>(to - std::max(from, watchingSince), 0) : 0;
@@ -127,7 +127,7 @@ public:
     qint64 latest = 0;
     bool isWatching = false;
     qint64 watchingSince = 0;
-    // Without the watching that goes on.
+    // Milliseconds of watching in finished intervals. The current interval is not included.
     qint64 watched = 0;
     MinuteSums<qint64> watchedInMinute;
     HourSums<qint64> watchedInHour;
@@ -151,7 +151,7 @@ void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, 
 {
     const WriteCount change{.writes = 1, .bytes = qint64(item.valueSize) + item.cutBytes};
     const bool isCreation = item.version == 1;
-    // A key that is rewritten is likely to come again, and one with large values matters more.
+    // Weight protects a counter from eviction. Rewrites tend to recur, and large values matter more.
     const float weight = (isCreation ? 1.0F : 8.0F) + float(change.bytes) / 256;
     const auto note = [&](WriteCounter &counter, bool isKept) {
         if (isNow)
@@ -175,8 +175,8 @@ void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, 
     }
 }
 
-/// A deletion does not tell what the key held. If the key has lost its counter, it counts as a usual new key
-/// of its folder.
+/// A delete event has no value size. The size comes from the key's counter, or if that was evicted, from the
+/// average new key in its folder.
 void WriteRates::Private::remove(QByteArrayView key, bool isNow, qint64 time)
 {
     const WriteCount change{.deletes = 1};
@@ -195,7 +195,7 @@ void WriteRates::Private::remove(QByteArrayView key, bool isNow, qint64 time)
     const quint64 hash = walk(key, [&](QByteArrayView folder, quint64 folderHash) {
         parent = folder;
         if (!folders.hasDropped(folderHash))
-            usual = {}; // what this folder says is complete
+            usual = {}; // this folder's counts are complete, so ignore the parent's average
         note(*folders.take(folder, folderHash, 1, false, time));
     });
     const bool isCounted = key.size() <= longestCountedName;
@@ -234,7 +234,7 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
         rate.last = *began + facts.last;
     }
     if (lastMinute.changes() > 2) {
-        // The time starts with a change, so on average it is half an interval too short for their number.
+        // The measured time starts at a change, so on average it is half an interval too short. Add that.
         const qint64 halfInterval = (facts.last - facts.since) / (lastMinute.changes() - 1) / 2;
         rate.current = perSecond(lastMinute, std::min(time - facts.since + halfInterval, minuteWatched));
     }
@@ -246,12 +246,12 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
             watchedInHour.of(minute) + openPart(minute * rateMinute, (minute + 1) * rateMinute);
         rate.history.push_back(float(part > 0 ? perSecond(counter.hour.of(minute), part).bytes : qQNaN()));
     }
-    // The minute that runs may be too young to have a rate of its own.
+    // The current minute may have only just begun, so use the rate of the last 60 seconds for it.
     rate.history.push_back(float(isWatching || minuteWatched > 0 ? rate.now.bytes : qQNaN()));
     return rate;
 }
 
-/// Without keys that came and went: their folder stands for them.
+/// Returns the counters that changed in the last minute, except keys that were put once and deleted again.
 std::vector<RecentWrites> WriteRates::Private::recent(qint64 time) const
 {
     std::vector<RecentWrites> found;
@@ -333,7 +333,7 @@ WriteRate WriteRates::of(const QByteArray &name, bool isFolder, qint64 now) cons
     const qint64 time = d->timeOf(now);
     QByteArrayView folder;
     quint64 folderHash = 0;
-    // No name has had more writes than a folder above it.
+    // A key or folder cannot have more writes than any folder above it, which bounds uncertainWrites.
     qint64 mostWrites = d->all.hour.sum(time).writes;
     const quint64 keyHash = d->walk(name, [&](QByteArrayView one, quint64 hash) {
         folder = one;

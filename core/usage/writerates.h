@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// What is written to a key or a folder. Rates are for a second.
+/// The write rates of a key or a folder, per second.
 struct WriteRate
 {
     static constexpr int minutes = 60;
@@ -26,17 +26,17 @@ struct WriteRate
 
     QByteArray name = {}; ///< a key or a prefix; empty = all keys
     bool isFolder = false;
-    Rates now = {};  ///< of the last minute, or of all the time that was watched if that is less
-    Rates hour = {}; ///< likewise of the last hour
-    /// As `now`, but only of the time from `since` on. So it is the pace of a writer that has just begun.
-    /// Unlike `now`, it does not add up to that of a folder.
+    Rates now = {};  ///< the average of the last minute, or of the part of it that was watched
+    Rates hour = {}; ///< the same for the last hour
+    /// Like `now`, but averaged only from `since` on, so it shows the true pace of a writer that has just
+    /// begun. Unlike `now`, the `current` rates of a folder's keys do not add up to the folder's.
     Rates current = {};
-    /// Bytes a second in each of the last `minutes` since counting began, the newest last. NaN = it was not
-    /// watched then.
+    /// Bytes per second for each of the last 60 minutes, the newest last; shorter in the first hour. NaN =
+    /// the watch was down in that minute.
     std::vector<float> history = {};
-    qint64 since = 0; ///< milliseconds since 1970: from when it has been written without a minute's pause
-    qint64 last = 0;  ///< likewise of the last change; both are 0 if the last minute had none
-    /// Up to this many more writes of the last hour may have been to it, before it got a counter of its own.
+    qint64 since = 0; ///< when writing began or resumed after a pause of a minute, as steadyNow()
+    qint64 last = 0;  ///< when the last change came; both times are 0 if the last minute had none
+    /// How many writes of the last hour may be missing, because they came before this name got a counter.
     qint64 uncertainWrites = 0;
     qint64 lease = 0; ///< of the last write of a key
     /// Milliseconds of the last minute in which changes were not counted, although counting had begun.
@@ -44,13 +44,13 @@ struct WriteRate
     bool isUnknown = false; ///< all of the last minute was missed, so `now` and `current` mean nothing
 };
 
-/// Counts the changes of a watch by key and folder, in bounded memory. Times are as steadyNow().
+/// Counts the changes of a watch by key and folder, in bounded memory. Times are steadyNow() values.
 class WriteRates final
 {
     Q_DISABLE_COPY_MOVE(WriteRates)
 
 public:
-    /// The keys of a folder that were deleted while it was watched. An empty name = in no known folder.
+    /// The keys of one folder whose deletion the watch has seen. An empty name = the root, or not known.
     struct Deleted
     {
         QByteArray name = {};
@@ -62,30 +62,30 @@ public:
     explicit WriteRates(char separator);
     ~WriteRates();
 
-    /// Changes arrive as they happen from now on, or no longer. A time without them counts for no rate. For a
-    /// loss that was noticed late, `now` may lie in the past.
+    /// Sets whether the watch delivers changes in real time. Rates ignore the time in which it does not. If
+    /// an outage was noticed late, `now` may lie in the past.
     void setWatching(bool isWatching, qint64 now);
-    /// Changes that are caught up, or that come while nothing is watched, count only for deletedAfter().
+    /// Changes that are not in real time, such as a backlog, count only for deletedAfter(), not for rates.
     void add(const WatchedChanges &changes, qint64 now);
     void add(const EntryBatch &changes, qint64 now) { add({.batch = &changes, .end = changes.size()}, now); }
-    /// For another history.
+    /// Forgets all counts. Call it when the cluster's history was replaced, as by a restore.
     void clear();
 
-    /// Milliseconds since 1970; 0 = counting has not begun.
+    /// When counting began, as steadyNow(); 0 = not yet.
     [[nodiscard]] qint64 began() const;
     [[nodiscard]] qint64 watchedFor(qint64 now) const; ///< milliseconds
     [[nodiscard]] WriteRate total(qint64 now) const;
     /// Zeros for a name without a counter; see WriteRate::uncertainWrites. Cheap enough for each row on
     /// screen.
     [[nodiscard]] WriteRate of(const QByteArray &name, bool isFolder, qint64 now) const;
-    /// The keys and folders of any depth with the most bytes in the last minute, and those with the most
-    /// changes: up to `most` of each, once each, the most bytes first.
+    /// Returns the top `most` keys and folders of the last minute by bytes, plus the top `most` by number of
+    /// changes. The result has no duplicates, and is sorted by bytes, the most first.
     [[nodiscard]] std::vector<WriteRate> leaders(size_t most, qint64 now) const;
-    /// The deepest key or folder with a third of the bytes, or else of the changes, of the last minute. All
-    /// keys if there is none.
+    /// Returns the deepest key or folder with a third of the last minute's bytes, or else of its changes. If
+    /// there is none, returns total().
     [[nodiscard]] WriteRate busiest(qint64 now) const;
-    /// What was put and deleted again after `oldest`, by folder, as far as it was seen. No key counts in two
-    /// folders. Among many keys, the sizes are estimates.
+    /// Returns the observed puts after `oldest` to keys that were then deleted, by folder. No key counts in
+    /// two folders. If there were more keys than counters, the sizes are estimates.
     [[nodiscard]] std::vector<Deleted> deletedAfter(Position oldest) const;
     [[nodiscard]] size_t memoryUsage() const; ///< in bytes
 

@@ -10,18 +10,17 @@ namespace etcdscope {
 
 class Session;
 
-/// Says what it costs to read a snapshot of the member in use. It cannot be confirmed before the disk is
-/// known to have room.
+/// Asks the user to confirm downloading a snapshot from the connected member, and explains the cost. It can
+/// be confirmed only once the disk is known to have enough space.
 class MeasureSheet final : public EffectSheet
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MeasureSheet)
 
 public:
-    /// Both are borrowed.
     MeasureSheet(Session &session, WriteTarget &target);
 
-    /// The size of the file of the member in use; 0 = it does not say.
+    /// The DB size of the connected member; 0 = not known.
     [[nodiscard]] static qint64 snapshotBytes(Session &session);
 
 private:

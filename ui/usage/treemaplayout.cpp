@@ -16,7 +16,7 @@ std::vector<QRectF> squarified(const std::vector<double> &sizes, QRectF place)
     std::vector<QRectF> tiles;
     double left = std::accumulate(sizes.begin(), sizes.end(), 0.0);
     while (tiles.size() < sizes.size() && !place.isEmpty()) {
-        // A strip along the shorter side takes tiles as long as its worst one gets squarer.
+        // Add tiles to a strip along the shorter side, as long as its worst aspect ratio does not get worse.
         const bool isColumn = place.width() > place.height();
         const double side = std::min(place.width(), place.height());
         const double depth = std::max(place.width(), place.height());

@@ -47,7 +47,7 @@ void UsageBar::setReport(const UsageReport &report)
     m_sum = 0;
     for (const UsagePart kind : {Current, Old, Deleted, Overhead, Free}) {
         const std::optional<qint64> bytes = usagePartBytes(report, kind);
-        if (kind == Deleted && bytes.value_or(0) == 0) // what an estimate misses of them is overhead
+        if (kind == Deleted && bytes.value_or(0) == 0) // an estimate counts missed ones as overhead
             continue;
         parts.push_back({.kind = kind,
                          .bytes = bytes.value_or(0),
@@ -104,7 +104,7 @@ QList<QRect> UsageBar::legendPlaces(int width) const
 
 int UsageBar::heightForWidth(int width) const
 {
-    // As high without a report, so that the table does not move when the first one comes.
+    // Reserve a legend line even without a report, so that the table does not move when the report arrives.
     const QList<QRect> legend = legendPlaces(width);
     return (legend.isEmpty() ? barPlace().bottom() + 8 : legend.last().top()) + fontMetrics().height() + 14;
 }
@@ -137,7 +137,7 @@ bool UsageBar::event(QEvent *event)
 
 QColor UsageBar::colourOf(UsagePart part)
 {
-    // They stand out from the light ground and from the dark one.
+    // These colours are visible on both light and dark backgrounds.
     constexpr std::array<QRgb, 5> colours{0x6f94cc, 0xe2b55e, 0xa98bc4, 0x8b93a0, 0x8b93a0};
     return {colours.at(size_t(part))};
 }

@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// The parts of a database file, and below them a legend that wraps.
+/// A stacked bar that shows the parts of a database file, with a legend below that wraps.
 class UsageBar final : public QWidget
 {
     Q_OBJECT

@@ -57,7 +57,7 @@ namespace etcdscope {
 
 namespace {
 
-/// As they are stored, in the order of UsageGrouping::Kind.
+/// The names that saveState() uses for groupings, in the order of UsageGrouping::Kind.
 QStringList storedGroupings()
 {
     return QStringLiteral("folder level field kind namespace writer").split(u' ');
@@ -82,8 +82,8 @@ public:
     UsageTable *table;
     UsageGroupBar *groups = nullptr;
     QueryField *field = nullptr;
-    QueryText filter;                                    // that was started
-    std::optional<std::pair<QByteArray, bool>> revealed; // a key or folder that waits for its report
+    QueryText filter;                                    // the applied filter, not the text being typed
+    std::optional<std::pair<QByteArray, bool>> revealed; // key or folder to select when its report is shown
     QByteArrayList chosenPath;                           // empty = the user has chosen no row
 
 private:
@@ -107,8 +107,8 @@ private:
     FrameRow *m_tableHead = nullptr;
     QWidget *m_mapPane = nullptr;
     CutLabel *m_title = nullptr;
-    bool m_isFiltering = false; // the user has asked for the field
-    bool m_isSelecting = false; // the selection is not the user's doing
+    bool m_isFiltering = false; // the user has opened the filter field
+    bool m_isSelecting = false; // the program, not the user, is changing the selection
 };
 
 UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage,
@@ -129,7 +129,7 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
     splitter->setStretchFactor(1, 1);
     splitter->setSizes({860, 360});
     framePage(q, {.content = splitter});
-    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // parts leave as it gets narrower
+    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // may shrink: the map then hides
     for (QWidget *const part : std::initializer_list<QWidget *>{&q, table, table->viewport(), m_map})
         part->installEventFilter(this);
 
@@ -155,8 +155,6 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
         }
     });
 }
-
-// --- the parts ---
 
 QWidget *UsageBreakdown::Private::makeTablePane()
 {
@@ -214,7 +212,7 @@ QWidget *UsageBreakdown::Private::makeMapPane()
     return m_mapPane;
 }
 
-/// The table has a header only while one of its two fields is in use.
+/// Shows the row above the table only while the filter field or the Group By field is in use.
 void UsageBreakdown::Private::showHeader()
 {
     m_tableHead->setVisible(m_isFiltering || !field->text().isEmpty() || !groups->isHidden());
@@ -265,8 +263,6 @@ bool UsageBreakdown::Private::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-// --- the request ---
-
 void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
 {
     QWidget *scope = &q;
@@ -316,7 +312,7 @@ void UsageBreakdown::Private::startFilter()
     request();
 }
 
-/// A hidden page asks for nothing, as a request reads all keys.
+/// Passes filter and grouping to SessionUsage, but only while visible, because that reads all keys.
 void UsageBreakdown::Private::request()
 {
     const UsageRequest wanted{.filter = filter, .grouping = groups->grouping()};
@@ -347,7 +343,7 @@ void UsageBreakdown::Private::explain()
     m_line->setFacts(facts);
 
     const UsageSurvey *const survey = usage.survey();
-    // While the keys are read, the page's header says so.
+    // During a survey, the page's header shows its progress, so no note about outdated rows is needed.
     const bool isBehind = m_shown && !isAnswered && !(survey && survey->isActive());
     const bool isEmpty = isAnswered && filter.isEmpty() && model->rowCount() == 0;
     const QString note = isBehind
@@ -363,8 +359,6 @@ void UsageBreakdown::Private::explain()
         connect(m_note->addButton(UsageBreakdown::tr("Retry"), QStringLiteral("usageRowsNoteLink")),
                 &QPushButton::clicked, this, [this] { usage.setRequest(UsageRequest(usage.request())); });
 }
-
-// --- the report and the selection ---
 
 void UsageBreakdown::Private::followReport()
 {
@@ -420,8 +414,6 @@ void UsageBreakdown::Private::followSelection()
         chosenPath = UsageModel::pathOf(node);
 }
 
-// --- the widget ---
-
 UsageBreakdown::UsageBreakdown(Session &session, SessionUsage &usage, ActionRegistry &registry,
                                QWidget *parent)
     : QWidget(parent)
@@ -433,7 +425,7 @@ UsageBreakdown::UsageBreakdown(Session &session, SessionUsage &usage, ActionRegi
 UsageBreakdown::~UsageBreakdown()
 {
     d.reset();
-    // The views still ask the model while they are taken down.
+    // Delete the views before the model, because they still call it while they are destroyed.
     delete findChild<QSplitter *>();
 }
 

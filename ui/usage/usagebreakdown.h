@@ -14,23 +14,22 @@ class ActionRegistry;
 class Session;
 class SessionUsage;
 
-/// The lower part of Usage: "Group by", the filter, the tree table and the treemap, and the actions that lead
-/// from a row to its keys. It follows the reports and the rates by itself while it is shown.
+/// The lower part of the Usage page: Group By, the filter, the tree table, the treemap, and the actions for
+/// the selected row. While it is visible, it updates itself from SessionUsage.
 class UsageBreakdown final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageBreakdown)
 
 public:
-    /// Everything is borrowed. `parent` is in a Workspace.
+    /// `parent` must be inside a Workspace.
     UsageBreakdown(Session &session, SessionUsage &usage, ActionRegistry &registry, QWidget *parent);
     ~UsageBreakdown() override;
 
     void focusFirst();
-    /// Adds the actions of the selected row, and what filters, groups and sorts the rows, and chooses their
-    /// columns.
+    /// Adds the selected row's actions, and the entries for filtering, grouping, sorting and columns.
     void fillMenu(QMenu &menu);
-    /// Opens the tree by folder down to this key or folder, and selects it or the nearest row.
+    /// Clears filter and grouping, then selects this key or folder, or else the nearest folder above it.
     void reveal(const QByteArray &name, bool isFolder);
     [[nodiscard]] QJsonObject saveState() const;
     void restoreState(const QJsonObject &state);

@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// What the table and the treemap say of a row, as plain text. `rate` is empty where it is not known.
+/// The plain texts for a row in the table and the treemap. A `rate` argument is empty if it is not known.
 struct UsageCells
 {
     Q_DECLARE_TR_FUNCTIONS(UsageCells)
@@ -24,12 +24,12 @@ public:
     [[nodiscard]] static QString explanation(UsageColumn column);
     /// The number in a cell; 0 for the name.
     [[nodiscard]] static double number(const UsageFigures &figures, const Rate &rate, UsageColumn column);
-    /// Empty for 0, so that the figures that matter stand out.
+    /// The text of a cell. A zero is shown as an empty cell, so that the other figures stand out.
     [[nodiscard]] static QString text(const UsageNode &node, const Rate &rate, UsageColumn column);
-    /// For a tooltip. That of the name has all figures, as a narrow table lacks some columns.
+    /// A cell's tooltip. The name cell's tooltip has all figures, because a narrow table hides some columns.
     [[nodiscard]] static QString details(const UsageNode &node, const Rate &rate, UsageColumn column,
                                          bool isExact);
-    /// What most of a row is, such as "6,300 old revisions".
+    /// Describes the largest part of a row's size, such as "6,300 old revisions".
     [[nodiscard]] static QString mainPart(const UsageFigures &figures);
 
 private:

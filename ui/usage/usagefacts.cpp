@@ -42,7 +42,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     const WriteRate rate =
         culprit.name.isEmpty() ? rates.total(now) : rates.of(culprit.name, culprit.isFolder, now);
     QList<Fact> facts;
-    if (rates.watchedFor(now) < 1'000) // a shorter time gives no rate worth the name
+    if (rates.watchedFor(now) < 1'000) // under a second is too short for a meaningful rate
         facts += Fact{UsageFacts::tr("writes are not counted yet"), {}};
     else if (rate.isUnknown)
         facts += Fact{UsageFacts::tr("write rate unknown"), {}};
@@ -57,7 +57,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     if (!rate.isUnknown && rate.missed >= 3'000)
         facts += Fact{UsageFacts::tr("%1 of the last minute not counted"),
                       formatDuration(std::chrono::milliseconds(rate.missed))};
-    // Writes in the first minute of counting may have begun long before.
+    // If the writes began in the first minute of counting, they may really have begun long before.
     if (rate.now.writes > 0 && rate.since > 0)
         facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
                                                           : UsageFacts::tr("since %1"),
@@ -100,7 +100,7 @@ QList<Fact> usageFacts(SessionUsage &usage)
     if (!usage.cluster())
         return facts;
     constexpr double year = 365.0 * 24 * 3'600;
-    // A near forecast is in the headline.
+    // Skip the forecast during an alarm, or if a notice already shows it as a quota warning.
     if (const auto forecast = quotaForecast(*usage.cluster(), steadyNow());
         forecast && forecast->secondsLeft < year && !usage.cluster()->quotaWarning &&
         usage.cluster()->alarms.empty())

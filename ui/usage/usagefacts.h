@@ -9,8 +9,8 @@ namespace etcdscope {
 
 class SessionUsage;
 
-/// What is known of the writes to the culprit, or else to all keys, and of the last compaction. May start to
-/// read the culprit's value, for its manager.
+/// The facts for the Details row: the write rate of the largest consumer (or of all keys), the last
+/// compaction, and more. It may start reading the largest consumer's value, to name its Kubernetes manager.
 [[nodiscard]] QList<Fact> usageFacts(SessionUsage &usage);
 
 } // namespace etcdscope

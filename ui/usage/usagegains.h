@@ -17,22 +17,22 @@ class SessionUsage;
 class WriteTarget;
 struct UsageReport;
 
-/// What a compaction to a chosen revision and a defragmentation would free. It is the footer of
-/// the details. Its two actions lead to the sheets that start them, and tell the same in their tooltips.
+/// The footer of Details: how much space a compaction to a chosen revision and a defragmentation would free.
+/// It also owns the actions Compact… and Defragment…, whose tooltips repeat these figures.
 class UsageGains final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageGains)
 
 public:
-    /// Everything is borrowed. `parent` is in a Workspace.
+    /// `parent` must be inside a Workspace.
     UsageGains(const SessionUsage &usage, const WriteTarget &target, QWidget *parent);
 
     void refresh();
     [[nodiscard]] QList<QAction *> tasks() const { return {m_compact, m_defragment}; }
 
 private:
-    /// std::nullopt = the field names no revision that the report has.
+    /// The typed revision, or by default the newest; std::nullopt if it is outside the report's history.
     [[nodiscard]] std::optional<qint64> chosenRevision(const UsageReport &report) const;
     [[nodiscard]] QString refillWarning(const UsageReport &report, qint64 revision) const;
 

@@ -33,7 +33,7 @@ namespace etcdscope {
 
 namespace {
 
-/// One example for each level that the largest keys have.
+/// Returns an example segment for each level of the key names, taken from the largest keys.
 QByteArrayList levelExamples(const UsageReport &report)
 {
     constexpr qsizetype maxLevels = 12;
@@ -146,7 +146,7 @@ void UsageGroupBar::fillMenu(QMenu &menu)
         m_field->selectAll();
         listFields();
         m_field->completer()->setCompletionPrefix({});
-        // The list is placed at the field, which has no place before the layout has run.
+        // Open the popup later: it is placed at the field, which has no geometry until the layout has run.
         QMetaObject::invokeMethod(
             this, [this] { m_field->completer()->complete(); }, Qt::QueuedConnection);
     });

@@ -16,8 +16,8 @@ namespace etcdscope {
 
 class CatalogSample;
 
-/// "Group By": the choices for a menu, and the field in which any field or fact is typed. It is visible only
-/// while that field is needed.
+/// Fills the Group By menu, and holds the text field for grouping by a value's field or by key metadata. The
+/// widget is visible only while that text field is needed.
 class UsageGroupBar final : public QWidget
 {
     Q_OBJECT
@@ -31,14 +31,14 @@ public:
     [[nodiscard]] const UsageGrouping &grouping() const { return m_grouping; }
     /// Does not emit chosen().
     void setGrouping(const UsageGrouping &grouping);
-    /// The report of all keys, which says what there is to group by.
+    /// Sets the unfiltered report, which determines the groupings that the menu offers.
     void setReport(std::shared_ptr<const UsageReport> report);
 
 signals:
     void chosen();
     /// The user has pressed Escape in the field.
     void left();
-    /// The field is needed now, or no longer.
+    /// This widget may have been shown or hidden, because its text field is now needed or no longer needed.
     void neededChanged();
 
 protected:

@@ -66,7 +66,7 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
     parts().addWidget(more);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the buttons drop their words instead
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // may shrink: the buttons then show only icons
 
     connect(&usage, &SessionUsage::surveyChanged, this, [this] { m_bar->setJob(m_usage.survey()); });
     connect(m_bar, &JobBar::ticked, this, &UsageHead::showAge);
@@ -82,7 +82,7 @@ void UsageHead::resizeEvent(QResizeEvent *event)
 {
     FrameRow::resizeEvent(event);
     constexpr int iconAndMargins = 48;
-    int needed = 48 * fontMetrics().horizontalAdvance(u'0'); // for the size and the age
+    int needed = 48 * fontMetrics().horizontalAdvance(u'0'); // space for the DB size and report age labels
     for (const QToolButton *const button : std::as_const(m_buttons))
         needed += fontMetrics().horizontalAdvance(button->text()) + iconAndMargins;
     for (QToolButton *const button : std::as_const(m_buttons))

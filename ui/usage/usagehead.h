@@ -15,7 +15,7 @@ namespace etcdscope {
 class JobBar;
 class SessionUsage;
 
-/// The workspace owns them.
+/// The actions of the Usage page. UsageWorkspace owns them.
 struct UsageActions
 {
     QAction *measure = nullptr;
@@ -32,11 +32,11 @@ class UsageHead final : public FrameRow
     Q_DISABLE_COPY_MOVE(UsageHead)
 
 public:
-    /// Everything is borrowed. `tasks` get buttons after Measure Exactly. `fillMenu` fills the menu "⋯".
+    /// Each of `tasks` gets a button after Measure Exactly. `fillMenu` fills the "⋯" menu.
     UsageHead(SessionUsage &usage, const UsageActions &actions, const QList<QAction *> &tasks,
               const std::function<void(QMenu &)> &fillMenu, QWidget *parent);
 
-    /// The file has changed much since the report, or was compacted.
+    /// Whether the DB size has changed by a tenth since the report, or the cluster was compacted.
     [[nodiscard]] static bool isOutdated(const SessionUsage &usage);
     void refresh();
 

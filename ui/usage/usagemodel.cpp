@@ -36,8 +36,8 @@ void renumberRows(UsageNode &parent)
         child->position = position++;
 }
 
-/// One of many short-lived keys is left to its folder: it is written once or twice, and is a tiny part of
-/// all.
+/// Whether a top writer gets its own row. A key that changed once or twice and has a tiny share of all writes
+/// does not: it counts only in its folder.
 bool deservesRow(const WriteRate &rate, const WriteRate &total, double seconds)
 {
     constexpr double minShare = 0.02;
@@ -49,7 +49,7 @@ bool deservesRow(const WriteRate &rate, const WriteRate &total, double seconds)
 
 void subtractRates(WriteRate::Rates &from, const WriteRate::Rates &part)
 {
-    // Rounding must not leave a tiny rate where nothing is written.
+    // Clamp to 0, so that floating-point errors do not leave a tiny rate where nothing is written.
     const auto rest = [](double all, double some) { return all - some > 1e-6 ? all - some : 0; };
     from = {rest(from.writes, part.writes), rest(from.deletes, part.deletes), rest(from.bytes, part.bytes)};
 }
@@ -86,8 +86,6 @@ void UsageModel::setReport(std::shared_ptr<const UsageReport> report, const Writ
         addUnlisted(row.name, row.kind == UsageRow::Kind::Folder, false);
     endResetModel();
 }
-
-// --- finding rows ---
 
 UsageNode &UsageModel::nodeAt(const QModelIndex &index) const
 {
@@ -132,7 +130,7 @@ QByteArrayList UsageModel::pathOf(const UsageNode &node)
 
 UsageNode &UsageModel::nodeOn(const QByteArrayList &path) const
 {
-    // Folders with one child share a row, so another report may have more or fewer rows on the way.
+    // The rows above the target can differ between reports, so also enter any folder that contains it.
     const QByteArray last = path.value(path.size() - 1).mid(1);
     for (UsageNode *node = m_root.get();;) {
         const auto &children = childrenOf(*node);
@@ -160,8 +158,6 @@ QList<UsageNode *> UsageModel::filledNodes() const
     return nodes;
 }
 
-// --- rates ---
-
 const std::optional<WriteRate> &UsageModel::rateOf(UsageNode &node) const
 {
     if (!m_rates || std::exchange(node.rateTick, m_tick) == m_tick)
@@ -173,7 +169,7 @@ const std::optional<WriteRate> &UsageModel::rateOf(UsageNode &node) const
     return node.rate;
 }
 
-/// What the other rows leave of the folder. Two rests of one folder cannot be told apart.
+/// A remainder row's rate is its folder's minus its siblings'. It is unknown if there are two such rows.
 std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
 {
     std::optional<WriteRate> left = rateOf(*rest.parent);
@@ -222,7 +218,7 @@ void UsageModel::followLeaders(const UsageNode *kept)
     for (qsizetype i = m_unlisted.size() - 1; i >= 0 && !m_isHeld; --i) {
         UsageNode &node = *m_unlisted[i];
         const bool leads = std::ranges::find(leaders, node.row->name, &WriteRate::name) != leaders.end();
-        // A folder stays for the hour in which its line shows a burst.
+        // A folder keeps its row while its 60-minute trend still shows writes.
         const bool hasPast = node.isFolder() && m_unlisted.size() < maxUnlisted / 2 && rateOf(node) &&
                              node.rate->hour.writes + node.rate->hour.deletes > 0;
         if (leads || hasPast || &node == kept || !node.children.empty())
@@ -250,7 +246,7 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
     const auto &siblings = childrenOf(parent);
     if (isFolder &&
         std::ranges::any_of(siblings, [&](const auto &one) { return one->row->name.startsWith(name); }))
-        return; // it shares the row of its only child
+        return; // a row from inside this folder is already listed at this level
     auto node = std::make_unique<UsageNode>();
     node->unlisted = std::make_unique<UsageRow>(
         UsageRow{.kind = isFolder ? UsageRow::Kind::Folder : UsageRow::Kind::Key, .name = name});
@@ -268,8 +264,6 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
     if (signalsIt)
         endInsertRows();
 }
-
-// --- order ---
 
 bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
 {
@@ -337,8 +331,6 @@ void UsageModel::sort(int column, Qt::SortOrder order)
     reorder(filledNodes());
     emit headerDataChanged(Qt::Horizontal, 0, usageColumnCount - 1);
 }
-
-// --- the model ---
 
 QModelIndex UsageModel::index(int row, int column, const QModelIndex &parent) const
 {

@@ -16,8 +16,8 @@
 
 namespace etcdscope {
 
-/// The rows of a report with their rates, and rows for what is written now but is not in the report. Only
-/// the rows that somebody asks for are made, so a large report costs no more than a small one.
+/// The rows of a report with their write rates, plus rows for busy keys and folders that the report does not
+/// list. Nodes are created on demand, so a large report costs no more than a small one.
 class UsageModel final : public QAbstractItemModel
 {
     Q_OBJECT
@@ -31,10 +31,10 @@ public:
     void setReport(std::shared_ptr<const UsageReport> report, const WriteRates *rates);
     [[nodiscard]] const UsageReport &report() const { return *m_report; }
     [[nodiscard]] bool hasRates() const { return m_rates != nullptr; }
-    /// Takes the rates of this moment. No dataChanged() is emitted: the view repaints. Only the rows around
-    /// `onScreen` are sorted again. The row `kept` stays, even if it is no longer written.
+    /// Updates the rates without emitting dataChanged(), so the view must repaint. Only the siblings and
+    /// ancestors of `onScreen` are re-sorted. The row `kept` is not removed, even if its writes have stopped.
     void tick(const QModelIndexList &onScreen, const QModelIndex &kept);
-    /// While it is held, rows neither change places nor leave, except by sort().
+    /// While `isHeld` is true, rows are neither moved nor removed, except by sort().
     void holdOrder(bool isHeld);
 
     /// An invalid index is the root.
@@ -46,7 +46,7 @@ public:
     [[nodiscard]] const WriteRate &totalRate() const { return m_total; }
     /// The row of a key or folder, or else the deepest folder that contains it.
     [[nodiscard]] UsageNode &nearest(const QByteArray &name, bool isFolder) const;
-    /// The ids from the top down to a row. They find it, or what is nearest to it, in another report.
+    /// Returns the row ids from the top down to `node`. With them, nodeAtPath() finds it in another report.
     [[nodiscard]] static QByteArrayList pathOf(const UsageNode &node);
     [[nodiscard]] UsageNode &nodeOn(const QByteArrayList &path) const;
 
@@ -57,7 +57,7 @@ public:
     [[nodiscard]] bool hasChildren(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// The column -1 is the whole size, the largest first. The rests always stand last.
+    /// Column -1 sorts by total size, the largest first. Remainder rows always come last.
     void sort(int column, Qt::SortOrder order) override;
     [[nodiscard]] int sortColumn() const { return m_sortColumn; }
 
@@ -73,14 +73,14 @@ private:
     std::shared_ptr<const UsageReport> m_report;
     const WriteRates *m_rates = nullptr;
     std::unique_ptr<UsageNode> m_root;
-    QList<UsageNode *> m_unlisted; // a folder before its rows
+    QList<UsageNode *> m_unlisted; // rows that the report lacks; a folder comes before its children
     WriteRate m_total;
     qint64 m_now = 0;
     qint64 m_tick = 0;
     int m_sortColumn = -1;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
     bool m_isHeld = false;
-    QHash<QByteArray, int> m_heldPositions; // by id, from the report before
+    QHash<QByteArray, int> m_heldPositions; // each row's position in the previous report, by id
 };
 
 } // namespace etcdscope

@@ -28,12 +28,11 @@ enum class UsageColumn {
 };
 inline constexpr int usageColumnCount = int(UsageColumn::Trend) + 1;
 
-/// A row as UsageModel has it. It lives until the model is reset or removes the row.
+/// A row of UsageModel. It lives until the model is reset or removes the row.
 struct UsageNode
 {
     const UsageRow *row = nullptr;
-    /// Owns `row` for a key or folder that is written now, and that the report does not list. Its figures are
-    /// not known.
+    /// Set only for a busy key or folder that the report does not list. It owns `row`, which has no sizes.
     std::unique_ptr<UsageRow> unlisted = {};
     UsageNode *parent = nullptr;
     int position = 0;
@@ -47,12 +46,12 @@ struct UsageNode
     [[nodiscard]] bool isKey() const { return row->kind == UsageRow::Kind::Key; }
     [[nodiscard]] bool isFolder() const { return row->kind == UsageRow::Kind::Folder; }
     [[nodiscard]] bool isRest() const { return row->kind >= UsageRow::Kind::MoreFolders; }
-    /// The part of the name that the row above shows already.
+    /// The start of the row's name that its parent folder's row already shows.
     [[nodiscard]] QByteArray prefix() const
     {
         return parent && parent->isFolder() ? parent->row->name : QByteArray();
     }
-    /// The same in every report that has this row.
+    /// An identifier that is the same in every report that has this row.
     [[nodiscard]] QByteArray id() const
     {
         const QByteArray obstacle = row->obstacle ? QByteArray::number(int(*row->obstacle)) : QByteArray();

@@ -33,7 +33,7 @@ struct UsagePage::Notice
     Severity severity = Severity::Note;
     QString details = {};
     QString button = {};
-    std::optional<Destination> destination = {}; ///< of the button; without one, it reads the keys again
+    std::optional<Destination> destination = {}; ///< the button's target; unset = it refreshes the report
     QByteArray subject = {};                     ///< the key or folder that the notice is about
 
     void append(const QString &sentence) { text = QString(text + u' ' + sentence).trimmed(); }
@@ -108,13 +108,13 @@ void UsagePage::refresh()
     if (const std::shared_ptr<const UsageReport> report = m_usage.whole())
         m_bar->setReport(*report);
     const QList<Notice> notices = findings();
-    // Of equally severe notices the newest is in front, so the headline comes after the notes.
+    // Among equally severe notices, the one shown last is in front. So show the headline, at index 0, last.
     for (qsizetype i = m_findings.size() - 1; i >= 0; --i)
         showNotice(*m_findings[i], notices.value(i));
     showNotice(*m_reading, readingNotice());
 }
 
-/// The first is the headline. It says in one notice that the database is full, and what fills it.
+/// Returns the notices. The first is the headline, with any NOSPACE alarm and the largest consumer.
 QList<UsagePage::Notice> UsagePage::findings() const
 {
     const ClusterState *const cluster = m_usage.cluster();
@@ -140,7 +140,7 @@ QList<UsagePage::Notice> UsagePage::findings() const
         const UsageCulprit culprit = m_usage.culprit();
         if (culprit.kind != UsageCulprit::Kind::Nothing || report->isDamaged) {
             CulpritSentence sentence = culpritSentence(*report, culprit, 0);
-            // A name has no blanks at which the line could break.
+            // Elide a long key name, because it has no spaces at which the line could wrap.
             sentence.name =
                 fontMetrics().elidedText(sentence.name, Qt::ElideMiddle, std::max(200, width() * 2 / 5));
             notices.first().append(sentence.text());
@@ -152,7 +152,7 @@ QList<UsagePage::Notice> UsagePage::findings() const
             partialUsageSentence(*report, lacksRights ? QString::fromUtf8(m_session.user()) : QString()));
     }
     if (cluster && cluster->quotaWarning && !isFull) {
-        // The forecast goes with its cause: the dominant writer, if there is one.
+        // Append the forecast to the notice about a dominant writer, or else to the headline.
         const auto writer = std::ranges::find_if(notices, [](const Notice &one) {
             return one.destination && std::holds_alternative<ToWatch>(*one.destination);
         });
@@ -176,7 +176,7 @@ UsagePage::Notice UsagePage::readingNotice() const
                                 : tr("Reading was stopped."));
     const qint64 slowTime = m_usage.slowEstimateTime();
     if (slowTime > 0 && (!hasReport || !notice.text.isEmpty() || UsageHead::isOutdated(m_usage))) {
-        const qint64 step = slowTime < 60'000 ? 5'000 : 60'000; // the measured rate varies
+        const qint64 step = slowTime < 60'000 ? 5'000 : 60'000; // round, because the link speed varies
         const std::chrono::milliseconds rounded((slowTime + step / 2) / step * step);
         notice.append(tr("Reading all values may take %1 on this connection.").arg(formatDuration(rounded)));
         notice.button = tr("Read All Values");
@@ -190,8 +190,8 @@ void UsagePage::showNotice(MessageBar &bar, const Notice &notice)
         return bar.dismiss();
     const QString identity = notice.button + QString::fromLatin1(notice.subject.toHex());
     if (!bar.isHidden() && bar.severity() == notice.severity && bar.property("identity") == identity) {
-        // Only a figure has changed. As a new message it would come to the front, and be read aloud, each
-        // second.
+        // Only a figure has changed, so update the text in place. A new message would come to the front, and
+        // be announced by screen readers, every second.
         return bar.updateText(notice.text);
     }
     bar.setProperty("identity", identity);

@@ -20,16 +20,16 @@ class UsageHead;
 class WriteTarget;
 struct UsageActions;
 
-/// The page of Usage: the DB size against its quota, the parts of the file, one headline, and the breakdown.
-/// Details adds a row of facts, and a footer with what would free space. It follows the reports by itself
-/// while it is shown.
+/// The content of the Usage page: the DB size and quota, the parts of the file, notices, and the breakdown.
+/// Details adds a row of facts, and a footer with the space that maintenance would free. While the page is
+/// visible, it updates itself from SessionUsage.
 class UsagePage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsagePage)
 
 public:
-    /// Everything is borrowed. `parent` is in a Workspace.
+    /// `parent` must be inside a Workspace.
     UsagePage(Session &session, SessionUsage &usage, const WriteTarget &target, const UsageActions &actions,
               ActionRegistry &registry, QWidget *parent);
 

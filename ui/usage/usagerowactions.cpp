@@ -100,7 +100,7 @@ std::optional<Destination> UsageRowActions::destination(Target target) const
         return ToKey{.key = node.row->name,
                      .show = target == Target::History ? ToKey::Show::History : ToKey::Show::Value};
     std::optional<QueryText> query = node.parent ? queryOfRow(report, *node.row) : report.request.filter;
-    // Only the search of Keys cannot be confined to a folder.
+    // Watch and History take the folder separately, so the filter suffices. A search needs it in the query.
     if (node.isFolder() && (target != Target::Keys || (!query && report.request.isPlain())))
         query = report.request.filter;
     if (!query)

@@ -17,15 +17,15 @@ namespace etcdscope {
 class ActionRegistry;
 class UsageModel;
 
-/// The actions that lead from the selected row to its keys, their history or a watch, with links for the
-/// first two. The rest of a folder leads where the folder does.
+/// The actions that open the selected row's keys, their history or a watch. The widget shows the first two as
+/// links. On a remainder row such as "45 more keys", the actions apply to the parent.
 class UsageRowActions final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageRowActions)
 
 public:
-    /// Everything is borrowed. `scope` is in a Workspace, and owns the actions and this widget.
+    /// `scope` must be inside a Workspace. It owns the actions and this widget.
     UsageRowActions(UsageModel &model, QItemSelectionModel &selection, ActionRegistry &registry,
                     QWidget *scope);
 

@@ -37,10 +37,10 @@ struct UsageColumnSpec
 {
     UsageColumn column;
     int digits;
-    const char *storedName; ///< null = it is shown without being asked for
+    const char *storedName; ///< the name of an optional column in the saved state; null = shown by default
 };
 
-/// Without the names. The most important comes first.
+/// All columns except Name, the most important first.
 constexpr std::array<UsageColumnSpec, usageColumnCount - 1> usageColumnSpecs{{
     {UsageColumn::Total, 11, nullptr},
     {UsageColumn::Keys, 9, nullptr},
@@ -101,7 +101,7 @@ protected:
     }
 
 private:
-    /// The newest minute is at the right. Minutes that were not watched stay empty.
+    /// Paints a sparkline with the newest minute at the right. Minutes that were not watched are gaps.
     void paintTrend(QPainter &painter, const QStyleOptionViewItem &option, const WriteRate &rate) const
     {
         const QRectF place = QRectF(option.rect).adjusted(8, 5, -6, -5);
@@ -212,8 +212,6 @@ void UsageTable::showRow(const UsageNode &node)
     scrollTo(currentIndex());
 }
 
-// --- columns ---
-
 bool UsageTable::hasFigures(UsageColumn column) const
 {
     if (column == UsageColumn::Deleted)
@@ -230,7 +228,7 @@ void UsageTable::chooseColumns()
         const bool sorts = int(column) == m_model.sortColumn();
         const bool isAdded = name && m_added.contains(QLatin1String(name));
         --priority;
-        // Total and Keys stay in any case. What the user has added comes before the other usual columns.
+        // Total, Keys and the sort column are never hidden. Columns that the user added are hidden last.
         const bool stays = sorts || column == UsageColumn::Total || column == UsageColumn::Keys;
         rules[int(column)] = {.min = digits,
                               .max = digits + 4,
@@ -277,8 +275,6 @@ void UsageTable::addMenus(QMenu &menu)
     }
 }
 
-// --- events ---
-
 bool UsageTable::eventFilter(QObject *watched, QEvent *event)
 {
     const bool isPress =
@@ -313,7 +309,7 @@ void UsageTable::keyPressEvent(QKeyEvent *event)
         emit openRequested();
     else
         QTreeView::keyPressEvent(event);
-    // On a small screen the page scrolls, and the table may lie below its edge.
+    // On a small screen the whole page scrolls, so scroll it too to keep the current row visible.
     const QRect row = visualRect(currentIndex());
     for (QWidget *above = parentWidget(); above && event->isAccepted(); above = above->parentWidget()) {
         if (auto *const page = qobject_cast<QScrollArea *>(above))

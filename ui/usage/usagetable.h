@@ -13,22 +13,20 @@ namespace etcdscope {
 
 class UsageModel;
 
-/// The tree table of Usage. The user can add columns to the usual ones. What was open stays open
-/// in the next report, and the rows keep their order while the pointer is over them.
+/// The tree table of the Usage page, with optional columns. Expanded rows stay expanded in the next report,
+/// and the rows keep their order while the mouse pointer is over them.
 class UsageTable final : public QTreeView
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageTable)
 
 public:
-    /// `model` is borrowed.
     UsageTable(UsageModel &model, QWidget *parent);
 
-    /// Shows the rates of this moment.
     void tick();
     /// Opens the tree down to the row, and selects it.
     void showRow(const UsageNode &node);
-    /// Adds the submenus that sort, also by a column that has no room, and that choose columns.
+    /// Adds the Sort By and Columns submenus. Sort By also lists the columns that are hidden.
     void addMenus(QMenu &menu);
     /// The columns that the user has added, by the names under which they are stored.
     [[nodiscard]] QStringList addedColumns() const { return m_added; }
@@ -37,7 +35,7 @@ public:
 signals:
     /// The user pressed Enter, or double-clicked a row that has no children.
     void openRequested();
-    /// The user has clicked the head of the names. The place is below it.
+    /// The user has clicked the header of the name column. `globalPlace` is just below the header.
     void menuRequested(const QPoint &globalPlace);
 
 protected:
@@ -52,7 +50,7 @@ private:
     void chooseColumns();
 
     UsageModel &m_model;
-    QSet<QByteArray> m_open; // ids
+    QSet<QByteArray> m_open; // the UsageNode::id() of each expanded row
     int m_scrolledTo = 0;
     QStringList m_added;
 };

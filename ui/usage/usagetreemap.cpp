@@ -63,8 +63,6 @@ QColor UsageTreemap::colourOf(UsagePart part, const QPalette &palette)
     return blended(palette.color(QPalette::Base), UsageBar::colourOf(part), 0.4);
 }
 
-// --- the tiles ---
-
 UsageNode &UsageTreemap::folder() const
 {
     UsageNode *node = &m_model.nodeOn(m_trail.value(m_trail.size() - 1));
@@ -93,7 +91,7 @@ void UsageTreemap::divide(UsageNode &parent, const QRectF &place)
         if (child->row->figures.storedBytes() > 0)
             nodes.push_back(child.get());
     }
-    std::ranges::sort(nodes, {}, &UsageNode::row); // the order of the report, whatever that of the table
+    std::ranges::sort(nodes, {}, &UsageNode::row); // report order (by size), however the table is sorted
     std::vector<double> sizes(nodes.size());
     std::ranges::transform(nodes, sizes.begin(),
                            [](const UsageNode *node) { return double(node->row->figures.storedBytes()); });
@@ -132,8 +130,6 @@ const UsageTreemap::Tile *UsageTreemap::selectedTile() const
     return nullptr;
 }
 
-// --- moving ---
-
 void UsageTreemap::followSelection()
 {
     const UsageNode &node = m_model.nodeAt(m_selection.currentIndex());
@@ -152,7 +148,7 @@ void UsageTreemap::followSelection()
 
 void UsageTreemap::goInto(UsageNode &node)
 {
-    // A tile of a divided folder leads into that folder.
+    // A tile without children opens its parent folder, if the map is not showing that folder already.
     UsageNode *const target = node.row->children.empty() ? node.parent : &node;
     if (!target || target->unlisted || isAtOrBelow(folder(), *target)) {
         emit openRequested();
@@ -172,7 +168,7 @@ void UsageTreemap::goBack()
         emit chosen(left);
 }
 
-/// Goes to the nearest tile that begins beyond the edge of the selected one.
+/// Selects the nearest tile in `direction` from the selected tile, for the arrow keys.
 void UsageTreemap::step(const QPoint &direction)
 {
     const Tile *const from = selectedTile();
@@ -203,8 +199,6 @@ void UsageTreemap::step(const QPoint &direction)
     if (best)
         emit chosen(*best->node);
 }
-
-// --- events ---
 
 bool UsageTreemap::event(QEvent *event)
 {
@@ -266,8 +260,6 @@ void UsageTreemap::keyPressEvent(QKeyEvent *event)
     }
     QWidget::keyPressEvent(event);
 }
-
-// --- painting ---
 
 void UsageTreemap::paintEvent(QPaintEvent *)
 {

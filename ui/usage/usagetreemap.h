@@ -17,8 +17,8 @@ namespace etcdscope {
 
 class UsageModel;
 
-/// The rows of one folder as tiles, each as large as its share of the file. A folder that takes a third of
-/// the map is divided further, so the culprit has a tile from the start.
+/// Shows the rows of one folder as tiles whose areas are proportional to their sizes. A folder that takes a
+/// third of the map is subdivided, so that the largest consumer has its own tile from the start.
 ///
 /// The arrow keys move the selection. Enter and a double click go into a folder, and Escape comes back.
 class UsageTreemap final : public QWidget
@@ -27,13 +27,12 @@ class UsageTreemap final : public QWidget
     Q_DISABLE_COPY_MOVE(UsageTreemap)
 
 public:
-    /// Both are borrowed.
     UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QWidget *parent);
 
     [[nodiscard]] static QColor colourOf(UsagePart part, const QPalette &palette);
-    /// The row that the whole map stands for.
+    /// The folder or group whose children the map currently shows.
     [[nodiscard]] UsageNode &folder() const;
-    /// Empty if the row has no place of its own on the map.
+    /// The rectangle of the row's tile; empty if the row has no tile.
     [[nodiscard]] QRect placeOf(const UsageNode &node) const;
     [[nodiscard]] bool canGoBack() const { return !m_trail.isEmpty(); }
     void goBack();
@@ -64,7 +63,7 @@ private:
     void divide(UsageNode &parent, const QRectF &place);
     void followSelection();
     [[nodiscard]] const Tile *tileAt(const QPoint &point) const;
-    /// That of the selected row, or of the nearest row above it.
+    /// The tile of the selected row, or else of its nearest ancestor that has a tile.
     [[nodiscard]] const Tile *selectedTile() const;
     void goInto(UsageNode &node);
     void step(const QPoint &direction);
@@ -73,7 +72,7 @@ private:
     UsageModel &m_model;
     QItemSelectionModel &m_selection;
     QList<QByteArrayList> m_trail; // the paths of the folders that were entered
-    std::vector<Tile> m_tiles;     // a divided one before its parts
+    std::vector<Tile> m_tiles;     // a subdivided tile comes before the tiles inside it
 };
 
 } // namespace etcdscope

@@ -205,13 +205,14 @@ void UsageWorkspace::refreshIfQuick()
         m_usage->refreshIfQuick();
 }
 
-/// A defragmentation shrinks the file. A compaction frees its pages only some time after it was ordered.
+/// Runs every second. Refreshes the estimate once a compaction is detected or the DB size has shrunk, because
+/// a compaction frees its pages only some time after it was requested.
 void UsageWorkspace::refreshAfterMaintenance()
 {
     if (isVisible() && !m_usage->survey() && !m_usage->whole())
         refreshIfQuick(); // the cluster could not be reached when the page was shown
     const MemberState *const member = m_usage->fullestMember();
-    // What has failed or was stopped is not started again unasked.
+    // survey() stays set after a failure or a stop, so such a survey is not restarted automatically.
     if (!isVisible() || m_usage->survey() || !m_usage->whole() || m_usage->isMeasured() || !member ||
         !member->status)
         return;
@@ -223,7 +224,7 @@ void UsageWorkspace::refreshAfterMaintenance()
     const qint64 compaction = m_usage->lastCompaction();
     const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->whole()->time;
     const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
-    constexpr qint64 noise = 64 * 1'024; // a few pages come and go with each write
+    constexpr qint64 noise = 64 * 1'024; // the size varies by a few pages with each write
     if (isCompacted || freed > std::max(noise, m_peak.file / 10))
         refreshIfQuick();
 }

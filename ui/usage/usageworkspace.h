@@ -17,22 +17,22 @@ class SheetStack;
 class UsageBreakdown;
 class WriteTarget;
 
-/// What fills the database, what writes to it, and when it will be full. Writes are counted from the moment
-/// it is made. The page is built and the keys are read only when it is first shown.
+/// The Usage page: what fills the database, what writes to it, and when it will be full. Writes are counted
+/// from construction on. The widgets are built and the keys are read only when the page is first shown.
 class UsageWorkspace final : public Workspace
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UsageWorkspace)
 
 public:
-    /// `session` is borrowed, and its first link is v3.
+    /// The first link of `session` must be v3.
     UsageWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry, QWidget *parent);
     ~UsageWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Usage"); }
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
-    /// Without an item, selects the culprit.
+    /// Selects the key or folder that `destination` names, or the largest consumer if it names none.
     void showItem(const Destination &destination) override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
@@ -52,7 +52,7 @@ private:
 
     void buildActions();
     void buildPage();
-    /// An empty name selects the culprit.
+    /// An empty name selects the largest consumer.
     void selectRow(const QByteArray &name, bool isFolder);
     void updateActions();
     void followSurvey();
@@ -70,7 +70,7 @@ private:
     SheetStack *m_sheets;
     UsageActions m_actions;
     UsageBreakdown *m_breakdown = nullptr; // null until the page is built
-    QJsonObject m_state;                   // for the breakdown, until it exists
+    QJsonObject m_state;                   // the restored state, kept until the breakdown exists
     PeakSizes m_peak;
     qint64 m_knownCompaction = 0;
     bool m_hasAgreedToMeasure = false;
