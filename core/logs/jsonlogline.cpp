@@ -11,7 +11,7 @@
 namespace etcdscope::logscan {
 namespace {
 
-/// The values of the remaining members with these names; empty where one is missing.
+/// Reads the rest of a JSON object, and returns the values of the `wanted` fields. A missing field is empty.
 template<typename... Names> auto valuesOfMembers(JsonMembers &members, const Names &...wanted)
 {
     const std::array names{std::string_view(wanted)...};
@@ -87,7 +87,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Started;
         line.version = wordsOf(version);
         line.member = wordsOf(unescaped(name, buffers.request));
-    } else if (message == "Running: ") { // names the member of a start that fails early
+    } else if (message == "Running: ") { // names the member even if its start fails early
         line.member = wordsOf(before(after(valuesOfMembers(members, "args")[0], "\"--name="), "\""));
         line.kind = line.member.isEmpty() ? LogLine::Kind::Other : LogLine::Kind::Identity;
     } else if (message == "received signal; shutting down") {
@@ -100,7 +100,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.memberId = idOf(id);
         line.member = nameInAttributes(unescaped(attributes, buffers.request));
     } else if (!readRaftMessage(message, line) && members.next() && members.name() == "local-member-id") {
-        // Many lines begin with this member. They tell the writer of a log whose start is missing.
+        // Many lines have this field first. It identifies the member even if the start of the log is missing.
         line.kind = LogLine::Kind::Identity;
         line.memberId = idOf(members.value());
     }
@@ -109,7 +109,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         readJsonWarning(level, message, details, buffers, line);
 }
 
-/// For a line whose members a collector of logs has sorted.
+/// Reads a line in which "msg" precedes "level" or "ts", because a log collector has sorted the fields.
 std::optional<Time> readReorderedLine(std::string_view text, std::string_view message, Buffers &buffers,
                                       LogLine &line)
 {

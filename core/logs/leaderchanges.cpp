@@ -19,7 +19,8 @@ std::optional<LeaderChangeBurst> worstLeaderChangeBurst(const std::vector<LogEve
         followsStart |= event.kind == LogEvent::Kind::Started;
         if (event.kind != LogEvent::Kind::LeaderElected || event.begin == 0)
             continue;
-        // A member that has started learns who leads, or elects itself again if it is alone.
+        // After a member starts, it logs who leads, or elects itself again if it is alone. That counts as a
+        // leader change only if the leader differs from the previous one.
         const bool isChange = !followsStart || (!leader.isEmpty() && event.member != leader);
         leader = event.member;
         followsStart = false;

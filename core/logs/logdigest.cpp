@@ -20,7 +20,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxIdsOfFile = 64;
-constexpr size_t maxWarningGroups = 1'000; // of each level
+constexpr size_t maxWarningGroups = 1'000; // for each log level
 constexpr size_t linesInBatch = 4'096;
 constexpr qsizetype bytesInBatch = 2 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ public:
         LogLineReader reader(source.utcOffset.value_or(m_options.utcOffset), source.year);
         m_writers.beginFile(source.path, source.member);
         m_followsCut = false;
-        // Summing up costs as much as parsing, so one batch is summed up while the next is parsed.
+        // add() costs as much as parsing, so another thread adds one batch while the next is parsed.
         std::vector<LogLine> parsed;
         std::vector<LogLine> summed;
         std::future<void> summing;
@@ -146,7 +146,8 @@ private:
                                  .end = time,
                                  .words = warning.problem,
                                  .cause = warning.cause});
-        // Go's panic has no level, and often repeats a logged one.
+        // A line without a warning level counts only if it has a known cause. Go's own panic line never
+        // counts here, because it often repeats a panic that etcd has logged.
         if (warning.level == LogLevel::Other &&
             (warning.cause.isEmpty() || line.kind == LogLine::Kind::Panic))
             return;
@@ -235,7 +236,7 @@ private:
     std::array<std::map<std::pair<QByteArray, QByteArray>, CountedWarning>, 4> m_warnings; // by level
     qint64 m_otherWarnings = 0;
     bool m_followsCut = false;
-    std::shared_ptr<const LogLine> m_cutPanic; // the next lines may still complete it
+    std::shared_ptr<const LogLine> m_cutPanic; // from a cut-off line; dropped if that line is rejoined
 };
 
 } // namespace
@@ -253,7 +254,7 @@ LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOption
 {
     LogDigest digest;
     LogDigester digester(options);
-    QByteArrayList heads; // they spare opening each log again for each other one
+    QByteArrayList heads; // the start of each log; saves opening every pair of logs to find duplicates
     const auto isCancelled = [&options] { return options.isCancelled && *options.isCancelled; };
     for (const LogSource &source : sources)
         heads.append(sources.size() > 1 && !source.isStream && !isCancelled() ? headOfLog(source, 1'024)

@@ -15,7 +15,7 @@
 
 namespace etcdscope {
 
-/// Something that logs tell of, once however many members have logged it. Times are milliseconds since 1970.
+/// An event in etcd's logs, listed once even if several members log it. Times are milliseconds since 1970.
 struct LogEvent
 {
     enum class Kind {
@@ -28,50 +28,51 @@ struct LogEvent
         SlowRequests,
         Panic,
         AlarmRaised,  ///< `words` is "NOSPACE" or "CORRUPT"; `member` is the member that has the alarm
-        AlarmCleared, ///< the same
-        Compacted,    ///< at `revision`
-        Defragmented, ///< the file has shrunk by `bytes`
-        Problem,      ///< `words` is as LogWarning::problem
+        AlarmCleared, ///< has the same fields as AlarmRaised
+        Compacted,    ///< the history was compacted at `revision`
+        Defragmented, ///< the database file has shrunk by `bytes`
+        Problem,      ///< a known cause of outages; `words` is as LogWarning::problem
     };
 
     Kind kind = Kind::Started;
     qint64 begin = 0; ///< 0 = the log has no time for it
-    /// Of the last line; a member's lines of one kind that are less than a minute apart are one event. The
-    /// two kinds about a leader are one moment.
+    /// The time of the event's last line. Repeated lines, such as a member's slow fsyncs, are one event if
+    /// they are less than a minute apart. LeaderElected and LeaderLost have no duration.
     qint64 end = 0;
-    /// Who wrote it; for the two kinds about a leader, that leader. A name, else an id in hexadecimal, else
-    /// the origin of the line, else the name of the file.
+    /// The member that wrote the line. For LeaderElected and LeaderLost, the leader instead. If the member's
+    /// name is unknown, this is its id in hexadecimal, else LogLine::origin, else the name of the log file.
     QString member = {};
-    QString file = {}; ///< without its folder
-    qint64 term = 0;   ///< an Election is for `count` terms in a row, of which this is the first
+    QString file = {}; ///< the name of the log file, without its folder
+    qint64 term = 0;   ///< an Election covers `count` consecutive terms, starting with this one
     qint64 count = 1;
     double slowestSeconds = 0;
     QString words = {}; ///< the version, the signal, or the message of a panic
     qint64 revision = 0;
-    qint64 bytes = 0;     ///< 0 also where the line does not tell
+    qint64 bytes = 0;     ///< freed by a defragmentation; 0 if the line does not say
     size_t fileIndex = 0; ///< of `file`, in LogDigest::files
-    /// Of a LeaderElected that the leader's own log does not tell: the member that learned of it at `begin`.
+    /// Set for a LeaderElected that comes from another member's log, not from the leader's own. It names that
+    /// member, and `begin` is then the time at which that member learned of the leader.
     QString learnedBy = {};
-    QString cause = {}; ///< of a Panic or a Problem, as LogWarning::cause
+    QString cause = {}; ///< for a Panic or a Problem: see LogWarning::cause
 };
 
-/// The warnings or errors with one level, message and cause, of all members.
+/// Counts the warnings or errors of all members that have the same level, message and cause.
 struct LogWarningGroup
 {
     LogWarning warning = {};
     qint64 count = 0;
-    qint64 last = 0;     ///< the time of the newest; 0 = none
-    QString member = {}; ///< of the newest, as LogEvent::member
+    qint64 last = 0;     ///< the time of the newest line; 0 = unknown
+    QString member = {}; ///< who logged the newest line, named as in LogEvent::member
 };
 
-/// The slow requests of one client, call and folder.
+/// The sum of the slow requests that have the same client, gRPC call and key folder.
 struct SlowRequestGroup
 {
     QByteArray client = {}; ///< empty = the log does not name it
     QByteArray call = {};
-    QByteArray folder = {}; ///< ends with "/"; empty = the request has no key, or its key no folder
+    QByteArray folder = {}; ///< ends with "/"; empty if the request has no key, or the key has no folder
     qint64 count = 0;
-    double seconds = 0; ///< of all together
+    double seconds = 0; ///< the total duration of the requests
     double slowestSeconds = 0;
     qint64 bytes = 0;
 };
@@ -85,14 +86,14 @@ struct SlowRequestPoint
     double fastestSeconds = 0;
 };
 
-/// The slowest request of one member over time. A point covers at most a second; in a long log, more.
+/// The chart line of one member's slowest requests. A point covers at most a second, or more in a long log.
 struct SlowRequestSeries
 {
-    QString member = {};                       ///< as LogEvent::member
+    QString member = {};                       ///< named as in LogEvent::member
     std::vector<SlowRequestPoint> points = {}; ///< oldest first; no slow request was logged between them
 };
 
-/// Single requests, for rankSlowRequests().
+/// The individual slow requests, which rankSlowRequests() needs to rank any time range.
 struct KeptRequests
 {
     struct Request
@@ -106,61 +107,61 @@ struct KeptRequests
 
     std::vector<Request> requests = {};
     QStringList members = {};
-    std::vector<SlowRequestGroup> groups = {}; ///< only their names
-    /// With too many requests, those that took at most this long are not kept. Negative = all are.
+    std::vector<SlowRequestGroup> groups = {}; ///< only `client`, `call` and `folder` are set
+    /// To bound memory, requests that took at most this long were dropped. Negative = none was dropped.
     double cutoffSeconds = -1;
-    bool hasRequestsWithoutTime = false; ///< also among those that are not kept
+    bool hasRequestsWithoutTime = false; ///< some request has no time, even if it was dropped
 };
 
-/// A log, with what the user has said about it.
+/// A log to read, with the member, time zone and year that the user has entered for it.
 struct LogSource
 {
     QString path = {};                   ///< for pasted text, only a name
     std::optional<QByteArray> text = {}; ///< read in place of a file
-    QString member = {};                 ///< for lines whose writer is not known
+    QString member = {};                 ///< the member's name, used for lines that identify no member
     std::optional<int> utcOffset = {};   ///< for times without a zone, in place of LogOptions::utcOffset
-    int year = 0;                        ///< of the first line, if that has none
+    int year = 0;                        ///< the year of the first line, if the log has no years; 0 = unknown
     bool isStream = false; ///< a pipe or TextOptions::standardInput, which can be read only once
 };
 
 struct LogFileFacts
 {
     QString path = {};
-    size_t source = 0; ///< its place among the logs that were given; one that is left out has no facts
-    std::optional<TextFault> fault = {}; ///< what was read before it still counts
+    size_t source = 0; ///< its index among the given logs; a log that is skipped as a duplicate has no entry
+    std::optional<TextFault> fault = {}; ///< a read error; the lines before it still count
     qint64 lines = 0;                    ///< without blank ones
     qint64 notUnderstood = 0;
-    qint64 begin = 0; ///< the first and the last time; 0 = none
+    qint64 begin = 0; ///< `begin` and `end` are the earliest and latest time in the log; 0 = none
     qint64 end = 0;
     bool isZoneAssumed = false;
-    bool lacksYear = false; ///< some lines have no time because their frame names no year
+    bool lacksYear = false; ///< some lines have no time, because their syslog prefix has no year
     QStringList members = {};
-    /// The path of an earlier log that overlaps this one in time and is of the same member, or may be because
-    /// one of them names none. What both tell of counts twice.
+    /// The path of an earlier log of the same member that overlaps this log in time. A log that names no
+    /// member may be of any member. Slow requests and fsyncs that are in both logs count twice.
     QString overlaps = {};
-    std::vector<quint64> memberIds = {}; ///< of its writers and of the leaders that they name; at most 64
-    qint64 cutLines = 0;                 ///< those of `notUnderstood` that lack their end
-    qint64 wrappedLines = 0;             ///< were joined from several, and count once in `lines`
+    std::vector<quint64> memberIds = {}; ///< the members that wrote lines or are named as leader; at most 64
+    qint64 cutLines = 0;                 ///< how many of the `notUnderstood` lines are cut off
+    qint64 wrappedLines = 0; ///< lines that were rejoined from several; each counts once in `lines`
 };
 
-/// What some logs say together. Its size is bounded, whatever theirs is.
+/// The summary of several etcd logs. Its size is bounded, however large the logs are.
 struct LogDigest
 {
     std::vector<LogFileFacts> files = {};
     std::vector<LogEvent> events = {}; ///< oldest first
-    qint64 droppedEvents = 0;          ///< the oldest, beyond the limit; panics and problems go last
-    /// The most time first. A request that has both kinds of line counts once.
+    qint64 droppedEvents = 0;          ///< old events beyond the limit; panics and problems are dropped last
+    /// Sorted by total duration, longest first. A request that etcd logs in two lines counts once.
     std::vector<SlowRequestGroup> slowRequests = {};
-    SlowRequestGroup otherRequests = {};         ///< the sum of those beyond the limit of groups
-    std::vector<SlowRequestSeries> slowest = {}; ///< by name; none is empty; about 20,000 points in all
+    SlowRequestGroup otherRequests = {}; ///< the sum of the groups that did not fit into `slowRequests`
+    std::vector<SlowRequestSeries> slowest = {}; ///< by member name; none empty; about 20,000 points in all
     KeptRequests kept = {};
-    /// Panics, and the warnings and errors that are no event. The highest level first, then the most
-    /// frequent.
+    /// Panics, and the warnings and errors that are not in `events`. Highest level first, then most frequent.
     std::vector<LogWarningGroup> warnings = {};
-    qint64 otherWarnings = 0; ///< lines beyond the limit of groups
+    qint64 otherWarnings = 0; ///< how many lines did not fit into the groups of `warnings`
 };
 
-/// Which slow requests or lines are meant. Both times are included; 0 stands for lines without a time.
+/// Selects slow requests or log lines by time and member. `begin` and `end` are inclusive. A line without a
+/// time counts as having the time 0.
 struct LogFilter
 {
     qint64 begin = 0;
@@ -173,29 +174,29 @@ struct LogFilter
 
 struct LogOptions
 {
-    int utcOffset = 0; ///< see LogLineReader
+    int utcOffset = 0; ///< in seconds east of UTC, for times without a zone
     std::shared_ptr<std::atomic<bool>> isCancelled = {};
-    std::shared_ptr<std::atomic<qint64>> bytesRead = {}; ///< of the files as they are stored
-    std::optional<LogFilter> requestTimes =
-        {}; ///< slow requests of other times are ignored; all members count
+    std::shared_ptr<std::atomic<qint64>> bytesRead = {}; ///< progress, in bytes on disk
+    /// If set, slow requests outside its times are ignored. Its `member` has no effect.
+    std::optional<LogFilter> requestTimes = {};
 };
 
-/// Reads files, packed or not. No line is fatal, whatever its bytes or its length. A log is left out if
-/// its text is that of an earlier one, or the start of a longer one; streams are not compared. Blocks.
+/// Reads and summarizes log files, which may be compressed. No malformed line stops the reading. Skips a log
+/// that equals an earlier one or is the start of a longer one, but never a pipe. Blocks.
 [[nodiscard]] LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {});
 [[nodiscard]] LogDigest digestOfSources(const std::vector<LogSource> &sources,
                                         const LogOptions &options = {});
 
 struct SlowRequestRanking
 {
-    std::vector<SlowRequestGroup> groups = {}; ///< the most time first; at most 1,000
-    SlowRequestGroup others = {};              ///< the sum of the groups beyond these
-    /// Requests of at most this many seconds are missing, also in `others`. Nothing = none is missing.
-    /// Reading again with LogOptions::requestTimes keeps more of them.
+    std::vector<SlowRequestGroup> groups = {}; ///< the longest total duration first; at most 1,000
+    SlowRequestGroup others = {};              ///< the sum of the groups that did not fit into `groups`
+    /// If set, the ranking is incomplete: requests of at most this many seconds were dropped, and are not in
+    /// `others` either. Reading the logs again with LogOptions::requestTimes keeps more requests.
     std::optional<double> cutoffSeconds = {};
 };
 
-/// Ranks the slow requests of one event or span. Takes up to some tens of milliseconds for the largest logs.
+/// Ranks the slow requests that match `filter`. Takes up to some tens of milliseconds for the largest logs.
 [[nodiscard]] SlowRequestRanking rankSlowRequests(const LogDigest &digest, const LogFilter &filter);
 
 } // namespace etcdscope

@@ -17,7 +17,7 @@ using EventEntry = LogEvents::Entry;
 using EventKind = LogEvent::Kind;
 
 constexpr size_t maxLogEvents = 10'000;
-constexpr size_t maxEventEntries = 100'000; // before those of several members are joined
+constexpr size_t maxEventEntries = 100'000; // the limit before duplicates from several members are merged
 constexpr qint64 eventGap = 60'000;
 
 bool isSlowness(EventKind kind)
@@ -45,7 +45,8 @@ qint64 secondOf(const EventEntry &entry)
     return entry.begin / 1000;
 }
 
-/// Within a term, the old leader is lost, members stand, one is elected, and that one may be lost.
+/// A sort key in raft's order. Within a term, the old leader is lost, members campaign, a new leader is
+/// elected, and then the new leader may be lost.
 auto raftOrderOf(const EventEntry &entry)
 {
     return std::tuple(entry.term, entry.isInOwnTerm, entry.kind != EventKind::LeaderLost, entry.kind);
@@ -67,7 +68,7 @@ void extendEvent(EventEntry &event, const EventEntry &entry)
     event.slowestSeconds = std::max(event.slowestSeconds, entry.slowestSeconds);
 }
 
-/// Joins what several members, or several files of one member, say of the same thing.
+/// Merges the entries in which several members, or several files of one member, report the same event.
 class EventJoiner final
 {
 public:
@@ -76,7 +77,7 @@ public:
     {
     }
 
-    /// Oldest first.
+    /// Entries must be added oldest first.
     void add(const EventEntry &entry)
     {
         if (entry.kind == EventKind::Election)
@@ -93,7 +94,8 @@ public:
             addOfMember(entry);
     }
 
-    /// After the last add(). Moves what is known only to the second behind what precedes it in raft's order.
+    /// Call this after the last add(). raft's text lines have only whole seconds. This gives such an event a
+    /// later time, where it would otherwise sort before an event that precedes it in raftOrderOf().
     void orderWithinSeconds()
     {
         std::vector<EventEntry *> ofRaft;
@@ -143,10 +145,11 @@ private:
             m_ofMembers[key] = append(entry);
     }
 
-    /// A member that is cut off stands for term after term. That is one event until somebody leads.
+    /// A cut-off member campaigns in term after term. That is one event until a leader is elected.
     void addElection(const EventEntry &entry)
     {
-        // A follower whose clock is behind has logged the outcome already.
+        // A follower whose clock is behind may have logged this candidate's victory already. The victory then
+        // gets the time of the candidacy.
         const quint64 id = m_writers.idOf(entry.writer);
         if (EventEntry *const won = find(m_leaders, std::pair(id, entry.term));
             won && areNear(*won, entry) && m_writers.idOf(won->writer) != id) {
@@ -163,8 +166,8 @@ private:
         m_candidates[member] = append(entry);
     }
 
-    /// A follower logs the same leader and term again whenever it comes back. When the leader itself does
-    /// that, the terms have begun anew, as after a restore.
+    /// A follower logs the same leader and term again whenever it reconnects, which is no new event. If the
+    /// leader itself logs them again much later, the terms have started over, as after a restore.
     void addLeader(const EventEntry &entry)
     {
         const std::pair key(entry.leaderId, entry.term);
@@ -180,7 +183,7 @@ private:
         }
     }
 
-    /// Lines with different terms may tell of one loss or of two, so they stay apart.
+    /// Merges "lost leader" lines only within one term. Lines with different terms may be separate losses.
     void addLoss(const EventEntry &entry)
     {
         const std::pair key(entry.leaderId, entry.term);
@@ -190,7 +193,8 @@ private:
             m_losses[key] = append(entry);
     }
 
-    /// Every member logs these when it applies them. A member that was down does so just after its start.
+    /// Merges an alarm or a compaction, which every member logs when it applies the raft entry. A member that
+    /// was down logs it late, just after its start.
     void addOfCluster(const EventEntry &entry)
     {
         const std::tuple key(entry.kind, entry.words, entry.alarmedId, entry.revision);
@@ -198,7 +202,7 @@ private:
         const EventEntry *const start = find(m_ofMembers, std::pair(member, EventKind::Started));
         const EventEntry *const event = find(m_ofCluster, key);
         auto &[latest, members] = m_loggers[key];
-        // An alarm that one member logs twice was raised twice.
+        // If the same member logs an alarm again at another time, the alarm was raised again.
         const bool isKnown = event && (members.contains(member)
                                            ? entry.begin == latest
                                            : entry.kind == EventKind::Compacted || areNear(*event, entry) ||
@@ -211,8 +215,8 @@ private:
         latest = entry.begin;
     }
 
-    /// Each member may raise this alarm for itself, and log that many times and in two ways. That is one
-    /// event, and so is disarming them all.
+    /// Each member may raise NOSPACE for itself, and may log that many times and with two different messages.
+    /// All those lines become one event. So do the lines that disarm the alarms.
     void addNoSpace(const EventEntry &entry)
     {
         const bool isRaised = entry.kind == EventKind::AlarmRaised;
@@ -232,7 +236,7 @@ private:
     {
         std::optional<size_t> event = {};
         std::set<int> loggers = {};
-        std::set<int> reversers = {}; ///< those of them that have logged the opposite since
+        std::set<int> reversers = {}; ///< the `loggers` that have logged the opposite change since
     };
 
     using ClusterEventKey = std::tuple<EventKind, QByteArray, quint64, qint64>;
@@ -241,7 +245,7 @@ private:
     NoSpaceChange m_raising;
     NoSpaceChange m_disarming;
     std::map<ClusterEventKey, size_t> m_ofCluster;
-    std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers; // the last time, and who logged it
+    std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers; // last line's time; who logged it
     std::map<std::pair<int, EventKind>, size_t> m_ofMembers;
     std::map<int, size_t> m_candidates;
     std::map<std::pair<quint64, qint64>, size_t> m_leaders;
@@ -258,7 +262,7 @@ void LogEvents::add(Entry entry)
                                               : size_t(entry.kind));
         if (const auto found = m_latest.constFind(key); found != m_latest.cend()) {
             Entry &latest = m_entries[*found];
-            // Go repeats the logged message of a panic, without its error and without a time of its own.
+            // After etcd logs a panic, Go prints the message again without error and time. Skip that repeat.
             if (entry.kind == EventKind::Panic &&
                 (entry.begin == 0 || (areNear(latest, entry) && latest.words != entry.words)) &&
                 (entry.words.startsWith(latest.words) || latest.words.startsWith(entry.words)))
@@ -279,8 +283,8 @@ void LogEvents::keepNewest(size_t count)
                              [](const Entry &entry) { return std::pair(entry.begin, raftOrderOf(entry)); });
     size_t excess = m_entries.size() - std::min(count, m_entries.size());
     m_dropped += qint64(excess);
-    // Routine events must not push out the reason for an outage. Each kind of failure has a quarter for
-    // itself.
+    // Routine events must not push out the reason for an outage. So panics and problems may each fill a
+    // quarter of the `count` entries, however old they are.
     std::map<EventKind, size_t> left;
     for (const Entry &entry : m_entries)
         ++left[entry.kind];
@@ -305,7 +309,7 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
     for (const Entry &entry : m_entries) {
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
-        const bool hasId = isOfLeader || entry.alarmedId != 0; // else the alarm is the writer's own
+        const bool hasId = isOfLeader || entry.alarmedId != 0; // else `member` is whoever wrote the line
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
         digest.events.push_back({.kind = entry.kind,

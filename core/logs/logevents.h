@@ -12,7 +12,7 @@ namespace etcdscope {
 
 class LogWriters;
 
-/// Turns lines, which come in any order, into a bounded list of events.
+/// Collects events from log lines, which may come in any order, and merges them into a bounded list.
 class LogEvents final
 {
 public:
@@ -30,20 +30,21 @@ public:
         QByteArray words = {};
         qint64 revision = 0;
         qint64 bytes = 0;
-        bool hasFraction = false; ///< see LogLine
-        bool isInOwnTerm = false; ///< a leader is lost in the term in which it was elected
+        bool hasFraction = false;
+        bool isInOwnTerm = false; ///< for LeaderLost: the leader was elected in this same term
         QByteArray cause = {};
     };
 
     void add(Entry entry);
-    /// Once, with resolved writers. Fills `events` and `droppedEvents`.
+    /// Call this once, after LogWriters::resolveMembers(). Fills the digest's `events` and `droppedEvents`.
     void finish(const LogWriters &writers, LogDigest &digest);
 
 private:
     void keepNewest(size_t count);
 
     std::vector<Entry> m_entries;
-    QHash<std::pair<int, size_t>, size_t> m_latest; // by writer, and kind or hash of the problem
+    // The index of the last entry in m_entries, by writer and kind. A Problem uses a hash as its kind.
+    QHash<std::pair<int, size_t>, size_t> m_latest;
     qint64 m_dropped = 0;
 };
 

@@ -31,7 +31,7 @@ TextInput inputOfLog(const LogSource &source, const LogOptions &options)
     return source.text ? TextInput(*source.text, text) : TextInput(source.path, text);
 }
 
-/// Empty at the end and after a fault.
+/// Reads the next pieces of text. Returns no pieces at the end of the input and after a read error.
 std::vector<QByteArray> readLogBatch(TextInput &input, const LogOptions &options)
 {
     const qint64 before = input.bytesRead();
@@ -47,7 +47,8 @@ std::vector<QByteArray> readLogBatch(TextInput &input, const LogOptions &options
     return batch;
 }
 
-/// Many programs log with zap or in Go, and "name = x" is also a line of a file of keys.
+/// Whether the line shows that its file is an etcd log. Being parsable is not enough: many programs log with
+/// zap or print Go panics, and etcd's line "name = x" also occurs in exported keys.
 bool isTellingLine(const LogLine &line, QByteArrayView bytes)
 {
     using enum LogLine::Kind;
@@ -73,7 +74,8 @@ public:
     {
     }
 
-    /// After a power cut, the first line of the next start follows the NULs without a line end.
+    /// Splits `text` into lines. A run of NULs also ends a line: a power cut leaves NULs in the file, and
+    /// etcd's next start writes directly after them.
     void add(QByteArrayView text)
     {
         while (!text.isEmpty()) {
@@ -140,13 +142,15 @@ private:
         m_begun.clear();
     }
 
-    /// A JSON array, or one string with a whole log, has many records in a line. What a record quotes is
-    /// escaped once more than the record, so it never has the same mark.
+    /// Splits a line that holds many records, such as a JSON array or a whole log in one string. Each record
+    /// starts with {"level":. That text never matches inside a record's data, where it is escaped once more.
     void takeRecords(std::string_view line)
     {
         constexpr std::string_view plain = R"({"level":)";
         constexpr std::string_view quoted = R"({\"level\":)";
-        constexpr size_t timedStart = 64; // a collector may keep a second copy of its one record
+        // A log collector may repeat a record within its line. So two records stay together if this many
+        // leading bytes, which include the time, are equal.
+        constexpr size_t timedStart = 64;
         const auto take = [this](std::string_view part) {
             m_take(QByteArrayView(part.data(), std::ssize(part)));
         };
@@ -172,7 +176,7 @@ private:
 
 void readLogHead(QByteArrayView head, const std::function<void(const LogLine &, QByteArrayView)> &take)
 {
-    LogLineReader reader(0, 2000); // any leap year orders the lines that have none
+    LogLineReader reader(0, 2000); // assumed for lines without a year; 2000 has a 29 February
     const std::function<void(std::optional<QByteArrayView>)> read = [&](std::optional<QByteArrayView> line) {
         if (line)
             take(reader.read(*line), *line);
@@ -194,7 +198,9 @@ LogOrder orderOfLog(const std::vector<QByteArray> &pieces)
     for (size_t i = 0; i < pieces.size() && head.size() < recognisedHead; ++i)
         head += pieces[i];
     LogOrder order;
-    qint64 score = 0; // the lines of several members are never quite in order
+    // Positive if the times mostly go backwards. One pair of lines cannot decide that, because the lines of
+    // several members are never quite in order.
+    qint64 score = 0;
     std::optional<qint64> last;
     readLogHead(head, [&](const LogLine &line, QByteArrayView) {
         order.isWrapped = order.isWrapped || line.joinedLines > 0;
@@ -226,8 +232,8 @@ std::optional<TextFault> readLogFile(const LogSource &source, const LogOptions &
         if (!line)
             return take(line);
         held.push_back(line->toByteArray());
-        heldBytes += line->size() + 64; // with the overhead of an array
-        // The parts of a wrapped line keep their order.
+        heldBytes += line->size() + 64; // 64 bytes for the overhead of a QByteArray
+        // `held` is released backwards. Reverse the parts of a wrapped line, so that they come out in order.
         const qsizetype parts = order.isWrapped ? joiner.read(*line).joinedLines + 1 : 1;
         std::reverse(held.end() - std::min(parts, qsizetype(held.size())), held.end());
         if (heldBytes >= maxReversedBytes) {
@@ -238,7 +244,8 @@ std::optional<TextFault> readLogFile(const LogSource &source, const LogOptions &
     };
     LogSplitter splitter(order.isNewestFirst ? hold : take);
     while (!batch.empty()) {
-        // Unpacking costs as much as parsing. The caller may hold the last thread of the pool.
+        // Decompressing costs as much as parsing, so the next batch is read meanwhile. That needs a thread of
+        // its own, because the caller may occupy the last thread of the pool.
         auto next = std::async(std::launch::async, [&] { return readLogBatch(input, options); });
         for (const QByteArray &piece : batch)
             splitter.add(piece);
@@ -263,7 +270,7 @@ LogLikeness likenessOfLogs(const LogSource &one, const LogSource &other, const L
     }
     TextInput first = inputOfLog(one, options);
     TextInput second = inputOfLog(other, options);
-    QByteArray ahead; // of the second
+    QByteArray ahead; // text of `second` that is read, but not compared yet
     bool hasText = false;
     for (QByteArray piece = first.read(); !piece.isEmpty(); piece = first.read()) {
         while (ahead.size() < piece.size() && !second.peek(1).isEmpty())
@@ -288,10 +295,10 @@ qint64 sizeOfLog(const LogSource &source)
 bool isLogOfEtcd(const LogSource &source)
 {
     const QByteArray head = headOfLog(source, recognisedHead);
-    const bool hasUsage = head.contains("etcd [flags]"); // follows an error of its flags
+    const bool hasUsage = head.contains("etcd [flags]"); // etcd prints its usage after a flag error
     int signs = 0;
     readLogHead(head, [&](const LogLine &line, QByteArrayView bytes) {
-        // One quoted line may be a value in a file of keys.
+        // A quoted log line counts only half, because it may be just a value in a file of exported keys.
         if (signs < 2 && (isTellingLine(line, bytes) || (hasUsage && line.warning)))
             signs += line.isQuoted ? 1 : 2;
     });

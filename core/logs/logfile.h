@@ -7,32 +7,33 @@
 
 namespace etcdscope {
 
-/// Calls `take` with every line of the log that is not empty, without its line end, and with the bytes that
-/// it has. `take` gets nothing in the place of a run of NULs, of a line above 4 MiB, and of a line that a
-/// fault cuts off. Returns that fault. Blocks.
+/// Calls `take` with the raw bytes of every non-empty line, without the line end. `take` gets std::nullopt
+/// for a run of NULs, for a line above 4 MiB, and for a line that a read error cuts off. Returns that error.
+/// Blocks.
 ///
-/// The lines of a log that has its newest line first are given oldest first. Memory is bounded, so a large
-/// one comes in parts, the newest part first, and `endPart` is called between them.
+/// A log that has its newest line first is reversed. To bound memory, a large log is reversed in parts. The
+/// newest part then comes first, and `endPart` is called between the parts.
 [[nodiscard]] std::optional<TextFault>
 readLogFile(const LogSource &source, const LogOptions &options,
             const std::function<void(std::optional<QByteArrayView>)> &take,
             const std::function<void()> &endPart = {});
 
-/// The first `size` bytes of its text, or fewer. Blocks.
+/// Returns up to `size` bytes from the start of the log's decompressed text. Blocks.
 [[nodiscard]] QByteArray headOfLog(const LogSource &source, qsizetype size);
 
 enum class LogLikeness {
-    Different, ///< also where the one is empty or damaged
+    Different, ///< the texts differ, or the first log is empty or damaged
     Same,      ///< they are one file, or have the same text
-    Start,     ///< the other has all text of the one, and goes on
+    Start,     ///< the first log's text is the start of the second log's longer text
 };
 
-/// Compares texts, however they are packed. Blocks.
+/// Compares the decompressed texts of two logs. Blocks.
 [[nodiscard]] LogLikeness likenessOfLogs(const LogSource &one, const LogSource &other,
                                          const LogOptions &options);
-/// In bytes, as it is stored. Blocks.
+/// The size in bytes on disk, without decompressing. Blocks.
 [[nodiscard]] qint64 sizeOfLog(const LogSource &source);
-/// Whether its start has a line that only etcd writes, in any frame and packing that is read here. Blocks.
+/// Whether the log's first 256 KiB have a line that only etcd writes. Works with every line prefix and
+/// compression that the reader supports. Blocks.
 [[nodiscard]] bool isLogOfEtcd(const LogSource &source);
 
 } // namespace etcdscope

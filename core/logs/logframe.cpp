@@ -24,7 +24,7 @@ void takeColours(std::string_view &text)
     }
 }
 
-/// "[pod/etcd-a/etcd] " of kubectl, or "etcd-a  | " of docker compose.
+/// Parses and removes the prefix "[pod/etcd-a/etcd] " of kubectl, or "etcd-a  | " of docker compose.
 void readNameFrame(Frame &frame)
 {
     std::string_view rest = frame.text;
@@ -45,8 +45,8 @@ void readNameFrame(Frame &frame)
     frame.text = rest;
 }
 
-/// "host etcd[812]: ". After an ISO time, other text can look like a frame without a process id: "fatal
-/// error: ".
+/// Parses and removes syslog's prefix "host etcd[812]: ". After an ISO time, set `needsProcessId`. Otherwise
+/// a message such as "fatal error: " would be mistaken for a host and a program.
 void readSyslogFrame(Frame &frame, bool needsProcessId)
 {
     std::string_view rest = frame.text;
@@ -64,7 +64,7 @@ void readSyslogFrame(Frame &frame, bool needsProcessId)
     frame.text = rest;
 }
 
-/// The journal writes a message that is not printable UTF-8 as an array of numbers.
+/// journald's JSON writes a message that is not printable UTF-8 as an array of byte values. This decodes it.
 std::string_view bytesOfJsonArray(std::string_view array, std::string &buffer)
 {
     buffer.clear();
@@ -79,7 +79,7 @@ std::string_view bytesOfJsonArray(std::string_view array, std::string &buffer)
 
 std::optional<Time> timeOfMicroseconds(std::string_view text)
 {
-    if (text.size() > 17) // thousands of years ahead
+    if (text.size() > 17) // more digits would be thousands of years ahead
         return std::nullopt;
     const std::optional<quint64> microseconds = takeNumber<quint64>(text);
     if (!microseconds)
@@ -87,7 +87,7 @@ std::optional<Time> timeOfMicroseconds(std::string_view text)
     return Time{.milliseconds = qint64(*microseconds / 1000), .hasZone = true, .hasFraction = true};
 }
 
-/// "-- Boot 1f… --", "-- No entries --" and the like.
+/// Whether journalctl itself added the line, such as "-- Boot 1f… --" or "-- No entries --".
 bool isRemarkOfJournalctl(std::string_view text)
 {
     return text.starts_with("-- ") && text.ends_with(" --");
@@ -105,14 +105,14 @@ Frame FrameReader::read(std::string_view line)
     take(line, "\xef\xbb\xbf");
     if (line.ends_with('\r'))
         line.remove_suffix(1);
-    // Pastes are indented or quoted. Go indents a panic that occurs during another one with a tab.
+    // Remove the indentation and ">" marks of pasted text. Keep the tab with which Go marks a nested panic.
     if (!line.starts_with("\tpanic: "))
         takeWhile(line, [](char c) { return c == ' ' || c == '\t' || c == '>'; });
     Frame frame{.text = line};
     if (!line.starts_with('{')) {
         readNameFrame(frame);
         readTimeFrame(frame);
-        // docker compose can itself run as a service.
+        // If docker compose runs as a system service, its "name | " prefix follows the journal's prefix.
         if (frame.time || frame.yearlessTime)
             readNameFrame(frame);
     } else if (!line.starts_with("{\"level\"")) {
@@ -126,7 +126,7 @@ Frame FrameReader::read(std::string_view line)
 void FrameReader::readTimeFrame(Frame &frame)
 {
     std::string_view rest = frame.text;
-    // A time without a zone is the line's own.
+    // Only a time with a zone can be a prefix. A time without one was written by etcd, and stays in the text.
     if (const std::optional<Time> time = takeTime(rest);
         time && time->hasZone && !isConsoleLine(frame.text)) {
         if (!take(rest, " "))
@@ -192,7 +192,8 @@ void FrameReader::readJsonFrame(Frame &frame)
                       : priority == "3" ? Level::Error
                       : priority == "4" ? Level::Warning
                                         : Level::Other;
-    // Docker ends the last part with a line end. Collectors such as Fluent Bit remove that from whole lines.
+    // Docker splits a long line, and only the last part ends with a newline. Collectors such as Fluent Bit
+    // strip that newline, so a complete JSON object also counts as a whole line.
     isPartial = isPartial || (frame.text.size() >= dockerPartSize && !frame.text.ends_with('\n') &&
                               objectAt(frame.text).size() != frame.text.size());
     if (!isOfJournal)

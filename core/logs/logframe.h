@@ -13,25 +13,26 @@ namespace etcdscope::logscan {
 
 using Level = LogLevel;
 
-/// A line as its program wrote it, and what journald, kubectl or a container runtime has added.
+/// A log line, split into the program's own text and the fields of its frame. The frame is the prefix or JSON
+/// wrapper that journald, kubectl or a container runtime has added.
 struct Frame
 {
-    std::string_view text = {}; ///< empty also for a part of a split line that is not the last
+    std::string_view text = {}; ///< empty until the last part of a split line has arrived
     std::string_view origin = {};
-    std::string_view program = {}; ///< or its container
+    std::string_view program = {}; ///< the name of the program or of its container
     std::optional<Time> time = {};
     std::optional<YearlessTime> yearlessTime = {};
-    bool isOfEtcd = false;      ///< the journal names etcd as the writer
+    bool isOfEtcd = false;      ///< journald or syslog names "etcd" as the program
     Level level = Level::Other; ///< the journal's priority, for a line of etcd
-    bool isUnreadable = false;  ///< the text is missing, or its parts are too long together
-    bool isQuoted = false;      ///< see LogLine
+    bool isUnreadable = false;  ///< the text is missing, or the joined parts exceed 4 MiB
+    bool isQuoted = false;
 };
 
-/// Removes the frames from the lines of one file, and joins the parts of split lines.
+/// Removes the prefixes and JSON wrappers (see Frame) from the lines of one file, and joins split lines.
 class FrameReader final
 {
 public:
-    /// The views in the result are valid until the next call, and as long as `line`.
+    /// The views in the result are valid until the next call, and only while `line` is valid.
     [[nodiscard]] Frame read(std::string_view line);
 
 private:

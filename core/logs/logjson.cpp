@@ -8,7 +8,7 @@
 namespace etcdscope::logscan {
 namespace {
 
-/// Takes a number, a literal, an array or an object.
+/// Removes a JSON number, literal, array or object from the front of `text`, and returns it.
 std::optional<std::string_view> takeUnquotedValue(std::string_view &text)
 {
     std::string_view rest = text;
@@ -56,7 +56,7 @@ void appendCodePoint(std::string &bytes, char32_t code)
         bytes += char(0x80 | ((code >> (6 * following)) & 0x3f));
 }
 
-/// `text` follows a backslash and is not empty.
+/// Decodes one escape sequence into `bytes`. `text` starts right after the backslash, and is not empty.
 void takeEscape(std::string_view &text, std::string &bytes)
 {
     const char c = text.front();

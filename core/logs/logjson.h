@@ -6,7 +6,7 @@
 
 namespace etcdscope::logscan {
 
-/// Walks through the members of one JSON object without copying. It checks only what it needs to find them.
+/// Iterates over the fields of one JSON object without copying. It validates only enough to find the fields.
 class JsonMembers final
 {
 public:
@@ -15,7 +15,7 @@ public:
     /// Goes to the next member. False at the end, and where the text is no JSON.
     [[nodiscard]] bool next();
     [[nodiscard]] std::string_view name() const { return m_name; }
-    /// A string comes without its quotes and with its escapes, anything else as it is written.
+    /// A string is returned without its quotes, but still escaped. Any other value is returned as written.
     [[nodiscard]] std::string_view value() const { return m_value; }
     [[nodiscard]] bool isString() const { return m_isString; }
 
@@ -28,7 +28,7 @@ private:
 
 /// The JSON object at the start of `text`; empty if it has no end.
 [[nodiscard]] std::string_view objectAt(std::string_view text);
-/// Whether `text` begins like a line of zap, but lacks its end.
+/// Whether `text` begins like a JSON record of etcd's logger, zap, but is cut off.
 [[nodiscard]] bool isCutRecord(std::string_view text);
 
 /// Resolves the escapes of JSON, of Go's %q and of protobuf's text format, which do not contradict each

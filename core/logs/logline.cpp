@@ -19,8 +19,9 @@
 namespace etcdscope {
 namespace {
 
-/// Gives a line's time the zone that the time of its frame reveals. The line's time is kept because it is
-/// often the more exact one, and it is the same in every copy of the log.
+/// Converts etcd's time without a zone to UTC. The offset is derived from `ofFrame`, the time that journald
+/// or a runtime has put before the line. etcd's own time is preferred because it is often more exact, and is
+/// the same in every copy of the log.
 logscan::Time inZoneOfFrame(logscan::Time own, const logscan::Time &ofFrame)
 {
     constexpr qint64 quarterHour = 15 * 60'000;
@@ -32,8 +33,8 @@ logscan::Time inZoneOfFrame(logscan::Time own, const logscan::Time &ofFrame)
     return own;
 }
 
-/// Removes the colour codes of a terminal, and the no-break spaces of text that was copied from a web page.
-/// etcd escapes both in what it quotes. The result is `text` itself or lies in `buffer`.
+/// Removes the colour codes of a terminal, and replaces the no-break spaces of text from a web page. That
+/// cannot damage quoted data, in which etcd escapes both. The result is `text` itself or lies in `buffer`.
 std::string_view withoutDecoration(std::string_view text, std::string &buffer)
 {
     using namespace logscan;
@@ -55,7 +56,7 @@ std::string_view withoutDecoration(std::string_view text, std::string &buffer)
     return buffer;
 }
 
-/// "etcd", "etcd-2" or "my-etcd", but not "etcdctl" or "etcd-backup".
+/// True for "etcd", "etcd-2" or "my-etcd", but not for "etcdctl" or "etcd-backup".
 bool isNameOfEtcd(std::string_view program)
 {
     return program.substr(0, program.find_last_not_of("0123456789-_") + 1).ends_with("etcd");
@@ -71,7 +72,8 @@ bool isRecordOfServer(const LogLine &line, std::string_view text)
                    {"etcdmain", "etcdserver", "embed", "rafthttp", "mvcc", "wal"});
 }
 
-/// A fatal record that is cut off, with only its whole members; empty for any other record.
+/// Turns a cut-off fatal or panic record into valid JSON that has its complete fields. Returns an empty
+/// string for a record of any other level.
 std::string closedFatalRecord(std::string_view cut)
 {
     using namespace logscan;
@@ -102,10 +104,10 @@ struct LogLineReader::State
     logscan::RecordFinder finder = {};
     std::string json = {};
     std::set<std::string, std::less<>> servers = {}; // programs that run etcd under another name, such as k3s
-    bool hasProgram = false;                         // the last line has a known frame that names one
-    std::string wrapped = {};                        // a line without an end, and the lines after it
+    bool hasProgram = false;                         // the last line's prefix or wrapper names a program
+    std::string wrapped = {};                        // a cut-off line, joined with the lines after it
     int wrappedLines = 0;
-    size_t indentation = 0; // of `wrapped`
+    size_t indentation = 0; // the leading spaces of the first line in `wrapped`
 
     LogLine read(std::string_view line);
     std::shared_ptr<const LogLine> readCutPanic(const logscan::Frame &frame);
@@ -126,8 +128,8 @@ void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logs
     if (!time)
         return;
     qint64 milliseconds = time->milliseconds - (time->hasZone ? 0 : qint64(utcOffset) * 1000);
-    // raft logs whole seconds between lines with fractions. Its lines must not sort before those that they
-    // follow.
+    // raft's lines have whole seconds, while the lines around them have fractions. Give such a line the
+    // previous line's time if that is in the same second, so that sorting keeps their order.
     if (!time->hasFraction && lastTime && *lastTime > milliseconds && *lastTime < milliseconds + 1000)
         milliseconds = *lastTime;
     lastTime = line.time = milliseconds;
@@ -178,7 +180,7 @@ LogLine LogLineReader::State::read(std::string_view line)
         result.kind = LogLine::Kind::Blank;
         return result;
     }
-    if (frame.text.starts_with('{') && frame.text.ends_with("},")) // an element of an array
+    if (frame.text.starts_with('{') && frame.text.ends_with("},")) // drop the comma after an array element
         frame.text.remove_suffix(1);
     const auto parse = [&] {
         text = frame.text = logscan::asJsonRecord(frame.text, json);

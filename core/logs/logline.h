@@ -11,49 +11,49 @@ namespace etcdscope {
 
 enum class LogLevel { Other, Warning, Error, Critical };
 
-/// The part of a warning or an error that a report may have.
+/// A logged warning or error, reduced to the parts that are safe to put into a report.
 struct LogWarning
 {
     LogLevel level = LogLevel::Other; ///< Other also if the line has no level
     QByteArray message = {};          ///< with "…" in place of numbers, paths, addresses and quoted data
     QByteArray cause = {};            ///< a known phrase such as "permission denied", or a flag's error
-    /// Empty, or "member-removed", "cluster-mismatch", "peer-certificate", "clock-drift", "bad-flags" or
-    /// "data-locked". The IDs of findings are made of these.
+    /// Names a known problem, or is empty: "member-removed", "cluster-mismatch", "peer-certificate",
+    /// "clock-drift", "bad-flags" or "data-locked". The report's finding IDs are "log-" plus this name.
     QByteArray problem = {};
 };
 
-/// What one line of etcd's own log says. What the line does not tell is empty or 0.
+/// One parsed line of an etcd server's log. A field that the line does not give is empty or 0.
 struct LogLine
 {
     enum class Kind {
         Blank,
-        NotUnderstood, ///< it is no line of etcd's log
-        Other,         ///< a line of etcd that says none of the things below
+        NotUnderstood, ///< not recognised as a line of etcd's log
+        Other,         ///< a line of etcd that has none of the kinds below
         Started,       ///< `member` starts, in `version`
-        Stopping,      ///< it has got a signal, which `words` names
-        Identity,      ///< it tells `member`, `memberId` or both, and nothing else
-        Election,      ///< the writer of the line stands for `term`
+        Stopping,      ///< etcd has received the signal that `words` names
+        Identity,      ///< the line only gives `member`, `memberId` or both
+        Election,      ///< the member that wrote the line campaigns in `term`
         LeaderElected, ///< `leaderId` leads in `term`
-        LeaderLost,    ///< the writer, now at `term`, no longer sees `leaderId` as the leader
-        SlowSync,      ///< writing the log to disk took `seconds`
-        SlowRequest,   ///< "request stats": it has a `client`
-        SlowApply,     ///< "apply request took too long": it has none, and may be the same request
+        LeaderLost,    ///< the logging member, now at `term`, has lost its leader `leaderId`
+        SlowSync,      ///< a WAL fsync took `seconds`
+        SlowRequest,   ///< a "request stats" line, which names the `client`
+        SlowApply,     ///< "apply request took too long": no client; a SlowRequest may report it again
         Panic,         ///< a panic or a fatal error; `words` is its message
         AlarmRaised,   ///< the member `alarmedId` has the alarm that `words` names
-        AlarmCleared,  ///< the same
-        Compacted,     ///< the writer has finished the compaction at `revision`
-        Defragmented,  ///< the writer's file has shrunk by `bytes`
+        AlarmCleared,  ///< the alarm `words` of the member `alarmedId` was disarmed
+        Compacted,     ///< the logging member has finished the compaction at `revision`
+        Defragmented,  ///< the logging member's database file has shrunk by `bytes`
     };
 
     Kind kind = Kind::NotUnderstood;
     std::optional<qint64> time = {}; ///< milliseconds since 1970
-    bool isZoneAssumed = false;      ///< neither the line nor its frame names a time zone
-    bool hasFraction = false;        ///< else `time` is only the earliest that is possible within its second
-    bool lacksYear = false;          ///< there is no `time` because its frame names no year
-    /// The frame's name for the writer, where several logs stand in one file: a host, a Pod or a container.
+    bool isZoneAssumed = false;      ///< neither the line nor its prefix has a time zone
+    bool hasFraction = false;        ///< false = `time` has whole seconds, and may be up to 1 s early
+    bool lacksYear = false;          ///< `time` is empty because the syslog prefix has no year
+    /// The host, Pod or container that the line's prefix names. It separates several logs within one file.
     QByteArray origin = {};
     QByteArray member = {};
-    quint64 memberId = 0; ///< of the writer
+    quint64 memberId = 0; ///< the member that wrote the line
     QByteArray version = {};
     quint64 leaderId = 0;
     quint64 alarmedId = 0;
@@ -64,18 +64,19 @@ struct LogLine
     QByteArray call = {};                           ///< as in gRPC: "Range", "Put", "Txn"
     QByteArray key = {};                            ///< the first key of the request; never a value
     bool hasRangeEnd = false;                       ///< `key` is the start of a range
-    qint64 bytes = 0;                               ///< of request and answer together
-    QByteArray words = {};                          ///< at most 200 bytes
+    qint64 bytes = 0;                               ///< the size of request and response together
+    QByteArray words = {};                          ///< a signal, alarm or panic message; at most 200 bytes
     std::shared_ptr<const LogWarning> warning = {}; ///< only for Other, Identity and Panic; may be null
-    bool isQuoted = false; ///< it was found inside a quoted string of an unknown format
-    bool isCut = false;    ///< NotUnderstood because its end is missing, or is in the next lines
-    int joinedLines = 0;   ///< so many lines before it, which were NotUnderstood, are its first parts
-    /// With `isCut`: the Panic, if the line's start shows one. It counts unless the line is rejoined.
+    bool isQuoted = false; ///< the record was found inside a quoted string of an unknown format
+    bool isCut = false;    ///< the line is NotUnderstood because it is cut off or wrapped
+    int joinedLines = 0; ///< this line was rejoined with this many preceding lines, which were NotUnderstood
+    /// Set if a cut-off line begins like a panic. That panic counts unless later lines complete the line.
     std::shared_ptr<const LogLine> cutPanic = {};
 };
 
-/// Reads the lines of one file in their order: etcd's JSON, console and older text formats, and PD's. A
-/// line may have any prefix or quoting. Another program's panic is NotUnderstood, if the prefix names it.
+/// Parses the lines of one file in order. It knows etcd's JSON, console and older text formats, and that of
+/// TiKV's PD. A line may have any prefix or quoting. A warning or panic is NotUnderstood if its prefix names
+/// a program other than etcd.
 class LogLineReader final
 {
     Q_DISABLE_COPY_MOVE(LogLineReader)
@@ -86,10 +87,10 @@ public:
     explicit LogLineReader(int utcOffset = 0, int year = 0);
     ~LogLineReader();
 
-    /// `line` has no line end. A runtime may split a long line; then all parts but the last are Blank.
+    /// `line` has no line end. If a container runtime has split a line, all parts but the last are Blank.
     [[nodiscard]] LogLine read(QByteArrayView line);
-    /// The line of the last read() without its frame, and with its earlier parts. The console format and PD's
-    /// come as JSON. Valid as long as that line, and until the next read().
+    /// The text of the last read(), without its prefix, and rejoined if it was split or wrapped. The console
+    /// and PD formats are converted to JSON. Valid until the next read(), and only while that line exists.
     [[nodiscard]] QByteArrayView text() const;
 
 private:

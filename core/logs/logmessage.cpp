@@ -13,14 +13,14 @@ namespace {
 
 constexpr size_t maxWordsSize = 200;
 
-/// A field of protobuf text. Up to etcd 3.6 a message is in <>, from 3.7 on also in {}.
+/// A field in protobuf's text format. Nested messages are in <>, and from etcd 3.7 on also in {}.
 struct ProtoField
 {
     std::string_view name = {};
-    std::string_view value = {}; ///< of a number, or of a string with its escapes
+    std::string_view value = {}; ///< digits, or a string without quotes that is still escaped
 };
 
-/// Takes the next field at any depth, and keeps `depth` at that of the field.
+/// Removes the next field from `text`, however deeply it is nested. `depth` tracks the nesting level.
 std::optional<ProtoField> takeProtoField(std::string_view &text, qint64 &depth)
 {
     const auto isFieldByte = [](char c) { return isLetter(c) || isDigit(c) || c == '_'; };
@@ -35,7 +35,7 @@ std::optional<ProtoField> takeProtoField(std::string_view &text, qint64 &depth)
             return ProtoField{.name = name, .value = quoted ? *quoted : takeWhile(text, isDigit)};
         }
         if (c == '"')
-            break; // a string without an end; what is in it must not be taken for fields
+            break; // an unterminated string, whose content must not be parsed as fields
         if (c == '<' || c == '{')
             ++depth;
         else if (c == '>' || c == '}')
@@ -45,13 +45,13 @@ std::optional<ProtoField> takeProtoField(std::string_view &text, qint64 &depth)
     return std::nullopt;
 }
 
-/// The key of a role's permission is not a key that was asked for.
+/// Whether the call reads or writes keys. Other calls, such as for permissions, have a "key" field too.
 bool isCallWithKey(std::string_view call)
 {
     return call == "Range" || call == "Put" || call == "Txn" || call == "DeleteRange";
 }
 
-/// The usual calls need no memory of their own.
+/// Returns the most common call names as literals, which saves an allocation per line.
 QByteArray bytesOfCall(std::string_view call)
 {
     return call == "Range" ? QByteArrayLiteral("Range")
@@ -124,7 +124,7 @@ std::string_view addressWithoutPort(std::string_view remote)
 {
     if (take(remote, "["))
         return before(remote, "]");
-    if (contains(remote, " ")) // "No remote client info."
+    if (contains(remote, " ")) // etcd has logged "No remote client info."
         return {};
     return remote.substr(0, remote.rfind(':'));
 }
@@ -159,7 +159,7 @@ bool beginsUserData(std::string_view head, std::string_view rest)
         return true;
     if (!isLetter(c) && isLetter(head.back()) && endsWithDataWord(head))
         return true;
-    if (take(rest, "://")) // a URL with a password
+    if (take(rest, "://")) // a URL counts only if it has a user or password
         return contains(before(rest, " "), "@");
     // Go prints bytes as [47 97].
     return take(rest, "[") && !takeWhile(rest, isDigit).empty() && rest.starts_with(' ');
@@ -186,7 +186,7 @@ void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLi
     if (!isCallWithKey({line.call.constData(), size_t(line.call.size())}))
         return;
     readFirstKey(warning.request, keyBuffer, line);
-    // The line has no size of the request, only of its values.
+    // The line does not give the size of the request, so add up the sizes of its values.
     if (!warning.isReadOnly)
         line.bytes += sumOfFields(warning.request, "value_size", false);
 }
@@ -217,8 +217,7 @@ bool readRaftMessage(std::string_view message, LogLine &line)
     const std::optional<quint64> writer = takeNumber<quint64>(message, 16);
     if (!writer || !take(message, " "))
         return false;
-    // "is starting a new election" is left out: it has the old term, and with pre-vote no election need
-    // follow.
+    // "is starting a new election" is ignored. It has the old term, and pre-vote may prevent the election.
     if (message.starts_with("became candidate at term ")) {
         line.kind = LogLine::Kind::Election;
     } else if (take(message, "elected leader ")) {

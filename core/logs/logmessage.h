@@ -8,7 +8,7 @@
 #include <string_view>
 #include <unordered_map>
 
-/// The parts of messages that are the same in JSON and in text.
+/// Parsers for the parts of log messages that are the same in the JSON and the text format.
 namespace etcdscope::logscan {
 
 /// Memory that is reused from line to line.
@@ -16,7 +16,7 @@ struct Buffers
 {
     std::string request;
     std::string key;
-    std::string warning; ///< a key of `warnings`
+    std::string warning; ///< the buffer in which a key of the cache `warnings` is built
     std::unordered_map<std::string, std::shared_ptr<const LogWarning>> warnings;
 };
 
@@ -38,21 +38,22 @@ struct ApplyWarning
     std::string_view response = {};
 };
 
-/// These three make `line` NotUnderstood where the duration cannot be read.
+/// These three functions set `line.kind` to NotUnderstood if the duration cannot be parsed.
 void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine &line);
 void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line);
 void readSlowSync(std::string_view took, LogLine &line);
 
 /// `alarm` begins with the name of the alarm.
 void readAlarm(LogLine::Kind kind, std::string_view alarm, quint64 member, LogLine &line);
-/// Leaves `line` as it is where the revision cannot be read.
+/// Makes `line` a Compacted line. Leaves it unchanged if `revision` cannot be parsed.
 void readCompaction(std::string_view revision, LogLine &line);
 
 /// Reads what raft says about elections and leaders. False, with `line` unchanged, for other messages.
 [[nodiscard]] bool readRaftMessage(std::string_view message, LogLine &line);
-/// Whether `rest` may begin with the data of a user. `head` is what precedes it, and neither is empty.
+/// Whether `rest` may begin with user data, such as a key, a value or a secret. `head` is the text before
+/// `rest`. Neither may be empty.
 [[nodiscard]] bool beginsUserData(std::string_view head, std::string_view rest);
-/// Keeps `message` up to where it may begin to quote a request, a key or a secret.
+/// Makes `line` a Panic whose `words` are `message`, cut where it may begin to quote user data.
 void readPanic(std::string_view message, LogLine &line);
 /// The name in "{Name:m1 ClientURLs:[…]}".
 [[nodiscard]] QByteArray nameInAttributes(std::string_view attributes);

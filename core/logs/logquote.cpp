@@ -20,7 +20,7 @@ constexpr size_t maxQuotedLines = 1'000;
 constexpr qsizetype maxQuotedBytes = 1'000;
 constexpr const char *quoteMask = "\xe2\x80\xa2\xe2\x80\xa2\xe2\x80\xa2\xe2\x80\xa2";
 
-/// The members of a JSON line that never have the data of a user. All others are covered.
+/// Whether this field of a JSON log line never holds user data. The values of all other fields are masked.
 bool isHarmlessMember(std::string_view name)
 {
     constexpr std::array names{"level",
@@ -111,7 +111,7 @@ QByteArray coveredLogLine(QByteArrayView text, const LogLine &line)
     QByteArray covered =
         isJson ? coveredJson(view, line.kind != Other && line.kind != Identity && line.kind != Panic)
                : coveredWords(view);
-    // These stand in or after the covered request.
+    // The mask has hidden the call, key and duration along with the request. So append them in brackets.
     if (isLineOfRequest(line)) {
         covered.append("  [")
             .append(line.call)
@@ -126,7 +126,7 @@ LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &dig
                      bool wantsOnlyRequests, const LogOptions &options)
 {
     LogQuote quote;
-    qint64 latest = filter.end; // later lines would be left out
+    qint64 latest = filter.end; // lowered once the quote is full, so that later lines are skipped
     for (size_t i = 0; i < std::min(sources.size(), digest.files.size()); ++i) {
         const LogSource &source = sources[i];
         const LogFileFacts &file = digest.files[i];

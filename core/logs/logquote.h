@@ -9,29 +9,29 @@
 
 namespace etcdscope {
 
-/// Some lines of logs, to be shown. Never write them to a file: they may have values and secrets.
+/// Log lines for Show Log Lines. Never write them to a file: they may contain values and secrets.
 struct LogQuote
 {
     struct Line
     {
         qint64 time = 0;         ///< 0 = none
-        QString writer = {};     ///< the frame's name for the writer, else the name of the file
-        QByteArray text = {};    ///< without its frame; at most 1,000 bytes, and then "…"
-        QByteArray covered = {}; ///< the same, with dots in place of all that may be a value or a secret
+        QString writer = {};     ///< the host, Pod or container in the line's prefix, else the file name
+        QByteArray text = {};    ///< without its prefix; cut with "…" after 1,000 bytes
+        QByteArray covered = {}; ///< `text`, with dots in place of anything that may be a value or a secret
     };
 
     std::vector<Line> lines = {};          ///< oldest first; at most 1,000
     bool hasMore = false;                  ///< later lines are left out
-    std::vector<LogFileFacts> faulty = {}; ///< only `path` and `fault`
+    std::vector<LogFileFacts> faulty = {}; ///< the files with read errors; only `path` and `fault` are set
 };
 
-/// Reads the lines of the filter's times again, from the files that have its member. A line without a time
-/// goes with the line before it. `sources` are those of the digest's files, in their order. Blocks.
+/// Rereads the logs of the filter's member, and returns the lines in the filter's time range. A line without
+/// a time gets that of the previous line. `sources` correspond to `digest.files`, in order. Blocks.
 [[nodiscard]] LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &digest,
                                    const LogFilter &filter, bool wantsOnlyRequests,
                                    const LogOptions &options = {});
 
-/// What LogQuote::Line::covered has for `text`, which `line` was read from.
+/// Masks possible values and secrets in `text`, for LogQuote::Line::covered. `line` is the parsed `text`.
 [[nodiscard]] QByteArray coveredLogLine(QByteArrayView text, const LogLine &line);
 
 } // namespace etcdscope

@@ -38,13 +38,13 @@ std::optional<RecordHead> takeConsoleHead(std::string_view &text)
     if (head.time.empty() || !isLevelWord(head.level = takeWord(text)))
         return std::nullopt;
     head.caller = takeWord(text);
-    if (!contains(head.caller, ".go:")) // that was the name of the logger
+    if (!contains(head.caller, ".go:")) // that word was the logger's name, and the caller follows it
         head.caller = takeWord(text);
     takeSpaces(text);
     return contains(head.caller, ".go:") ? std::optional(head) : std::nullopt;
 }
 
-/// "[2026/03/11 09:10:00.000 +00:00] [INFO] [etcd.go:300]"
+/// Parses the start of a line of TiKV's PD: "[2026/03/11 09:10:00.000 +00:00] [INFO] [etcd.go:300]"
 std::optional<RecordHead> takePdHead(std::string_view &text)
 {
     const auto takeField = [&text] {
@@ -100,8 +100,8 @@ bool beginsTextRecord(std::string_view text)
     return isOfRaft || beginsWithLevel(rest) || isConsoleLine(text);
 }
 
-/// The last name in a prefix is taken as the program, and the one before as its host or Pod. That fits
-/// syslog's "host etcd[7]:", stern's "pod container" and Talos' "node:".
+/// Guesses the program and host from a prefix of unknown format: the last name is the program, and the one
+/// before is its host or Pod. That fits syslog's "host etcd[7]:", stern's "pod container" and Talos' "node:".
 void readUnknownPrefix(std::string_view prefix, Frame &frame)
 {
     std::string_view origin;
@@ -154,7 +154,7 @@ bool RecordFinder::find(Frame &frame)
     frame.isOfEtcd = frame.isOfEtcd || found.isOfEtcd;
     frame.isQuoted = found.isQuoted;
     if (found.isOfEtcd && !frame.time && !frame.yearlessTime)
-        frame.yearlessTime.emplace(); // the journal has a date, but in an unknown language or format
+        frame.yearlessTime.emplace(); // the line has a date, but in an unknown language or format
     return true;
 }
 
@@ -166,7 +166,7 @@ bool RecordFinder::findIn(std::string_view text, size_t depth, Frame &found)
         readUnknownPrefix(text.substr(0, begin), found);
         return true;
     };
-    constexpr int maxObjects = 16; // each try may read the rest of the line
+    constexpr int maxObjects = 16; // limits the attempts, because each may scan the rest of the line
     size_t at = text.find("{\"");
     for (int tries = 0; at != std::string_view::npos && tries < maxObjects; ++tries) {
         const std::string_view rest = text.substr(at);
@@ -177,7 +177,7 @@ bool RecordFinder::findIn(std::string_view text, size_t depth, Frame &found)
         at = text.find("{\"", at + 1);
     }
     const bool mayUnquote = depth < m_unquoted.size();
-    if (mayUnquote && contains(text, R"({""level"")")) { // a cell of CSV
+    if (mayUnquote && contains(text, R"({""level"")")) { // a CSV cell, whose quotes are doubled
         std::string &cell = m_unquoted[depth];
         cell.clear();
         for (at = 0; at < text.size(); at += text.substr(at).starts_with("\"\"") ? 2 : 1)
@@ -198,7 +198,7 @@ bool RecordFinder::findIn(std::string_view text, size_t depth, Frame &found)
         } else if (at == 0 || !isNameByte(text[at - 1])) {
             if (beginsTextRecord(rest))
                 return accept(at, rest);
-            // To journald, etcd 3.4 sends the message alone.
+            // Under journald, etcd 3.4 logs no time or level. So "etcd[PID]: " is the only sign of it.
             found.isOfEtcd = take(rest, "etcd[") && !takeWhile(rest, isDigit).empty() && take(rest, "]: ");
             if (found.isOfEtcd)
                 return accept(text.size() - rest.size(), rest);
@@ -234,13 +234,13 @@ std::string_view asJsonRecord(std::string_view text, std::string &buffer)
         }
         json += rest.starts_with(']') ? "}" : "";
     } else {
-        // A paste may have spaces in place of the tabs.
+        // The JSON fields follow a tab, or a space in pasted text.
         const size_t fields = std::min(rest.find("\t{\""), rest.find(" {\""));
         appendJsonString(json, withoutTrailingSpace(rest.substr(0, fields)));
         json += fields == std::string_view::npos ? "}" : ",";
         json += fields == std::string_view::npos ? "" : rest.substr(fields + 2);
     }
-    return buffer = std::move(json); // only now, because `text` may lie in `buffer`
+    return buffer = std::move(json); // `buffer` is assigned last, because `text` may point into it
 }
 
 } // namespace etcdscope::logscan

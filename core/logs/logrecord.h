@@ -9,18 +9,18 @@
 
 namespace etcdscope::logscan {
 
-/// Finds etcd's record in a line whose frame is unknown: after any prefix, and inside quoted strings.
+/// Finds etcd's record in a line of unknown format: after any prefix, and inside quoted strings.
 class RecordFinder final
 {
 public:
-    /// Narrows `frame.text` to the record, which may be cut off, and takes the writer's names from the text
-    /// around it. False if there is none. The views are valid until the next call.
+    /// Narrows `frame.text` to etcd's record, which may be cut off. Sets `origin` and `program` from the text
+    /// around the record. Returns false if there is no record. The views are valid until the next call.
     [[nodiscard]] bool find(Frame &frame);
 
 private:
     [[nodiscard]] bool findIn(std::string_view text, size_t depth, Frame &found);
 
-    std::array<std::string, 5> m_unquoted; ///< one for each level of quoting
+    std::array<std::string, 5> m_unquoted; ///< a buffer for each level of quoting
 };
 
 /// Fills an empty `origin` and `program` from the fields of a log collector, such as `"pod":"etcd-0"`.

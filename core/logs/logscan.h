@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-/// The steps from which the readers of log lines are made. A function named take… removes what it has read
-/// from the front of `text`, and leaves `text` as it was when it fails.
+/// Small building blocks for parsing log lines. A function named take… removes what it has read from the
+/// front of `text`, and leaves `text` unchanged when it fails.
 namespace etcdscope::logscan {
 
 [[nodiscard]] constexpr bool isDigit(char c)
@@ -24,7 +24,7 @@ namespace etcdscope::logscan {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/// Of a host, a program or a flag.
+/// Whether `c` can be part of the name of a host, a program or a flag.
 [[nodiscard]] constexpr bool isNameByte(char c)
 {
     return isLetter(c) || isDigit(c) || c == '.' || c == '-' || c == '_';
@@ -81,7 +81,7 @@ inline void takeSpaces(std::string_view &text)
     takeWhile(text, [](char c) { return c == ' ' || c == '\t'; });
 }
 
-/// Also takes the spaces before the word.
+/// Skips spaces and tabs, then removes and returns the next word.
 inline std::string_view takeWord(std::string_view &text)
 {
     takeSpaces(text);
@@ -118,21 +118,21 @@ template<typename Number>
     return std::nullopt;
 }
 
-/// What follows the first `mark`; empty without one.
+/// The text after the first `mark`, or an empty text if there is no `mark`.
 [[nodiscard]] inline std::string_view after(std::string_view text, std::string_view mark)
 {
     const size_t at = text.find(mark);
     return at == std::string_view::npos ? std::string_view() : text.substr(at + mark.size());
 }
 
-/// What precedes the first `mark`; everything without one.
+/// The text before the first `mark`, or all of `text` if there is no `mark`.
 [[nodiscard]] inline std::string_view before(std::string_view text, std::string_view mark)
 {
     return text.substr(0, text.find(mark));
 }
 
-/// The count at the front of `text`. It is 0 for the -1 that etcd logs for "unknown", and small enough to be
-/// summed.
+/// Parses a count at the front of `text`. etcd's -1 for "unknown" gives 0. So does a number above 32 bits, so
+/// that sums cannot overflow.
 [[nodiscard]] inline qint64 countOf(std::string_view text)
 {
     return takeNumber<quint32>(text).value_or(0);

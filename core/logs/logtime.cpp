@@ -12,7 +12,7 @@ namespace {
 
 constexpr qint64 millisecondsPerDay = 86'400'000;
 
-/// Negative unless both bytes are digits.
+/// The number from the two digits at `at`, or -1 if there are not two digits.
 int twoDigitsAt(std::string_view text, size_t at)
 {
     if (at + 2 > text.size() || !isDigit(text[at]) || !isDigit(text[at + 1]))
@@ -51,7 +51,7 @@ std::optional<Time> takeTimeOfDay(std::string_view &text)
     return time;
 }
 
-/// In minutes east of UTC.
+/// Parses "Z", "+01:00" or "-0100", and returns the offset in minutes east of UTC.
 std::optional<int> takeZoneOffset(std::string_view &text)
 {
     if (take(text, "Z"))
@@ -72,7 +72,7 @@ std::optional<int> takeZoneOffset(std::string_view &text)
 
 std::optional<Time> YearlessTime::following(qint64 earlier) const
 {
-    // The clocks of several hosts differ, and `journalctl -r` goes backwards.
+    // Allow a date up to a month before `earlier`: host clocks differ, and `journalctl -r` goes backwards.
     const qint64 earliest = earlier - 31 * millisecondsPerDay;
     const std::chrono::year_month_day date{
         std::chrono::sys_days(std::chrono::days(earliest / millisecondsPerDay))};
@@ -126,7 +126,8 @@ std::optional<YearlessTime> takeYearlessTime(std::string_view &text)
     if (!ofDay)
         return std::nullopt;
     text = rest;
-    // journalctl writes the month in the user's language. Such a frame is still a frame, but has no date.
+    // journalctl writes the month in the user's language. An unknown month gives 0: the prefix is still
+    // removed, but yields no date.
     return YearlessTime{
         .month = month == std::string_view::npos ? 0 : int(month / 4) + 1, .day = day, .ofDay = *ofDay};
 }
@@ -137,7 +138,7 @@ std::optional<Time> timeOfNumber(std::string_view text)
     constexpr double year10000 = 253'402'300'800;
     if (!(seconds > 0 && seconds < year10000))
         return std::nullopt;
-    // The nearest double to ….123 may lie just below it.
+    // Add a little before truncating, because the nearest double to 1.123, say, may lie just below it.
     return Time{.milliseconds = qint64(seconds * 1000 + 0.0005), .hasZone = true, .hasFraction = true};
 }
 

@@ -10,9 +10,9 @@ namespace etcdscope::logscan {
 
 struct Time
 {
-    qint64 milliseconds = 0; ///< since 1970; without a zone, as if the clock showed UTC
+    qint64 milliseconds = 0; ///< since 1970; a time without a zone is stored as if it were UTC
     bool hasZone = false;
-    bool hasFraction = false; ///< false = it may be up to a second early
+    bool hasFraction = false; ///< false = whole seconds only, so up to a second too early
 };
 
 /// A time as syslog writes it, without year and zone.
@@ -22,8 +22,8 @@ struct YearlessTime
     int day = 0;
     Time ofDay = {};
 
-    /// Completes the year from the time of an earlier line. That line is taken to be less than eleven months
-    /// older.
+    /// Guesses the year from `earlier`, the time of a previous line. That line is assumed to be less than
+    /// eleven months older.
     [[nodiscard]] std::optional<Time> following(qint64 earlier) const;
     [[nodiscard]] std::optional<Time> inYear(int year) const;
 };

@@ -9,7 +9,7 @@
 namespace etcdscope::logscan {
 namespace {
 
-// Errors can quote anything, so only these fixed phrases of the system, Go and etcd are taken from them.
+// An error can quote any data, so only these fixed phrases of the system, Go and etcd are reported as causes.
 constexpr std::string_view certificateCauses =
     "certificate has expired or is not yet valid|certificate signed by unknown authority|bad certificate|"
     "unknown certificate authority|expired certificate|certificate specifies an incompatible key usage|"
@@ -28,7 +28,7 @@ constexpr std::string_view otherCauses =
     "leader changed|no leader|too many requests|request is too large|required revision has been compacted|"
     "requested lease not found|invalid auth token|authentication failed|cluster cannot be downgraded";
 
-/// The first of the phrases, which "|" separates, that `text` has.
+/// Returns the first of the "|"-separated `phrases` that occurs in `text`, or an empty text.
 std::string_view phraseIn(std::string_view text, std::string_view phrases)
 {
     for (; !phrases.empty(); phrases = after(phrases, "|")) {
@@ -53,7 +53,8 @@ QByteArray maskedMessage(std::string_view text)
         const std::string_view name = isFlag ? takeWhile(rest, isFlagByte) : takeWhile(rest, isWordByte);
         std::string_view label = std::string_view(previous).substr(0, previous.find_last_not_of(":=s") + 1);
         label.remove_prefix(label.find_last_of("-_(") + 1);
-        // "simple token is not signed" is a sentence, but "bad token abc" has a secret.
+        // Masking starts after a word such as "token", unless a sentence continues there. For example,
+        // "simple token is not signed" is harmless, but "bad token abc" has a secret.
         const bool continuesSentence =
             !previous.ends_with(':') && isOneOf(name, {"is", "was", "has", "does", "to", "for", "from", "in",
                                                        "on", "and", "file", "sent"});
@@ -72,7 +73,7 @@ QByteArray maskedMessage(std::string_view text)
     return wordsOf(masked).trimmed();
 }
 
-/// The error with the name of its flag or variable, but without the value.
+/// Reduces a flag error to its masked message and the name of the flag or variable, without the value.
 QByteArray causeOfFlagError(std::string_view error)
 {
     if (contains(error, " is not a valid flag"))
@@ -93,7 +94,7 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
         .level = level,
         .message = maskedMessage(message),
         .cause = bytesOf(certificateCause.empty() ? phraseIn(whole, otherCauses) : certificateCause)};
-    // A quoted key or value must not pass for etcd's own words.
+    // Search only before the first quote, so that a quoted key or value cannot pass for etcd's own words.
     const auto says = [own = before(whole, "\"")](std::string_view phrases) {
         return !phraseIn(own, phrases).empty();
     };
@@ -129,7 +130,7 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
     constexpr size_t maxCached = 1'000;
     message = message.substr(0, maxText);
     error = error.substr(0, maxText);
-    // A member in trouble repeats a few lines millions of times.
+    // Cache the result, because a member in trouble repeats a few lines millions of times.
     buffers.warning.assign(1, char(level)).append(message).append(1, '\0').append(error);
     if (buffers.warnings.size() > maxCached)
         buffers.warnings.clear();

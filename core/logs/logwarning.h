@@ -7,7 +7,7 @@
 
 namespace etcdscope::logscan {
 
-/// Sets `line.warning` from a message and the error that it has apart, if any. Both are unescaped.
+/// Sets `line.warning` from a message and its separate error field, which may be empty. Both are unescaped.
 void readWarning(LogLevel level, std::string_view message, std::string_view error, Buffers &buffers,
                  LogLine &line);
 /// Whether Go's flag parser wrote `text`. It prints plain text before etcd has a logger.

@@ -62,16 +62,17 @@ int LogWriters::writerOf(const LogLine &line)
 
 void LogWriters::resolve()
 {
-    // An origin is the same in all files. Lines without one belong together only within their file.
+    // Lines with the same origin (host, Pod or container) belong together across files. Lines without an
+    // origin belong together only within their file.
     using Source = std::pair<int, QByteArray>;
     const auto sourceOf = [](const Writer &writer) {
         return Source(writer.origin.isEmpty() ? writer.file : -1, writer.origin);
     };
-    std::map<Source, quint64> ids; // 0 = several
+    std::map<Source, quint64> ids; // the member id of each source; 0 if it has several
     for (const Writer &writer : m_writers) {
         if (writer.id == 0)
             continue;
-        // A member may have been renamed. The choice must not depend on the order of the files.
+        // A renamed member has several names. Use the greatest, so that the file order does not matter.
         if (writer.name > m_names.value(writer.id))
             m_names.insert(writer.id, writer.name);
         if (quint64 &id = ids.try_emplace(sourceOf(writer), writer.id).first->second; id != writer.id)
@@ -134,7 +135,7 @@ QStringList LogWriters::membersIn(int file) const
 
 std::map<int, int> LogWriters::overlappingFiles() const
 {
-    std::map<QString, std::map<int, Writer>> members; // by name and file, with all runs as one
+    std::map<QString, std::map<int, Writer>> members; // by name and file; all runs merged
     for (const Writer &writer : m_writers) {
         if (writer.end == 0)
             continue;

@@ -14,29 +14,31 @@
 
 namespace etcdscope {
 
-/// Who wrote the lines of some logs. A writer is one run of one member in one file. Few lines name their
-/// member, and the name may come later or in another file, so writers are numbers until resolve().
+/// Works out which member wrote each log line. A writer is one run of one member in one file. Few lines name
+/// their member, and the name may come later or in another file. So writers are just numbers until
+/// resolveMembers() is called.
 class LogWriters final
 {
 public:
-    /// `member` is the name for its writers of which nothing is known; it may be empty.
+    /// `member` is the name that the user has entered for lines that identify no member. It may be empty.
     void beginFile(const QString &path, const QString &member);
-    /// Takes every line that was understood, in order.
+    /// Returns the number of the line's writer. Call this for every understood line, in order.
     [[nodiscard]] int writerOf(const LogLine &line);
-    /// Once, after the last file and before any of the functions below.
+    /// Call this once, after the last file and before any of the functions below.
     void resolve();
 
-    /// The same number for all writers that are known to be one member.
+    /// Returns the same number for all writers that are known to be the same member.
     [[nodiscard]] int memberOf(int writer) const { return m_writers[writer].member; }
     [[nodiscard]] quint64 idOf(int writer) const { return m_writers[writer].id; }
     [[nodiscard]] int fileOf(int writer) const { return m_writers[writer].file; }
-    /// As LogEvent::member.
+    /// The writer's name as in LogEvent::member.
     [[nodiscard]] QString nameOf(int writer) const;
     [[nodiscard]] QString nameOfId(quint64 id) const;
     [[nodiscard]] QString fileNameOf(int writer) const;
-    /// Files are numbered from 0 as they were begun.
+    /// The names of the members that wrote a file. Files are numbered from 0, in the order of beginFile().
     [[nodiscard]] QStringList membersIn(int file) const;
-    /// For each file that has one, an earlier file as in LogFileFacts::overlaps. Touching is no overlap.
+    /// Maps a file to an earlier file that overlaps it, see LogFileFacts::overlaps. Two files do not overlap
+    /// if one only begins at the time where the other ends.
     [[nodiscard]] std::map<int, int> overlappingFiles() const;
 
 private:
@@ -48,7 +50,7 @@ private:
         quint64 id = 0;
         int member = 0;
         bool hasStarted = false;
-        qint64 begin = std::numeric_limits<qint64>::max(); // it has certainly begun to write by then
+        qint64 begin = std::numeric_limits<qint64>::max(); // first line's time, whole seconds rounded up
         qint64 end = 0;
     };
 
@@ -56,9 +58,9 @@ private:
 
     std::vector<Writer> m_writers;
     QStringList m_fileNames;
-    QByteArrayList m_givenNames;      // by file
-    QHash<QByteArray, int> m_current; // by origin, in this file
-    int m_unknown = 0;                // of this file, for writers beyond the limit
+    QByteArrayList m_givenNames;      // the `member` of beginFile(), by file
+    QHash<QByteArray, int> m_current; // the latest writer of each origin in the current file
+    int m_unknown = 0;                // the current file's fallback writer, once there are too many writers
     QHash<quint64, QByteArray> m_names;
 };
 

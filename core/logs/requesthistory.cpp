@@ -12,14 +12,15 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxRequestPoints = 20'000;
-constexpr qint64 maxPointWidth = 86'400'000LL * 365 * 10'000; // then each writer has one point
+constexpr qint64 maxPointWidth = 86'400'000LL * 365 * 10'000; // 10,000 years: one point per writer
 constexpr size_t maxKeptRequests = 500'000;
 constexpr size_t maxKeptGroups = 40'000;
 
 bool lacksRequests(const LogDigest &digest, const LogFilter &filter)
 {
     const double cutoff = digest.kept.cutoffSeconds;
-    if (cutoff < 0 || (filter.covers(0) && digest.kept.hasRequestsWithoutTime)) // these have no points
+    // Requests without a time have no chart points to check, so assume that some of them were dropped.
+    if (cutoff < 0 || (filter.covers(0) && digest.kept.hasRequestsWithoutTime))
         return cutoff >= 0;
     return std::ranges::any_of(digest.slowest, [&](const SlowRequestSeries &series) {
         return (filter.member.isEmpty() || filter.member == series.member) &&
@@ -58,7 +59,7 @@ void RequestHistory::add(const RequestGroupKey &key, const SlowRequestGroup &req
 
 void RequestHistory::addPoint(const SlowRequestPoint &point, int writer)
 {
-    // In a log that goes forward, the point is the last one or follows it.
+    // The last point is a good insertion hint, because a log usually goes forward in time.
     const auto last = m_points.empty() ? m_points.end() : std::prev(m_points.end());
     SlowRequestPoint &sum = m_points.try_emplace(last, {writer, point.begin / m_width}, point)->second;
     sum.begin = std::min(sum.begin, point.begin);

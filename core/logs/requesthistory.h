@@ -13,14 +13,14 @@ namespace etcdscope {
 
 class LogWriters;
 
-/// Keeps when the slow requests were, in bounded memory: the slowest of each moment, and single requests.
-/// With too many, the moments become longer, and the faster half of the requests leaves.
+/// Stores when the slow requests happened: as chart points with the slowest request of each interval, and as
+/// individual requests. To bound memory, it doubles the intervals and drops the faster half of the requests.
 class RequestHistory final
 {
 public:
-    /// In any order. `time` is 0 if the line has none.
+    /// Requests may be added in any order. `time` is 0 if the line has none.
     void add(const RequestGroupKey &key, const SlowRequestGroup &request, qint64 time, int writer);
-    /// Once, with resolved writers. Fills `slowest` and `kept`.
+    /// Call this once, after LogWriters::resolveMembers(). Fills the digest's `slowest` and `kept`.
     void finish(const LogWriters &writers, LogDigest &digest);
 
 private:
@@ -31,7 +31,7 @@ private:
 
     Points m_points;
     qint64 m_width = 1'000;
-    KeptRequests m_kept; // until finish(), `member` is the writer
+    KeptRequests m_kept; // until finish(), a request's `member` holds the number of its writer
     QHash<RequestGroupKey, int> m_groups;
 };
 

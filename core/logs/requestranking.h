@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-/// Adds the figures of `part` to those of `sum`.
+/// Adds the count, duration and bytes of `part` to `sum`, and updates its slowest duration.
 void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part);
 
-/// The names of a group, for hash tables. QHash keeps no hashes, and would otherwise read the bytes of every
-/// key that it passes or moves.
+/// The client, call and folder of a group as a hash key. It stores its hash because QHash does not, and would
+/// otherwise read the bytes of every key that it compares or moves.
 struct RequestGroupKey
 {
     explicit RequestGroupKey(const SlowRequestGroup &group);
@@ -26,10 +26,11 @@ struct RequestGroupKey
     return key.hash ^ seed;
 }
 
-/// Sums up slow requests by client, call and folder, in bounded memory. When the table is full, its lighter
-/// half goes into the sum of the others. As in the Space-Saving algorithm, a new group is credited with the
-/// most time that it can have lost that way, so that a heavy group stays however late it comes. The credit is
-/// never shown: the figures of a group are at most the true ones, and the total is exact.
+/// Sums slow requests by client, call and folder, in bounded memory. When the table is full, the half of the
+/// groups with the least time is merged into "others". A new group may be one that was dropped earlier. So,
+/// as in the Space-Saving algorithm, it starts with a credit of the most time that it can have lost, and a
+/// heavy group stays however late it comes. The credit is never shown: a group's numbers are never too high,
+/// and the total is exact.
 class RequestRanking final
 {
 public:

@@ -24,7 +24,7 @@ constexpr size_t maxLinesAtEdges = 4'096;
 
 QByteArray requestFolderOf(const LogLine &line)
 {
-    // Kubernetes counts the objects of a resource with a range that lacks the last slash.
+    // Kubernetes counts objects with a range from a key such as "/registry/pods". Treat that key as a folder.
     const bool isResource = line.hasRangeEnd && namesResourceFolder(line.key);
     const QByteArray key = isResource ? QByteArray(line.key + '/') : line.key;
     qsizetype length = key.startsWith('/') ? 1 : 0;
@@ -70,7 +70,8 @@ void SlowRequests::add(const LogLine &line, int writer)
         return;
     if (!request.isApply && m_linesOfFile <= linesAtEdge && m_firstRequests.size() < maxLinesAtEdges)
         m_firstRequests.push_back(request);
-    // A client can give up while its write is applied, and then the apply is logged last. Not so a read.
+    // Wait for the request's other line. The apply of a write may be logged after the request, if the client
+    // gave up meanwhile. The apply of a read always comes first, so a Range request need not wait.
     if (request.isApply || line.call != "Range")
         wait(std::move(request));
 }
@@ -80,14 +81,14 @@ bool SlowRequests::areOne(const Request &apply, const Request &request)
     const auto gap = double(request.time - apply.time);
     if (gap < 0)
         return -gap < apply.group.seconds * 1000;
-    // The apply lies within the request. Some frames give whole seconds.
+    // The apply happens during the request. Allow more slack if both times have only whole seconds.
     const double slack = apply.time % 1000 == 0 && request.time % 1000 == 0 ? 1000 : 50;
     return gap <= request.group.seconds * 1000 + slack;
 }
 
 bool SlowRequests::takeOtherLineOf(const Request &line)
 {
-    // Of the applies that fit into a request the longest is taken, which leaves the others to shorter
+    // Pair a request with the longest apply that fits into it. That leaves the shorter applies for shorter
     // requests.
     const double longest =
         line.isApply ? std::numeric_limits<double>::infinity() : line.group.seconds + 0.001;

@@ -16,19 +16,20 @@ namespace etcdscope {
 class LogEvents;
 class LogWriters;
 
-/// Counts each slow request once. etcd logs a slow apply, and then the request with its client if the whole
-/// of it was slow enough too. So an apply waits for that line, and counts without a client if none comes.
+/// Counts each slow request once, although etcd may log it twice: first "apply request took too long", and
+/// then "request stats" with the client, if the whole request was slow enough too. So an apply line waits for
+/// its stats line, and counts without a client if none comes.
 class SlowRequests final
 {
 public:
     /// `events` is borrowed, and gets an entry for each request. For `times`, see LogOptions::requestTimes.
     SlowRequests(LogEvents &events, std::optional<LogFilter> times);
 
-    /// A SlowApply or a SlowRequest.
+    /// `line` must be a SlowApply or a SlowRequest.
     void add(const LogLine &line, int writer);
-    /// Also between the parts of a file that come out of order.
+    /// Call this after each file, and between the parts of a newest-first file that is reversed in parts.
     void endFile();
-    /// Once, with resolved writers, and before the events are finished.
+    /// Call this once, after LogWriters::resolveMembers() and before LogEvents::finish().
     void finish(const LogWriters &writers, LogDigest &digest);
 
 private:
@@ -38,7 +39,7 @@ private:
         size_t subject = 0; ///< a hash of call and key
         qint64 time = 0;
         int writer = 0;
-        bool isApply = false; ///< then it is not counted yet
+        bool isApply = false; ///< from an apply line, which is counted only if no stats line matches it
         int part = 0;         ///< how often endFile() was called before
     };
     using Place = std::tuple<int, size_t, bool, double, qint64>; // writer, subject, isApply, seconds, serial
@@ -54,9 +55,10 @@ private:
     RequestRanking m_ranking;
     RequestHistory m_history;
     std::map<Place, Request> m_waiting;
-    std::deque<std::pair<qint64, Place>> m_arrivals; // with their times
+    std::deque<std::pair<qint64, Place>> m_arrivals; // the keys of m_waiting with their times, oldest first
     qint64 m_serial = 0;
-    // A log may be rotated between the two lines of a request.
+    // A log may be rotated between the two lines of a request. So finish() pairs the last applies of each
+    // file with the first requests of the others.
     std::vector<Request> m_firstRequests;
     std::vector<Request> m_lastApplies;
     size_t m_linesOfFile = 0;

@@ -10,7 +10,7 @@
 namespace etcdscope::logscan {
 namespace {
 
-/// Takes the "W | " of capnslog.
+/// Removes the level, such as "W | ", that etcd's old logger capnslog writes, and returns it.
 std::optional<Level> takeLevel(std::string_view &text)
 {
     if (!beginsWithLevel(text))
@@ -23,7 +23,7 @@ std::optional<Level> takeLevel(std::string_view &text)
                            : Level::Other;
 }
 
-/// Takes "etcdserver/api: ".
+/// Removes a Go package prefix such as "etcdserver/api: ", if there is one.
 void takePackage(std::string_view &text)
 {
     std::string_view rest = text;
@@ -73,7 +73,7 @@ void readTextRequestStats(std::string_view message, Buffers &buffers, LogLine &l
                      buffers.key, line);
 }
 
-/// False for a message that says nothing of interest.
+/// Parses a message of the text format into `line`. Returns false if it is none of the known messages.
 bool readTextMessage(std::string_view message, Level level, Buffers &buffers, LogLine &line)
 {
     if (level == Level::Critical) {
@@ -85,7 +85,7 @@ bool readTextMessage(std::string_view message, Level level, Buffers &buffers, Lo
     } else if (level == Level::Warning && message.starts_with("start time = ")) {
         readTextRequestStats(message, buffers, line);
     } else if (take(message, "alarm disarmed ")) {
-        std::string_view member = after(message, "memberID:"); // decimal
+        std::string_view member = after(message, "memberID:"); // this id is decimal, not hexadecimal
         readAlarm(LogLine::Kind::AlarmCleared, after(message, "alarm:"),
                   takeNumber<quint64>(member).value_or(0), line);
     } else if (message.starts_with("alarm ") && contains(message, " raised by peer ")) {
@@ -149,7 +149,7 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
     if (time && !isOfEtcd)
         return std::nullopt;
 
-    // To journald, capnslog sends the message alone, so a line without a level is tried too.
+    // Under journald, etcd's old logger writes no time or level. So a line without a level is parsed too.
     std::string_view message = text;
     takePackage(message);
     const bool isRead = readTextMessage(message, level.value_or(frame.level), buffers, line);
@@ -157,7 +157,7 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
         line.kind = LogLine::Kind::Other;
     if (isOfGrpc && !text.starts_with("INFO: "))
         level = text.starts_with("ERROR: ") ? Level::Error : Level::Warning;
-    // etcd 3.4 logs a failed TLS handshake as information.
+    // etcd 3.4 logs a failed TLS handshake ("rejected connection") at the level info. Count it anyway.
     if (line.kind == LogLine::Kind::Panic ||
         (!isRead && isOfEtcd && (level != Level::Other || message.starts_with("rejected connection"))))
         readWarning(level.value_or(frame.level), isOfGrpc ? ofGrpc : message, {}, buffers, line);

@@ -7,8 +7,8 @@
 
 namespace etcdscope::logscan {
 
-/// Reads a line of capnslog (etcd 3.4 and older), of raft or of Go's runtime into `line`, and returns the
-/// time that it names.
+/// Parses a plain text line of etcd 3.4 and older, of raft or of Go's runtime into `line`. Returns the line's
+/// own time, if it has one.
 [[nodiscard]] std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &line);
 
 } // namespace etcdscope::logscan

@@ -19,16 +19,16 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype maxLeaders = 3'000;
-constexpr qsizetype comparedLeaderBytes = 128; // the watch cuts values
+constexpr qsizetype comparedLeaderBytes = 128; // the watch truncates values, so only a prefix is compared
 constexpr int maxVisitedAppKeys = 10'000;
 
-/// v2 has no versions, but tells whether a write replaced a key.
+/// Whether the change creates its key. v2 has no versions, but sets `impliesDirectories` only for a new key.
 bool createsKey(const EntryBatch::Item &item)
 {
     return !item.isDelete && (item.version == 1 || (item.version == 0 && item.impliesDirectories));
 }
 
-/// Events are saved. So they get a value only if it is a plain name, and no secret.
+/// Returns a leader key's value if it is a plain name and no secret, else nothing. Events are saved on disk.
 QString leaderName(const QByteArray &value, const AppObjectType &type)
 {
     static const QRegularExpression plain(QStringLiteral(R"(^[\w.:\[\]-]{1,64}\z)"));
@@ -45,7 +45,7 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
 {
     connect(&m_apps, &Apps::changed, this, &AppObserver::followApps);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
-        // A listing skips changes, so the leaders may be others afterwards.
+        // The feed skips changes while it lists the keys, so the known leaders may be out of date.
         if (const LiveFeed::State state = m_keys.feed().state();
             state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing)
             m_leaders.clear();
@@ -54,7 +54,8 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
     followApps();
 }
 
-/// Apps forgets an empty folder, but a service that keeps crashing comes back there.
+/// Adds the apps that are recognized now. An app whose folder has become empty stays here, although Apps
+/// forgets it, because a service that keeps crashing registers there again.
 void AppObserver::followApps()
 {
     if (m_installations.size() > Apps::maxFolders)
@@ -89,7 +90,8 @@ void AppObserver::readLeaders()
         });
     }
     const auto learn = [this](const Result<ReadResult> &read) -> Result<void> {
-        // Only the version that the index has is the one before the watch's next change.
+        // Use the value only if the index has the same revision of the key. Only then is it the value that
+        // the watch's next change replaces.
         const auto row = read && read->entry ? m_keys.index().find(read->entry->key) : std::nullopt;
         if (row && m_keys.index().row(*row).modRevision == read->entry->modRevision)
             m_leaders[read->entry->key] = {read->entry->value.left(comparedLeaderBytes),
@@ -177,7 +179,8 @@ void AppObserver::takeLeader(const Place &place, const EntryBatch::Item &item, Q
           .formerWords = leaderName(former, *place.type)});
 }
 
-/// The index has all of the changes already. So this counts what is left, and works out the earlier numbers.
+/// Queues a ServiceEmptied event for each revision that left the service without instances. The index already
+/// includes all `changes`. So this counts the remaining instances, and derives the earlier counts from that.
 void AppObserver::takeService(const Place &place, const std::vector<const EntryBatch::Item *> &changes)
 {
     const KeyIndex &index = m_keys.index();
@@ -201,7 +204,7 @@ void AppObserver::takeService(const Place &place, const std::vector<const EntryB
     qint64 keys = left + deleted - created;
     for (size_t i = 0; i < changes.size(); ++i) {
         keys += changes[i]->isDelete ? -1 : 1;
-        // A transaction may replace the last instance.
+        // Check only after a revision's last change, because a transaction may replace the last instance.
         const qint64 revision = changes[i]->modRevision;
         if (keys == 0 && changes[i]->isDelete &&
             (i + 1 == changes.size() || changes[i + 1]->modRevision != revision))

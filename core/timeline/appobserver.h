@@ -17,14 +17,14 @@ namespace etcdscope {
 class Apps;
 class KeySpace;
 
-/// The part of a KeysObserver that finds the events of apps in the watch: a leader was elected, changed or
-/// lost, or a service lost its last instance. It reads only leader keys, to learn who leads at the start.
+/// Finds events of recognized apps in the watch, for a KeysObserver: an app's leader was elected, changed or
+/// lost, or a service lost its last instance. It reads only the leader keys, to learn who leads at first.
 class AppObserver final : public QObject
 {
     Q_DISABLE_COPY_MOVE(AppObserver)
 
 public:
-    /// Within one period, further events are only counted, in one AppEventsOmitted.
+    /// The limits below apply to each period. Further events are only counted, in one AppEventsOmitted event.
     static constexpr qint64 period = qint64(10) * 60'000; ///< in milliseconds
     static constexpr int maxEventsOfKey = 20;
     static constexpr int maxEventsOfApp = 100;
@@ -32,11 +32,11 @@ public:
     /// `publish` adds an event and sets its id, or updates the event with that id. `keys` is borrowed.
     AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> publish);
 
-    /// Call this right after the index has taken `changes`. Times are milliseconds since 1970.
+    /// Call this right after the index has applied `changes`. Times are milliseconds since 1970.
     void take(const WatchedChanges &changes, qint64 now, bool isLate);
-    /// Publishes what take() has found. Call it later, when the feed's clock can date the changes.
+    /// Publishes the events from addChanges(). Call it a moment later, when RevisionClock can date them.
     void flush();
-    /// The store has another history.
+    /// Publishes the queued events, and forgets all apps and leaders. Call it after the cluster was restored.
     void forget();
     /// Whether leader keys are being read.
     [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
@@ -70,12 +70,12 @@ private:
     KeySpace &m_keys;
     Apps &m_apps;
     const std::function<void(TimelineEvent &)> m_publish;
-    QHash<QByteArray, AppInstallation> m_installations; // by root; also those that were emptied
-    QHash<QByteArray, Leader> m_leaders;                // by key; only those watched without a gap
+    QHash<QByteArray, AppInstallation> m_installations; // by root folder; includes apps with no keys left
+    QHash<QByteArray, Leader> m_leaders; // by leader key; cleared when the watch may have missed changes
     Call<void> m_reading;
     std::vector<Found> m_found;
 
-    QHash<QByteArray, int> m_eventsOfKey; // these three are of the present period
+    QHash<QByteArray, int> m_eventsOfKey; // this and the next two are reset with each period
     QHash<QString, int> m_eventsOfApp;
     TimelineEvent m_omitted;
     qint64 m_periodBegan = 0;

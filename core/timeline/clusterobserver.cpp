@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The newest restore gets, as its `words`, the first revision that was seen after it.
+/// Completes the newest Restored event: `words` gets the first revision that was seen after the restore.
 void addRevisionToRestore(Timeline &timeline, qint64 revision, bool isOtherCluster)
 {
     const auto &events = timeline.events();
@@ -44,7 +44,8 @@ quint64 ClusterObserver::recall(KnownCluster known, TimelineContents contents)
         m_tracks[member.id].wasUnseen = true;
     const quint64 count = contents.events.size();
     const quint64 firstId = m_timeline.takeEarlier(std::move(contents));
-    // The next look shows whether these go on. All others have ended with that session.
+    // Alarms, lost leaders and stopped members stay ongoing until the next state shows whether they are over.
+    // All other ongoing events have ended with the earlier session.
     m_timeline.changeEvents([&](TimelineEvent &event) {
         if (!event.isOngoing || event.id < firstId || event.id >= firstId + count)
             return;
@@ -111,7 +112,7 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
     addFigures(state);
 }
 
-/// Outages, alarms and the quota have events of their own.
+/// Adds, extends and ends CheckFailed events. Outages, alarms and the quota have their own kinds of event.
 void ClusterObserver::followChecks(const ClusterState &state)
 {
     using enum ClusterFinding::Kind;
@@ -145,8 +146,6 @@ void ClusterObserver::followChecks(const ClusterState &state)
     for (auto &[key, id] : ended)
         conclude(id, m_now.wall);
 }
-
-// --- telling ---
 
 qint64 ClusterObserver::askedAt(const MemberState &one) const
 {
@@ -236,7 +235,8 @@ void ClusterObserver::prolong(quint64 id)
     m_timeline.update(event);
 }
 
-/// `end` is when it was first seen to be over. After a time when nobody looked, that says too little.
+/// Ends an ongoing event, and sets `id` to 0. `end` is when the event was first seen to be over. `end` is
+/// ignored if it is 0 or follows a gap in the recording, because the event may have ended long before.
 void ClusterObserver::conclude(quint64 &id, qint64 end)
 {
     if (const TimelineEvent *const found = m_timeline.find(std::exchange(id, 0))) {
@@ -255,8 +255,6 @@ void ClusterObserver::doubt(qint64 since)
     m_isInDoubt |= since != 0 && m_now.steady - since < longestDoubt;
 }
 
-// --- looking and not looking ---
-
 void ClusterObserver::followClock(Moment now)
 {
     const Moment before = std::exchange(m_now, now);
@@ -270,7 +268,9 @@ void ClusterObserver::followClock(Moment now)
     conclude(m_lostEvent);
     m_answersSince = now.steady;
     m_silentSince = 0;
-    if (leap > -1'000) // a leap forward may be sleep, where the steady clock stands still on some systems
+    // Shift the stored times only if the clock was set back. A leap forward may just be sleep, during which
+    // the steady clock stands still on some systems.
+    if (leap > -1'000)
         return;
     const auto shift = [leap](std::initializer_list<qint64 *> times) {
         for (qint64 *time : times)
@@ -308,7 +308,8 @@ void ClusterObserver::noteReached(qint64 answeredAt)
     m_seenUntil = m_now.wall;
 }
 
-/// No member answers.
+/// Handles a state in which no member answers. That becomes a ConnectionLost event, unless the session's
+/// endpoint, such as a proxy, still answers.
 void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAnswering)
 {
     if (m_silentSince == 0) {
@@ -319,7 +320,7 @@ void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAn
     }
     if (!state.members.empty())
         doubt(m_silentSince);
-    constexpr qint64 endpointDelay = 4'000; // the session needs up to 3 s to notice a silence
+    constexpr qint64 endpointDelay = 4'000; // the session takes up to 3 s to notice a silent endpoint
     if (isEndpointAnswering) {
         if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
             m_unansweredAt = 0;
@@ -329,7 +330,7 @@ void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAn
     }
     if (m_lostEvent != 0)
         return prolong(m_lostEvent);
-    // A computer that wakes up needs a moment to find its network.
+    // Wait before reporting a lost connection. After sleep, a computer needs a moment to find its network.
     if (!m_wasReached || m_now.steady - m_silentSince < 1'000 || m_now.steady - m_answersSince < 5'000)
         return;
     TimelineEvent lost = eventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
@@ -340,9 +341,8 @@ void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAn
     m_lostEvent = tell(lost);
 }
 
-// --- restores ---
-
-/// The log of a member never goes back within one history, and a restore begins it anew.
+/// Whether the cluster was restored or replaced. A member's term and raft index never decrease, except that a
+/// restore starts the raft log anew.
 bool ClusterObserver::hasOtherHistory(const ClusterState &state)
 {
     bool hasOtherId = false;
@@ -353,7 +353,7 @@ bool ClusterObserver::hasOtherHistory(const ClusterState &state)
         const MemberStatus &status = *one.status;
         if (m_known.id != 0 && status.clusterId != 0)
             (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
-        // Only a question that was sent after the former answer came is sure to get a newer one.
+        // Only a status that was requested after the previous one arrived is certain to be newer.
         const KnownMember *const known = findKnown(one.member.id);
         if (known && status.leaderId != 0 && askedAt(one) > wallOf(m_tracks[known->id].answeredAt) &&
             ((status.term != 0 && status.term < known->term) ||
@@ -372,10 +372,12 @@ void ClusterObserver::noteOtherHistory(qint64 revision, qint64 seenAt, Moment no
     if (std::exchange(m_restoreSeenAt, 0) == 0)
         tellRestore(revision, seenAt);
     else
-        m_timeline.forgetRevisions(); // the keys may have brought more events since
+        // The restore has its event already. But the watch may have added events with old revisions since.
+        m_timeline.forgetRevisions();
 }
 
-/// The next look is a first one, except for the processes: those of a restored cluster have restarted.
+/// Adds a Restored event, and forgets most of the known state, so that the next state is treated like the
+/// first. The members' process data stays, so that the restarts that come with a restore are detected.
 void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
 {
     TimelineEvent restored = eventSince(TimelineEvent::Kind::Restored, seenAt);
@@ -399,14 +401,12 @@ void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
     m_isInDoubt = true;
 }
 
-// --- figures ---
-
 void ClusterObserver::addFigures(const ClusterState &state)
 {
     using Kind = TimelineChart::Kind;
-    if (!state.isListed && !state.listError) // the names are still to come
+    if (!state.isListed && !state.listError) // wait for the member list, which names the chart lines
         return;
-    // A span begins exactly where the former one has ended, however the two clocks drift.
+    // Begin each span exactly where the previous one ended, even if the wall and steady clocks drift apart.
     const auto advance = [this](Moment &before, qint64 time) {
         const Moment former = std::exchange(before, {wallOf(time), time});
         const bool follows =
@@ -426,7 +426,7 @@ void ClusterObserver::addFigures(const ClusterState &state)
             continue;
         readingAt = reading.time;
         const TimeSpan span = advance(before, reading.time);
-        // Metrics can cover several readings, see MemberState::fillMetricsInterval().
+        // One answer of /metrics can cover several readings, see MemberState::fillMetricsInterval().
         TimeSpan ofMetrics = span;
         if (!qIsNaN(reading[Figure::Streams])) {
             const qint64 last = std::exchange(m_tracks[one.member.id].metricsReadingAt, span.end);

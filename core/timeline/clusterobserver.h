@@ -12,80 +12,79 @@
 
 namespace etcdscope {
 
-/// Compares each state of a cluster with what was known before, and notes the differences in a timeline: as
-/// events, as figures, and as time in which somebody looked. It has no clock and sends nothing.
+/// Compares each ClusterState with what was known before, and records the result in a timeline: events, chart
+/// points, and the periods that were observed. It reads no clock and sends no requests.
 ///
-/// The first look is no event, but for alarms that are on. One failed question is no event either: see
-/// isInDoubt(). Nothing is said of single members while none of them answers.
+/// The first state creates no events, except for active alarms. A single failed request creates none either,
+/// see needsConfirmation(). While no member answers, there are no events about individual members.
 class ClusterObserver final
 {
     Q_DISABLE_COPY_MOVE(ClusterObserver)
 
 public:
-    /// One moment by both clocks, in milliseconds.
+    /// One moment, by both the wall clock and the steady clock, in milliseconds.
     struct Moment
     {
         qint64 wall = 0;   ///< since 1970, as the computer's clock says
-        qint64 steady = 0; ///< as steadyNow(), and as the moments in a ClusterState
+        qint64 steady = 0; ///< as steadyNow(), like the times in a ClusterState
     };
-    /// What the session knows beside the state.
+    /// What the session knows about its own connection, in addition to the ClusterState.
     struct Connection
     {
-        bool answers = false; ///< the endpoint in use answers, which may be a proxy
-        qint64 revision = 0;  ///< up to which the keys are live; 0 = they are not
+        bool answers = false; ///< the session's endpoint, which may be a proxy, answers
+        qint64 revision = 0;  ///< the revision that the watch has reached; 0 = the feed is not live
     };
-    /// A change that this tab has asked for.
+    /// A change of members, leader or alarms that this tab has requested.
     struct Request
     {
         TimelineEvent::Kind kind = TimelineEvent::Kind::LeaderChanged; ///< the event that it causes
         quint64 memberId = 0;
         QStringList peerUrls = {}; ///< of a member that joins
         QString alarm = {};
-        qint64 sentAt = 0; ///< since 1970
+        qint64 sentAt = 0; ///< in milliseconds since 1970
     };
 
-    /// `timeline` is borrowed.
     explicit ClusterObserver(Timeline &timeline);
 
-    /// Goes on from an earlier session, whose `contents` go to Timeline::takeEarlier(); returns what that
-    /// returns. Call this before look().
+    /// Continues the saved timeline of an earlier session. Passes `contents` to
+    /// Timeline::addEarlierContents(), and returns the id of its first event. Call this before addState().
     quint64 recall(KnownCluster known, TimelineContents contents);
     [[nodiscard]] const KnownCluster &known() const { return m_known; }
 
-    /// Call this with each new state. If calls are more than 8 s apart, nobody has looked in between.
+    /// Call this with each new state. More than 8 s between two calls count as a gap in the recording.
     void look(const ClusterState &state, Moment now, Connection connection);
-    /// The last look has left a question that new answers would settle. That ends within seconds.
+    /// Whether the last state was ambiguous, so the caller should poll again. This lasts only seconds.
     [[nodiscard]] bool isInDoubt() const { return m_isInDoubt; }
 
-    /// The keys have shown that the cluster has another history. The former one was at `revision`, and was
-    /// last seen at `seenAt`. A restore that look() has told already is not told again.
+    /// Records a restore that was detected from the keys. The old history had reached `revision`, and was
+    /// last seen at `seenAt`. Adds no second event if addState() has detected the same restore.
     void noteOtherHistory(qint64 revision, qint64 seenAt, Moment now);
-    /// look() has told of a restore, and the keys may still be those of the former history.
+    /// Whether addState() has detected a restore that the feed of the keys may not have noticed yet.
     [[nodiscard]] bool isAheadOfKeys() const { return m_restoreSeenAt != 0; }
 
-    /// If the event comes within a minute, it gets Source::You.
+    /// Announces a change by this tab. If the matching event occurs within a minute, it gets Source::You.
     void expect(const Request &request);
     void dropLastRequest();
-    /// This tab is defragmenting the member, so its size tells of no other defragmentation.
+    /// This tab starts to defragment the member. Until the end, a smaller database creates no separate event.
     void beginDefragmentation(quint64 memberId, Moment now);
-    /// `freedBytes` is empty if it is not known to have succeeded.
+    /// `freedBytes` is empty unless the defragmentation is known to have succeeded.
     void endDefragmentation(quint64 memberId, std::optional<qint64> freedBytes, Moment now);
 
 private:
-    /// What is not worth keeping of a member over a restart of the program. Times are steady.
+    /// A member's state that, unlike KnownMember, is not saved. Times are by the steady clock unless noted.
     struct Track
     {
         qint64 answeredAt = 0;
         qint64 metricsAt = 0;
         Moment readingAt;
-        qint64 metricsReadingAt = 0; ///< since 1970
-        qint64 silenceNoticedAt = 0; ///< 0 = it is not silent, or that is told
+        qint64 metricsReadingAt = 0; ///< by the wall clock
+        qint64 silenceNoticedAt = 0; ///< 0 = the member answers, or already counts as away
         qint64 silentSince = 0;
-        qint64 backAt = 0; ///< its first answer after an absence, until it is known which process answers
+        qint64 backAt = 0; ///< when it answered again; 0 once it is clear whether it has restarted
         bool wasUnseen = false;
-        bool isStopTimed = false;              ///< it was watched from its last answer on
-        qint64 defragmentingSince = 0;         ///< since 1970
-        std::optional<TimelineEvent> comeback; ///< not told yet
+        bool isStopTimed = false;      ///< the stop was observed, so the length of the outage is known
+        qint64 defragmentingSince = 0; ///< by the wall clock
+        std::optional<TimelineEvent> comeback; ///< a MemberReturned event that waits for the metrics
         quint64 stopEvent = 0;
         quint64 returnEvent = 0;
         quint64 joinEvent = 0;
@@ -93,7 +92,7 @@ private:
 
     // In milliseconds.
     static constexpr qint64 longestDoubt = 6'000;
-    static constexpr qint64 longestExactSpan = 20'000; // an event that is known less exactly gets no revision
+    static constexpr qint64 longestExactSpan = 20'000; // an event with a less exact time gets no revision
 
     [[nodiscard]] qint64 wallOf(qint64 steady) const { return steady + m_now.wall - m_now.steady; }
     [[nodiscard]] qint64 askedAt(const MemberState &one) const;
@@ -117,13 +116,13 @@ private:
     void followChecks(const ClusterState &state);
     void addFigures(const ClusterState &state);
 
-    // clusterobserverraft.cpp
+    // Defined in clusterobserverraft.cpp.
     void followLeader(const ClusterState &state);
     void followLeaderless(qint64 saidAt);
     void followAlarms(const ClusterState &state);
     void takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole);
 
-    // clusterobservermembers.cpp
+    // Defined in clusterobservermembers.cpp.
     void followList(const ClusterState &state);
     void followRemovals(const ClusterState &state, qint64 earliest);
     void followMember(const ClusterState &state, const MemberState &one, KnownMember &known);
@@ -138,12 +137,12 @@ private:
     KnownCluster m_known;
     std::map<quint64, Track> m_tracks;
     std::vector<Request> m_requests;
-    std::vector<quint64> m_removed; // a member that lags may list them once more
+    std::vector<quint64> m_removed; // the ids of removed members, which a lagging member may still list
     Moment m_now;
     Moment m_readingAt;
 
-    // These times are steady, and 0 = not so.
-    qint64 m_answersSince = 0; // older answers say nothing about the present
+    // The following times are by the steady clock. 0 = the condition does not apply.
+    qint64 m_answersSince = 0; // older answers are ignored: they precede a gap or a restore
     qint64 m_reachedSince = 0;
     qint64 m_silentSince = 0;
     qint64 m_leaderlessSince = 0;
@@ -152,14 +151,14 @@ private:
     qint64 m_restoreSeenAt = 0;
     qint64 m_unansweredAt = 0;
 
-    qint64 m_seenUntil = 0; // since 1970
+    qint64 m_seenUntil = 0; // the end of the last observed period, by the wall clock
     qint64 m_readingRevision = 0;
     qint64 m_alarmsIndex = 0;
     quint64 m_lostEvent = 0;
     quint64 m_leaderlessEvent = 0;
     quint64 m_leaderEvent = 0;
     std::map<QString, quint64> m_alarmEvents;
-    std::map<std::pair<QString, QString>, quint64> m_checkEvents; // by check and member
+    std::map<std::pair<QString, QString>, quint64> m_checkEvents; // event ids by check and member
     quint64 m_formerClusterId = 0;
     bool m_wasReached = false;
     bool m_wasInterrupted = false;

@@ -13,7 +13,7 @@ namespace etcdscope {
 namespace {
 
 // In milliseconds.
-constexpr qint64 peerReportAge = 3 * ClusterMonitor::readingInterval; // of what members say of their peers
+constexpr qint64 peerReportAge = 3 * ClusterMonitor::readingInterval; // how old news from peers can be
 constexpr qint64 memberListAge = 3 * ClusterMonitor::readingInterval + 1'000;
 constexpr qint64 metricsPatience = ClusterMonitor::readingInterval + 500;
 
@@ -22,15 +22,13 @@ constexpr qsizetype longestMemberText = 256;
 
 } // namespace
 
-// --- the list ---
-
 void ClusterObserver::followList(const ClusterState &state)
 {
     using enum TimelineEvent::Kind;
     const bool isListNew = state.isListed && state.listedAt > m_restoredAt;
     if (!isListNew && state.isListed && !state.listError)
-        return doubt(m_restoredAt); // these are the members of the former history
-    // A member without a leader may not know of the last changes.
+        return doubt(m_restoredAt); // the list is from before the restore
+    // A member without a leader may have an outdated member list.
     const bool isCutOff = state.leaderId == 0 && std::ranges::any_of(state.members, &MemberState::answers);
     const qint64 earliest = m_known.listAt;
     const bool compares = isListNew && earliest != 0;
@@ -78,14 +76,16 @@ void ClusterObserver::followList(const ClusterState &state)
 
     if (!isListNew || (compares && isCutOff))
         return;
-    // The monitor does not list again while the raft log shows that the members are the same.
+    // The monitor skips listing the members while the raft log shows no change. So unless listing has failed,
+    // the last list was still true `memberListAge` ago.
     const bool isFollowed = !state.listError && m_now.steady - m_reachedSince > memberListAge;
     m_known.listAt =
         std::max({m_known.listAt, isFollowed ? m_now.wall - memberListAge : 0,
                   state.listedAt > m_answersSince || earliest == 0 ? wallOf(state.listedAt) : 0});
 }
 
-/// Without an earlier list, those that are not listed are only forgotten.
+/// Forgets the members that are no longer listed. Each gets a MemberRemoved event, unless `earliest` is 0,
+/// which means that there is no earlier list to compare with.
 void ClusterObserver::followRemovals(const ClusterState &state, qint64 earliest)
 {
     constexpr size_t maxRemoved = 64;
@@ -106,8 +106,6 @@ void ClusterObserver::followRemovals(const ClusterState &state, qint64 earliest)
     }
     std::erase_if(m_known.members, isGone);
 }
-
-// --- stops and starts ---
 
 void ClusterObserver::followMember(const ClusterState &state, const MemberState &one, KnownMember &known)
 {
@@ -151,18 +149,20 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
     known.versionAt = asked;
 }
 
-/// A silence counts once another member has answered after it. Otherwise it may be the connection.
+/// A silent member counts as stopped only after another member has answered. Until then, this computer's
+/// connection may be at fault.
 void ClusterObserver::followAbsence(const ClusterState &state, const MemberState &one, KnownMember &known)
 {
     using enum KnownMember::Presence;
     Track &track = m_tracks[known.id];
     const bool isAsked = one.unansweredAt != 0 && (one.answeredAt != 0 || !known.version.isEmpty());
-    // Of a member that cannot be reached from here only its peers tell, and they may be the ones cut off.
+    // If this computer cannot ask the member, only its peers report that it is down. Without a leader, those
+    // peers may be the ones that are cut off.
     if (known.presence == New || (!isAsked && state.leaderId == 0))
         return;
     if (state.isListed && state.listedAt <= m_restoredAt && !state.listError)
         return;
-    // After an interruption, each member needs a new connection first.
+    // After a gap in the recording, such as sleep, each member gets 3 s to reconnect.
     const qint64 judgedFrom = m_wasInterrupted ? m_reachedSince + 3'000 : 0;
     if ((isAsked ? one.unansweredAt : m_now.steady) < judgedFrom)
         return doubt(known.presence == Away ? 0 : m_reachedSince);
@@ -196,7 +196,8 @@ void ClusterObserver::followAbsence(const ClusterState &state, const MemberState
     prolong(track.stopEvent);
 }
 
-/// The member ran at `trueAt` or later. That became known at the steady time `seenAt`.
+/// Records that the member was running at the wall time `trueAt` or later. `seenAt` is when that became
+/// known, by the steady clock.
 void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 seenAt)
 {
     Track &track = m_tracks[known.id];
@@ -217,8 +218,8 @@ void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 see
     known.presenceAt = std::max(known.presenceAt, trueAt);
 }
 
-/// Only the metrics tell a restart from a pause. They come a moment after the status, so a return waits for
-/// them. If they come later still, its event is mended.
+/// Only /metrics shows whether a returning member has restarted or just paused. The metrics arrive just after
+/// the status, so the MemberReturned event waits for them. If they are too late, the event is corrected.
 void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
 {
     using enum TimelineEvent::Kind;
@@ -231,7 +232,7 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
         doubt(track.comeback ? track.backAt : 0);
         if (track.backAt != 0 && one.metrics.empty() && !track.comeback &&
             (known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience)) {
-            track.backAt = known.size = 0; // it may have come back with another file
+            track.backAt = known.size = 0; // it may have restarted with another database file
         }
         return;
     }
@@ -257,7 +258,8 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
     }
     if (hasRestarted || known.processAt == 0)
         known.processSince = wallOf(metricsAt);
-    // A member that has fallen this far behind is sent the file of its leader, which may be smaller.
+    // A member that is this far behind gets the leader's database, which may be smaller. That must not look
+    // like a defragmentation.
     constexpr qint64 catchUpEntries = 5'000;
     if (hasRestarted ||
         (back && (!one.answers() || one.status->raftIndex - known.raftIndex >= catchUpEntries)))
@@ -267,7 +269,8 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
     known.processAt = wallOf(metricsAt);
 }
 
-/// The start time of a process moves when the clock of its machine is set, so that alone proves nothing.
+/// Whether the member has restarted. A new start time alone is no proof, because the start time also moves
+/// when the server's clock is set.
 bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &known, bool wasAway) const
 {
     const bool countsAnew = metrics.calls < known.calls;
@@ -276,15 +279,14 @@ bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &
     const double later = metrics.startTime - known.startTime;
     if (std::abs(later) <= 1)
         return false;
-    // A new process has started after the old one was last seen. Within one round, it cannot have counted
-    // more calls than an old one has in a minute.
+    // A new process must have started after the old one was last seen. Its call count is lower too, unless
+    // the member was away or the old process was watched for less than a minute: between two polls, a new
+    // process cannot count more calls than an old one did in a minute.
     const double watchedSeconds = double(known.processAt - known.processSince) / 1'000;
     return countsAnew || (later >= watchedSeconds - 1 && (wasAway || watchedSeconds < 60));
 }
 
-// --- sizes ---
-
-/// The file of a running member shrinks only when it is defragmented.
+/// The database file of a running member shrinks only when it is defragmented.
 void ClusterObserver::followSize(const MemberState &one, KnownMember &known)
 {
     const Track &track = m_tracks[known.id];
@@ -293,12 +295,12 @@ void ClusterObserver::followSize(const MemberState &one, KnownMember &known)
                         : metrics     ? qint64(metrics->databaseSize)
                                       : 0;
     const qint64 asked = one.answers() ? askedAt(one) : wallOf(track.metricsAt);
-    constexpr qint64 drift = 10; // between the two clocks
+    constexpr qint64 drift = 10; // milliseconds of tolerance between the wall clock and the steady clock
     if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || asked < known.sizeAt - drift ||
         (one.answers() && one.status->raftIndex < known.raftIndex))
         return;
     if (size < known.size) {
-        if (metrics && wallOf(track.metricsAt) < asked - 500) // it may be another process
+        if (metrics && wallOf(track.metricsAt) < asked - 500) // wait: newer metrics may show a restart
             return;
         TimelineEvent shrunk = eventSince(TimelineEvent::Kind::Defragmented, known.sizeAt, known.id);
         shrunk.bytes = known.size - size;
@@ -315,7 +317,7 @@ void ClusterObserver::followQuota(const MemberState &one, KnownMember &known)
     if (!qIsFinite(share) || (!one.answers() && !freshMetrics(one)))
         return;
     const bool isNear = share >= notedQuotaShare - (known.isNearQuota ? 0.05 : 0);
-    // The files of all members grow together, so only the first to pass is told.
+    // All members' databases grow together, so only the first that passes the threshold gets an event.
     if (isNear && known.quotaAt != 0 && std::ranges::none_of(m_known.members, &KnownMember::isNearQuota)) {
         TimelineEvent passed = eventSince(TimelineEvent::Kind::QuotaPassed, known.quotaAt, known.id);
         passed.count = std::lround(notedQuotaShare * 100);

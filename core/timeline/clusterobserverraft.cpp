@@ -9,8 +9,8 @@
 
 namespace etcdscope {
 
-/// A member names a new leader a moment before it reports the new term. So only a new term counts, unless the
-/// members tell none.
+/// A member reports a new leader a moment before it reports the new term. So a leader change counts only
+/// together with a higher term, unless the members report no terms.
 void ClusterObserver::followLeader(const ClusterState &state)
 {
     const MemberState *witness = nullptr;
@@ -48,7 +48,8 @@ void ClusterObserver::followLeader(const ClusterState &state)
     if (term == 0 ? !isAgreed : term < m_known.term)
         return;
     if (term != 0 && term == m_known.term && id != m_known.leaderId) {
-        // v2 tells leader and term in two answers, and an election can come between them.
+        // v2 gives leader and term in two responses, and an election can come between them. The last event
+        // then has the new term with the old leader, so correct it.
         const TimelineEvent *const told = m_timeline.find(m_leaderEvent);
         if (isAgreed && told && told->member == told->words && m_now.wall - told->latest < longestDoubt) {
             TimelineEvent mended = *told;
@@ -65,7 +66,7 @@ void ClusterObserver::followLeader(const ClusterState &state)
         changed.words = nameOf(m_known.leaderId);
         attribute(changed, id);
         m_leaderEvent = tell(changed);
-    } else if (!isNew && term != 0) { // it has led all the time, and those who said otherwise were cut off
+    } else if (!isNew && term != 0) { // the leader was never lost; the members without one were cut off
         m_timeline.remove(std::exchange(m_leaderlessEvent, 0));
     }
     conclude(m_leaderlessEvent, m_now.wall);
@@ -75,7 +76,8 @@ void ClusterObserver::followLeader(const ClusterState &state)
     m_known.leaderAt = std::max(m_known.leaderAt, trueAt);
 }
 
-/// `saidAt` is the last answer that names no leader. An ordinary election is over before that counts.
+/// Adds a LeaderLost event once no member has named a leader for 1.5 s, which is longer than an ordinary
+/// election. `saidAt` is the time of the last answer that named no leader.
 void ClusterObserver::followLeaderless(qint64 saidAt)
 {
     if (saidAt == 0)
@@ -94,12 +96,12 @@ void ClusterObserver::followLeaderless(qint64 saidAt)
     m_known.leaderAt = std::max(m_known.leaderAt, wallOf(saidAt) - 1'000);
 }
 
-/// The member that has applied most is believed, because one that lags may name an alarm that is over.
+/// Uses the alarms of the member with the highest applied index. A lagging member may report a cleared alarm.
 void ClusterObserver::followAlarms(const ClusterState &state)
 {
     const MemberState *witness = nullptr;
     for (const MemberState &one : state.members) {
-        // Before etcd 3.4 and in v2, a status has neither the size in use nor the alarms.
+        // Before etcd 3.4 and in v2, a status has no alarms. Such a status also lacks `databaseInUse`.
         if (isFresh(one) && one.answers() && one.status->databaseInUse > 0 &&
             (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
                              std::pair(witness->status->appliedIndex, witness->answeredAt)))
@@ -113,7 +115,7 @@ void ClusterObserver::followAlarms(const ClusterState &state)
         }
         return;
     }
-    // The monitor reads /health instead, at least in every second round.
+    // The status is refused, so alarms come from /health, which the monitor reads at least every other poll.
     constexpr qint64 healthAge = 2 * ClusterMonitor::readingInterval + 1'000;
     if (m_healthSince == 0)
         m_healthSince = m_now.steady;
@@ -121,10 +123,11 @@ void ClusterObserver::followAlarms(const ClusterState &state)
         takeAlarms(state.alarms, m_now.wall - healthAge, false);
 }
 
-/// An alarm that several members raise is one event. /health names one alarm at most, and no member.
+/// Keeps one event per kind of alarm, however many members raise it. `isWhole` is false if `alarms` come from
+/// /health, which names at most one alarm and no member.
 void ClusterObserver::takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole)
 {
-    constexpr size_t maxKinds = 4; // etcd has two
+    constexpr size_t maxKinds = 4; // etcd has only NOSPACE and CORRUPT
     const auto kindOf = [](const Alarm &alarm) { return QString::fromLatin1(alarm.kind.left(32)); };
     for (auto &[kind, id] : m_alarmEvents) {
         const TimelineEvent *const raised = m_timeline.find(id);

@@ -14,7 +14,7 @@ namespace etcdscope {
 void CompactionLog::take(const Reading &reading)
 {
     constexpr size_t maxApart = 24;
-    if (reading.oldest < m_last.oldest) // a member that is behind
+    if (reading.oldest < m_last.oldest) // the answer is from a lagging member
         return;
     const Reading former = std::exchange(m_last, reading);
     if (former.oldest == 0 || reading.oldest == former.oldest)

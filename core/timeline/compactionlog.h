@@ -9,8 +9,9 @@ namespace etcdscope {
 
 class Timeline;
 
-/// Notes compactions in a timeline, from readings of the oldest revision. The newest 24 that others have
-/// ordered stay apart, and older ones become one event. Times are milliseconds since 1970.
+/// Adds a Compacted event to a timeline whenever the oldest available revision rises. The newest 24
+/// compactions by other clients are separate events, and older ones are merged into one. Times are
+/// milliseconds since 1970.
 class CompactionLog final
 {
 public:
@@ -22,15 +23,15 @@ public:
     struct Reading
     {
         qint64 oldest = 0;
-        qint64 newest = 0; ///< the store's revision
+        qint64 newest = 0; ///< the store's current revision
         qint64 askedAt = 0;
         qint64 answeredAt = 0;
     };
 
-    /// The cluster has accepted a compaction of this session.
+    /// Call this when the cluster has accepted this session's compaction. The next event gets Source::You.
     void noteOwn(qint64 time) { m_ownTime = time; }
     void take(const Reading &reading);
-    /// For another history.
+    /// Forgets the readings. Call it after the cluster was restored.
     void clear();
 
 private:

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Bounds the work where a log has thousands of events within seconds.
+/// An event is compared with at most this many neighbours, because a log can have thousands within seconds.
 constexpr size_t maxEventNeighbours = 32;
 
 bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
@@ -47,7 +47,8 @@ bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
     }
 }
 
-/// Moves the likely times, each within its span. Returns whether it did.
+/// If `first` usually precedes `second` but is not placed before it, this moves their `likely` times into
+/// that order. Each time stays between its `earliest` and `latest`. Returns whether it moved them.
 bool putInUsualOrder(TimelineEvent &first, TimelineEvent &second)
 {
     if (first.likely < second.likely || first.earliest >= second.latest || !first.hasCloseTime() ||
@@ -112,10 +113,10 @@ void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionCl
     const std::vector<RevisionClock::Mark> &marks = clock.marks();
     const auto lowestAt = [&](qint64 time, bool isWatched) -> qint64 {
         const auto later = std::ranges::upper_bound(marks, time, {}, &RevisionClock::Mark::seenBy);
-        // A log may go on for long after the last mark.
+        // A log may extend long past the clock's last mark. Its events after that mark get no revision.
         if (later == marks.begin() || time <= restoredAt || (!isWatched && !clock.revisionAt(time)))
             return 0;
-        // The clock keeps the former history until the keys have noticed the restore too.
+        // Ignore marks from before a restore. The clock keeps them until the feed notices the restore too.
         const RevisionClock::Mark &mark = *std::prev(later);
         return std::max(marks.back().seenBy, marks.back().notBeyondAt) < restoredAt ? 0 : mark.revision;
     };

@@ -9,9 +9,8 @@ namespace etcdscope {
 
 struct TimelineSources;
 
-/// The last step for the events of an excerpt, after the tab's events are joined with those of logs. Gives
-/// each its likely time and sorts them by it, takes the ends of outages from logs, and sets the revisions of
-/// those times.
+/// Finishes the events of an excerpt, after recorded events and log events are merged. Sets each event's
+/// `likely` time and sorts by it, gives outages their end times from logs, and looks up revisions.
 void settleEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources);
 
 } // namespace etcdscope

@@ -27,8 +27,8 @@ struct ChangeAmount
     }
 };
 
-/// Sums changes by folder in bounded memory. Among many folders, the deepest of the small ones count for
-/// their parents. So the sum of a folder is never too high.
+/// Sums changes by folder in bounded memory. With too many folders, the deepest small ones are merged into
+/// their parents. So the sum of a folder may be too low, but never too high.
 class FolderTally final
 {
 public:
@@ -47,7 +47,7 @@ public:
     void add(const FolderTally &other);
 
     [[nodiscard]] ChangeAmount total() const { return m_total; }
-    /// The deepest folder with two thirds of `measure`, including the folders below it.
+    /// The deepest folder that, with its subfolders, has at least two thirds of the total `measure`.
     [[nodiscard]] Share largest(qint64 ChangeAmount::*measure) const;
 
 private:

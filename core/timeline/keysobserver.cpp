@@ -18,13 +18,14 @@ namespace etcdscope {
 
 namespace {
 
-// What five seconds must have beyond the usual.
+// How much five seconds of writes must exceed the usual rate to be a burst; see SurgeDetector.
 constexpr ChangeAmount minBurst{.count = 100, .weight = 1024 * 1024}; // writes, bytes
 constexpr ChangeAmount minLastingBurst{.count = 20, .weight = 200 * 1024};
 constexpr qint64 minEndedLeases = 5;
 
-constexpr size_t maxUncountedRevisions = 500'000; // 8 MB
-constexpr qint64 maxTickGap = 3'000;              // milliseconds; after a longer one, changes come in a lump
+constexpr size_t maxUncountedRevisions = 500'000; // takes 8 MB in m_written
+// In milliseconds. After a longer gap between ticks, such as sleep, old changes arrive all at once.
+constexpr qint64 maxTickGap = 3'000;
 
 TimelineEvent eventOfSurge(TimelineEvent::Kind kind, const Surge &surge, const FolderTally::Share &share)
 {
@@ -92,7 +93,7 @@ void KeysObserver::noteOwnRevision(qint64 revision)
 
 void KeysObserver::takeWatched(const WatchedChanges &changes)
 {
-    constexpr size_t maxWaiting = 4'000; // which also bounds the work of a tick
+    constexpr size_t maxWaiting = 4'000; // revisions; this also bounds the work of one tick()
     const qint64 steady = steadyNow();
     const bool isLate = m_keys.feed().state() != LiveFeed::State::Live || steady - m_tickedAt > maxTickGap ||
                         steady < m_lateUntil;
@@ -111,7 +112,8 @@ void KeysObserver::noteMissed()
     if (!m_missed && !feed.isOverloaded())
         return;
     if (!m_missed) {
-        constexpr qint64 reportInterval = 4'000; // the lag counts from the store's next report
+        // The feed counts its lag from the store's next report, so it may have begun this much earlier.
+        constexpr qint64 reportInterval = 4'000;
         m_missed = TimelineEvent{.kind = TimelineEvent::Kind::ChangesMissed,
                                  .source = TimelineEvent::Source::Watch,
                                  .earliest = now - feed.staleFor() - reportInterval,
@@ -120,7 +122,8 @@ void KeysObserver::noteMissed()
                                  .firstRevision = feed.position().value + 1};
     }
     m_missed->isOngoing = feed.state() == Comparing || feed.state() == Reconnecting;
-    // Only listings skip changes. After another history, the feed has no position.
+    // Changes are skipped only while the feed polls. After a restore its position is 0, which must not
+    // shorten the event.
     if (m_missed->isOngoing && feed.position().value > m_missed->lastRevision) {
         m_missed->end = now;
         m_missed->lastRevision = std::max(feed.position().value, m_missed->firstRevision);
@@ -166,7 +169,7 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
     const auto publishOwn = [this](TimelineEvent &event) { publish(event); };
 
     m_ownWrites.flush(now, publishOwn);
-    // A time that lies ahead is from before the computer's clock was set back.
+    // An arrival time in the future means that the computer's clock was set back. Such changes do not wait.
     while (!m_queue.pending().empty() &&
            (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
         judgeOldest();
@@ -191,8 +194,8 @@ void KeysObserver::countBytesAnew()
     m_countedAfter = m_keys.feed().position().value;
 }
 
-/// A watch that hangs looks like a quiet cluster. So spans end where a linearizable read has told the
-/// revision.
+/// Adds a boundary between two points of the WrittenBytes chart, at a linearizable read that has returned the
+/// store's revision. Counting bytes by arrival time would make a stalled watch look like an idle cluster.
 void KeysObserver::noteCut()
 {
     constexpr qint64 maxDoubt = 1'000;
@@ -205,7 +208,7 @@ void KeysObserver::noteCut()
     const RevisionClock::Mark &mark =
         *std::ranges::lower_bound(marks, time, {}, &RevisionClock::Mark::notBeyondAt);
     if (!m_cuts.empty() && (time < m_cuts.back().time || m_cuts.size() >= maxCuts))
-        m_cuts.clear(); // the computer's clock was set back, or the watch stays behind
+        m_cuts.clear(); // the computer's clock was set back, or the watch is not catching up
     if (mark.seenBy - time <= maxDoubt && mark.revision >= m_countedAfter &&
         (m_cuts.empty() || time - m_cuts.back().time >= minSpan))
         m_cuts.push_back({time, mark.revision});
@@ -249,14 +252,15 @@ void KeysObserver::takeDeletions(const Surge &surge)
         m_deletions.push_back({surge});
     else
         m_deletions.back().surge = surge;
-    // The first answer about the leases decides which kind of event this is.
+    // A surge with many leases gets its event only after checkLeases() has an answer, because that decides
+    // between LeasesEnded and LargeDeletion.
     Deletions &deletions = m_deletions.back();
     if (deletions.eventId != 0 || qint64(surge.changes.leases.size()) < minEndedLeases || !m_keys.leases() ||
         surge.changes.leases.size() == deletions.askedLeases)
         publishDeletions(deletions);
 }
 
-/// One list of all leases answers for any number of them.
+/// Finds out which leases of a surge of deletions have ended, with one request that lists all leases.
 void KeysObserver::checkLeases(qint64 now)
 {
     constexpr qint64 minInterval = 4'500;
@@ -292,7 +296,8 @@ void KeysObserver::publishDeletions(Deletions &deletions)
     using enum TimelineEvent::Kind;
     const Surge &surge = deletions.surge;
     const ChangeAmount total = surge.changes.folders.total();
-    // Some leases may end by chance while a client deletes many keys.
+    // Report LeasesEnded only if ended leases explain the surge. A few may end by chance while a client
+    // deletes many keys.
     const bool isOfLeases = deletions.endedLeases >= minEndedLeases &&
                             (!surge.isHighCount || 2 * surge.changes.leasedCount >= total.count) &&
                             2 * deletions.endedLeases >= qint64(deletions.askedLeases);
@@ -313,7 +318,7 @@ void KeysObserver::publishDeletions(Deletions &deletions)
 
 void KeysObserver::publishNamespaces(const RevisionChanges &changes)
 {
-    // A start from cached names replays revisions that the saved timeline may have already.
+    // A start from the key cache replays old revisions, so the saved timeline may have this event already.
     if (std::ranges::any_of(m_timeline.events(), [&changes](const TimelineEvent &event) {
             return event.kind == TimelineEvent::Kind::NamespaceDeleted &&
                    event.firstRevision == changes.revision;
@@ -332,7 +337,7 @@ void KeysObserver::publishNamespaces(const RevisionChanges &changes)
     }
 }
 
-/// As with namespaces, the saved timeline may have the event already.
+/// Skips an event that the saved timeline already has: a start from the key cache replays old revisions.
 void KeysObserver::publishOfApp(TimelineEvent &event)
 {
     const auto isSame = [&event](const TimelineEvent &one) {
@@ -353,7 +358,8 @@ void KeysObserver::publish(TimelineEvent &event)
         m_timeline.update(shown);
 }
 
-/// The clock has forgotten that history already, so changes that still wait have the time of their arrival.
+/// Ends all open events after a restore. RevisionClock is already cleared by then, so the queued changes are
+/// dated by their arrival time.
 void KeysObserver::forgetHistory()
 {
     m_hasRevisions = false;

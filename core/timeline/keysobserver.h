@@ -22,28 +22,29 @@ namespace etcdscope {
 class KeySpace;
 class Timeline;
 
-/// The part of a WriteObserver for the keys of one API: the events from their watch and their journal.
+/// Creates timeline events from the watch and the journal of one API's keys. A WriteObserver owns it.
 ///
-/// The watch may bring a write of this session before its answer does. So changes wait for a second or two,
-/// until it is known whose they are.
+/// The watch may deliver this session's own write before the response to that write arrives. So changes are
+/// queued for a second or two, until it is known who made them.
 class KeysObserver final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeysObserver)
 
 public:
-    /// The revisions of a timeline and its figure WrittenBytes are those of the keys that are `isMain`.
+    /// A session may have v3 and v2 keys. Only the `isMain` keys give events a revision and fill the
+    /// WrittenBytes chart.
     KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain);
 
     [[nodiscard]] const KeySpace &keys() const { return m_keys; }
-    /// This session has made `revision`.
+    /// Marks `revision` as written by this session, so that it is not counted as another client's change.
     void noteOwnRevision(qint64 revision);
-    /// Call this once a second. Changes that arrived from `undecidedSince` on may still turn out to be of
-    /// this session. Both times are milliseconds since 1970.
+    /// Call this once a second. Changes that arrived at or after `undecidedSince` stay queued, because they
+    /// may still turn out to be this session's own. Both times are milliseconds since 1970.
     void tick(qint64 now, qint64 undecidedSince);
 
 private:
-    /// A surge of deletions, with what the store has said about its leases.
+    /// A surge of deletions, with how many of its leases were checked and how many of those have ended.
     struct Deletions
     {
         Surge surge;
@@ -52,7 +53,7 @@ private:
         qint64 endedLeases = 0;
     };
 
-    /// The store was at `revision` at `time`, give or take a second.
+    /// A boundary between points of the WrittenBytes chart: the store was at `revision` within 1 s of `time`.
     struct Cut
     {
         qint64 time = 0;
@@ -91,18 +92,18 @@ private:
     AppObserver m_apps;
     quint64 m_burstNumber = 0;
     quint64 m_burstId = 0;
-    std::vector<Deletions> m_deletions; // that go on, or whose leases are still to be checked
+    std::vector<Deletions> m_deletions; // surges that are ongoing, or whose leases are still to be checked
     Call<std::vector<qint64>> m_leaseCheck;
     qint64 m_leasesAskedAt = 0;
-    std::optional<TimelineEvent> m_missed; // until the feed watches again
+    std::optional<TimelineEvent> m_missed; // the ChangesMissed event, while the feed polls
 
     qint64 m_tickedAt = 0;  // as steadyNow()
-    qint64 m_lateUntil = 0; // likewise; this program has stood still
+    qint64 m_lateUntil = 0; // as steadyNow(); changes count as late until then, after a gap between ticks
     bool m_wasWatched = false;
-    bool m_hasRevisions = true; // false while the events of a former history are ended
+    bool m_hasRevisions = true; // false during forgetHistory(), so that its events get no revisions
 
-    std::deque<Cut> m_cuts;        // the spans between them wait for the watch
-    std::deque<Written> m_written; // the judged revisions that are in no figure yet
+    std::deque<Cut> m_cuts;        // boundaries of chart points whose revisions are not all processed yet
+    std::deque<Written> m_written; // the processed revisions that are in no chart point yet
     qint64 m_countedAfter = 0;     // m_written may lack revisions up to this one
 };
 

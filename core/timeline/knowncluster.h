@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// What was last known of a member. A field that ends with "At" says when the fact before it was last seen to
-/// be true, in milliseconds since 1970. What is not known is empty or 0.
+/// The last known state of a member. A field that ends with "At" says when the fields above it were last seen
+/// to be true, in milliseconds since 1970. Unknown values are empty or 0.
 struct KnownMember
 {
     enum class Presence {
@@ -32,21 +32,21 @@ struct KnownMember
     qint64 processSince = 0; ///< when this process was first seen
     quint64 term = 0;
     qint64 raftIndex = 0;
-    qint64 size = 0; ///< of its file, in bytes
+    qint64 size = 0; ///< of its database file, in bytes
     qint64 sizeAt = 0;
     bool isNearQuota = false;
     qint64 quotaAt = 0;
 };
 
-/// What was last known of a cluster, with times as in KnownMember. The next state is compared with it, also
-/// after a restart of the program. What lasts, such as an alarm, is an ongoing event in the timeline.
+/// The last known state of a cluster, with times as in KnownMember. It is saved, so the next state can be
+/// compared with it even after the program restarts. Alarms and outages are ongoing events instead.
 struct KnownCluster
 {
     quint64 id = 0;
     qint64 revision = 0;
     qint64 reachedAt = 0;
     std::vector<KnownMember> members = {};
-    qint64 listAt = 0; ///< 0 = there may be other members
+    qint64 listAt = 0; ///< when `members` was last known to be complete; 0 = never
     quint64 leaderId = 0;
     quint64 term = 0;
     qint64 leaderAt = 0;

@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// The logs that the user has added, by file or by paste. Each change reads all of them again, on a worker,
-/// because their lines are joined. Nothing is written to disk. Destroying it stops the reading.
+/// The logs that the user has added as files or pasted text. Each change rereads all logs on a worker,
+/// because their lines are merged. Nothing is written to disk. Destroying the set stops the reading.
 class LogSet final : public QObject
 {
     Q_OBJECT
@@ -23,26 +23,26 @@ public:
     explicit LogSet(QObject *parent = nullptr);
     ~LogSet() override;
 
-    /// A file that is there already is read anew, and counts once.
+    /// A file that is already in the set is read again, and is not added twice.
     void addFiles(const QStringList &paths);
-    /// The text stays in memory. It gets a number after `name` if that is taken.
+    /// Adds pasted text, which stays in memory. If `name` is already in use, a number is appended to it.
     void addText(const QString &name, const QByteArray &text);
-    /// Takes the member, zone and year for the log with the same path.
+    /// Copies the member, time zone and year of `source` to the log with the same path, and rereads the logs.
     void update(const LogSource &source);
     void remove(const QString &path);
-    /// Ends the reading at once, and takes back the changes that it was for.
+    /// Cancels the reading, and reverts the changes to the set that started it.
     void stop();
 
     [[nodiscard]] bool isReading() const { return m_options.isCancelled != nullptr; }
-    /// Of the reading, from 0 to 1. No signal announces a change.
+    /// The progress of the reading, from 0 to 1. Poll it: no signal announces a change.
     [[nodiscard]] double progress() const;
-    /// Of the last reading that came to its end; null while there is none, and without logs.
+    /// The result of the last completed reading. Null before that, and when the set is empty.
     [[nodiscard]] std::shared_ptr<const LogDigest> digest() const { return m_digest; }
     /// One for each of the digest's `files`, in their order.
     [[nodiscard]] const std::vector<LogSource> &sources() const { return m_sources; }
-    /// The paths that the last reading left out because another log has all of their text.
+    /// The paths that the last reading skipped, because another log contains all of their text.
     [[nodiscard]] const QStringList &copies() const { return m_copies; }
-    /// The paths that were there already when they were added for the last reading.
+    /// The paths that the user added again for the last reading, although they were already in the set.
     [[nodiscard]] const QStringList &repeats() const { return m_repeats; }
 
 signals:
@@ -55,13 +55,13 @@ private:
     void finish(const std::shared_ptr<const LogDigest> &digest);
 
     std::vector<LogSource> m_sources;
-    std::vector<LogSource> m_wanted; // the same, with the changes that are being read
+    std::vector<LogSource> m_wanted; // m_sources, plus the changes that are being read
     std::shared_ptr<const LogDigest> m_digest;
     QStringList m_copies;
     QStringList m_repeats;
-    QStringList m_wantedRepeats;                       // of the reading
-    LogOptions m_options;                              // of the reading
-    std::shared_ptr<std::atomic<qint64>> m_totalBytes; // of the reading
+    QStringList m_wantedRepeats; // becomes m_repeats when the reading finishes
+    LogOptions m_options;
+    std::shared_ptr<std::atomic<qint64>> m_totalBytes; // the size of all logs, for progress()
     Call<void> m_reading;
 };
 

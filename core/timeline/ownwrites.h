@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// Makes events of the runs of a journal: one for a run, which grows with it. Edits of single keys in one
-/// folder that are less than half a minute apart are one event too. Times are milliseconds since 1970.
+/// Turns this session's journal runs into timeline events, one per run, which grows with the run. Edits of
+/// single keys in one folder are merged if less than 30 s apart. Times are milliseconds since 1970.
 class OwnWrites final
 {
 public:
@@ -22,17 +22,17 @@ public:
     {
     }
 
-    /// For a run of an earlier session: only what it writes from now on is told.
+    /// Excludes what an earlier session has written in `run`. Later writes of the run are reported.
     void skip(const JournalRun &run);
     /// Call this whenever the run has grown. It is cheap.
     void note(const JournalRun &run, qint64 now);
-    /// A revision of this session, as the watch has brought it. It tells what the journal does not know of
-    /// keys whose former values were not kept.
+    /// Adds one of this session's revisions from the watch. It supplies the folder and the kind of change
+    /// where the journal lacks the keys, because their previous values were not kept.
     void noteWatched(const RevisionChanges &changes);
     /// Calls `publish` for each event that is new or has grown. `publish` may set its id, which is 0 at
     /// first.
     void flush(qint64 now, const std::function<void(TimelineEvent &)> &publish);
-    /// No event grows any further.
+    /// Closes all events, so that later writes start new ones.
     void finish() { m_open.clear(); }
 
 private:
@@ -48,8 +48,8 @@ private:
     struct Open
     {
         TimelineEvent event = {};
-        quint64 run = 0;                      ///< 0 for edits of single keys
-        std::set<QByteArray> singleKeys = {}; ///< of those edits
+        quint64 run = 0; ///< the run's id; 0 if the event merges several edits of single keys
+        std::set<QByteArray> singleKeys = {}; ///< the keys of such edits
         qint64 time = 0;
         bool lacksKeys = false;
         RevisionChanges watched = {};
@@ -61,9 +61,9 @@ private:
     void setTold(quint64 run, qint64 keys);
 
     char m_separator;
-    std::map<quint64, qint64> m_told; // keys by run
+    std::map<quint64, qint64> m_told; // by run id: how many of its keys are reported or skipped
     std::map<quint64, Growth> m_grown;
-    std::vector<Open> m_open; // the newest last
+    std::vector<Open> m_open; // the events that may still grow, newest last
 };
 
 } // namespace etcdscope

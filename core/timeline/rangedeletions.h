@@ -8,9 +8,9 @@
 
 namespace etcdscope {
 
-/// Makes events of revisions that each delete many keys. Deletions in the same folder that are less than two
-/// minutes apart are one event, so that a routine does not fill the timeline. Kubernetes, for instance, lets
-/// a lease with many of its events end each minute.
+/// Creates LargeDeletion events for revisions that each delete many keys. Deletions in the same folder are
+/// merged if they are less than two minutes apart, so that routine deletions do not fill the timeline. For
+/// example, Kubernetes lets a lease with many Event objects expire every minute.
 class RangeDeletions final
 {
 public:
@@ -21,8 +21,8 @@ public:
     {
     }
 
-    /// `changes` have a time. Returns the event that is new or has grown, valid until the next call. The
-    /// caller may set its id, which is 0 at first.
+    /// `changes.times` must be set. Returns the new or extended event, which is valid until the next call.
+    /// The caller may set its id, which is 0 at first.
     [[nodiscard]] TimelineEvent &add(const RevisionChanges &changes);
     void clear() { m_recent.clear(); }
 

@@ -13,9 +13,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxDeletedNamespaces = 20; // one range deletion must not push out all other events
+constexpr qsizetype maxDeletedNamespaces = 20; // per revision, so that one deletion cannot flood the timeline
 
-/// A deletion has no value to judge by. So a prefix that is not a usual one must also have kube-system.
+/// Whether `key` is that of a Kubernetes Namespace. A deletion has no value that could confirm it. So under
+/// an unusual prefix, the index must also have the Namespace kube-system.
 bool isKubernetesNamespace(QByteArrayView key, const KeyIndex &index)
 {
     if (!key.contains(namespaceObjectFolder))
@@ -31,7 +32,7 @@ bool isKubernetesNamespace(QByteArrayView key, const KeyIndex &index)
 void RevisionChanges::dateBy(const RevisionClock &clock)
 {
     constexpr qint64 maxDelay = 3'000;
-    constexpr qint64 maxUncertainty = 45'000; // the clock of v2 is set only twice a minute
+    constexpr qint64 maxUncertainty = 45'000; // with v2, RevisionClock gets a sample only twice a minute
     if (const std::optional<RevisionClock::Times> known = clock.timeOf(revision)) {
         times = {std::min(known->earliest, arrived), std::min(known->latest, arrived)};
         isLate = isLate || arrived - times.latest > maxDelay || arrived - times.earliest > maxUncertainty;
@@ -53,7 +54,7 @@ RevisionQueue::~RevisionQueue()
 
 void RevisionQueue::keyChanged(const Change &change)
 {
-    constexpr size_t maxRevisions = 4'096; // more than a step of the feed has
+    constexpr size_t maxRevisions = 4'096; // more than the feed applies between two calls of add()
     if (!change.isGone)
         return;
     Removed &removed = m_removed[change.revision];

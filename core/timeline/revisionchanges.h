@@ -17,24 +17,24 @@ namespace etcdscope {
 struct RevisionChanges
 {
     qint64 revision = 0;
-    QByteArray folder = {}; ///< the deepest one that holds all of its keys; empty = none
+    QByteArray folder = {}; ///< the deepest folder that holds all changed keys; empty = none
     qint64 puts = 0;
-    qint64 bytes = 0; ///< of the values
+    qint64 bytes = 0; ///< the total size of the written values
     qint64 deletes = 0;
-    /// Not 0 if the revision only deletes keys of this lease. The end of a lease looks like that, but so does
-    /// a client that deletes its key.
+    /// A lease's id if the revision only deletes keys of that lease, else 0. The lease may have ended, but a
+    /// client may also have deleted its own key.
     qint64 lease = 0;
     qint64 arrived = 0;
-    bool isLate = false;                   ///< it was made well before it arrived, or may have been
-    RevisionClock::Times times = {};       ///< when it was made; both 0 = not known
-    QByteArrayList deletedNamespaces = {}; ///< the keys of the first few Kubernetes Namespaces
+    bool isLate = false;             ///< the revision was, or may have been, made well before it arrived
+    RevisionClock::Times times = {}; ///< when the revision was made; both 0 = unknown
+    QByteArrayList deletedNamespaces = {}; ///< the keys of the first few Kubernetes Namespaces it deleted
 
-    /// Sets `times`, and `isLate` if the clock shows that.
+    /// Sets `times` from the clock. Also sets `isLate` if the revision may be much older than its arrival.
     void dateBy(const RevisionClock &clock);
 };
 
-/// Sums the changes of a watch by revision. A deletion does not tell what it removes, so the queue also
-/// listens to the index that takes the changes: that knows the lease of a key, and the keys of a v2 folder.
+/// Sums the changes of a watch by revision. A delete event does not have the key's lease, or the number of
+/// keys in a v2 directory. So the queue also listens to the KeyIndex, which knows both.
 class RevisionQueue final : public KeyListener
 {
     Q_DISABLE_COPY_MOVE(RevisionQueue)
@@ -43,7 +43,7 @@ public:
     explicit RevisionQueue(KeyIndex &index);
     ~RevisionQueue() override;
 
-    /// Call this right after the index has taken `changes`.
+    /// Call this right after the index has applied `changes`.
     void add(const WatchedChanges &changes, qint64 now, bool isLate);
     /// Oldest first. The last one may still grow.
     [[nodiscard]] std::deque<RevisionChanges> &pending() { return m_pending; }
@@ -52,14 +52,14 @@ private:
     struct Removed
     {
         qint64 keys = 0;
-        qint64 lease = 0; ///< of all of them
+        qint64 lease = 0; ///< the lease that all removed keys shared, else 0
     };
 
     void keyChanged(const Change &change) override;
     void keysForgotten() override { m_removed.clear(); }
 
     KeyIndex &m_index;
-    std::map<qint64, Removed> m_removed; // by revision, since the last add()
+    std::map<qint64, Removed> m_removed; // what the index has removed since the last add(), by revision
     std::deque<RevisionChanges> m_pending;
 };
 

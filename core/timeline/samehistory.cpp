@@ -20,7 +20,8 @@ bool showsChange(const std::optional<Entry> &entry, const KeyIndex::NewestChange
                : entry && entry->modRevision == change.modRevision && entry->version == change.version;
 }
 
-/// Any other history lacks a deleted key too, so the key also has to be there just before.
+/// Whether the store's history has `change` at its revision. For a deletion, the key must also exist one
+/// revision earlier, because an unrelated history would lack the key too.
 Call<bool> hadChange(KeyStore &store, const KeyIndex::NewestChange &change, QObject *context)
 {
     const auto judge = [&store, change, context](const Result<ReadResult> &then) {
@@ -50,7 +51,7 @@ Call<bool> isSameHistory(KeyStore &store, const HistoryWitness &witness, const Q
         if (now->position.value < witness.revision ||
             (hasChange && now->entry && now->entry->modRevision < change.modRevision))
             return answered<bool>(false);
-        // A key that is unchanged is a witness also after a compaction.
+        // If nothing has changed since the witness, the history is the same, even after a compaction.
         if (hasChange && !change.isDelete
                 ? showsChange(now->entry, change)
                 : now->position.value == witness.revision && (!hasChange || !now->entry))

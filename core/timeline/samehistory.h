@@ -8,9 +8,9 @@ namespace etcdscope {
 
 class KeyStore;
 
-/// Asks whether `store` still has the history of `witness`, with at most three reads of one key. Fails if
-/// that cannot be told: with ErrorKind::Compacted if the change is too old, or with the error of a read.
-/// `store` outlives the call, and `readableKey` is one that the user may read.
+/// Checks whether `store` still has the history in which `witness` was recorded, or was restored since. Reads
+/// one key, at most three times. Fails with ErrorKind::Compacted if the witness is too old to check, or with
+/// the error of a read. `store` outlives the call. `readableKey` is any key that the user may read.
 [[nodiscard]] Call<bool> isSameHistory(KeyStore &store, const HistoryWitness &witness,
                                        const QByteArray &readableKey, QObject *context);
 

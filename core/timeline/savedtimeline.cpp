@@ -17,7 +17,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto timelineFormat = "timeline";
-constexpr int timelineVersion = 6; // the versions up to 5 have only added kinds of events
+constexpr int timelineVersion = 6; // 6 added `counter`; the earlier versions only added kinds of events
 
 struct TimelineWriter
 {
@@ -36,7 +36,7 @@ struct TimelineWriter
     QDataStream &stream;
 };
 
-/// Refuses numbers with which later sums would overflow.
+/// Reads the fields of the file. It rejects or clamps numbers that would make later sums overflow.
 struct TimelineReader
 {
     void require(bool condition)
@@ -51,7 +51,7 @@ struct TimelineReader
         plain(fields...);
         require(((fields > -limit && fields < limit) && ...));
     }
-    /// A server chooses these, so no value may make the file unreadable.
+    /// Clamps instead of failing: a server chooses these numbers, and must not make the file unreadable.
     template<class... T> void counts(T &...fields)
     {
         plain(fields...);
@@ -132,7 +132,7 @@ template<class Io, class Saved> void transfer(Io &io, Saved &saved, int version)
         io.choice(saved.counter, SavedTimeline::Counter::V2Index);
 }
 
-/// A Timeline searches in its lists.
+/// Whether all lists are sorted, which Timeline's binary searches require.
 bool isInOrder(const TimelineContents &contents)
 {
     const auto isBackwards = [](const TimeSpan &span) { return span.end < span.begin; };

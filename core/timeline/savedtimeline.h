@@ -13,11 +13,11 @@
 
 namespace etcdscope {
 
-/// What tells one history of a store from another. See isSameHistory().
+/// A revision and the newest change seen by then. isSameHistory() uses them to detect a later restore.
 struct HistoryWitness
 {
     quint64 clusterId = 0;
-    qint64 revision = 0; ///< that the store had reached; 0 = there is no witness
+    qint64 revision = 0; ///< the revision that the store had reached; 0 = the witness is empty
     qint64 seenAt = 0;   ///< in milliseconds since 1970
     KeyIndex::NewestChange change = {};
 };
@@ -26,12 +26,12 @@ struct HistoryWitness
 struct SavedTimeline
 {
     static constexpr qint64 maxBytes = 64 * 1024 * 1024;
-    /// What the revisions count. The two APIs of one cluster have unrelated counters.
+    /// Whether the saved revisions are v3 revisions or v2 indexes, which are unrelated even in one cluster.
     enum class Counter { Unknown, V3Revision, V2Index };
 
     TimelineContents contents = {};
     KnownCluster cluster = {};
-    HistoryWitness witness = {}; ///< of the history that the marks and the events' revisions belong to
+    HistoryWitness witness = {}; ///< identifies the history that `marks` and the events' revisions belong to
     std::vector<RevisionClock::Mark> marks = {};
     qint64 savedAt = 0;                 ///< in milliseconds since 1970
     Counter counter = Counter::Unknown; ///< Unknown before version 6

@@ -19,7 +19,7 @@ namespace {
 constexpr auto visitsFormat = "visits";
 constexpr int visitsVersion = 1;
 
-/// The numbers of a visit that are never negative, in the order of the file.
+/// Pointers to the fields of a visit that are never negative, in the order in which the file stores them.
 template<class T> auto numbersOfVisit(T &visit)
 {
     return std::array{
@@ -42,7 +42,7 @@ void SavedVisits::merge(const SavedVisit &own, const QSet<QUuid> &restored)
         if (restored.contains(visit.id))
             visit.history = Visit::History::Restored;
     }
-    // Cut first, so that a clock that was set back cannot push out the new visit.
+    // Truncate before sorting. If the clock was set back, the new visit would sort last and be dropped.
     visits.resize(std::min(visits.size(), maxVisits));
     std::ranges::stable_sort(visits, std::greater(), &SavedVisit::time);
 }
@@ -63,7 +63,7 @@ QByteArray SavedVisits::toBytes() const
 
 Result<SavedVisits> SavedVisits::fromBytes(const QByteArray &bytes)
 {
-    constexpr qint64 largest = qint64(1) << 61; // so that no later sum overflows
+    constexpr qint64 largest = qint64(1) << 61; // larger numbers are rejected, so that no later sum overflows
     const Result<Envelope> envelope = Envelope::fromBytes(bytes, visitsFormat, visitsVersion);
     if (!envelope)
         return envelope.error();

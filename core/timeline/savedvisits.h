@@ -14,12 +14,12 @@
 
 namespace etcdscope {
 
-/// A visit with all that is needed to judge it later. Of its `history`, only Restored is stored.
+/// A Visit plus the data needed to detect a later restore. Of `history`, only the value Restored is saved.
 struct SavedVisit : Visit
 {
     QUuid id = QUuid::createUuid();
     quint64 clusterId = 0;
-    QByteArray scope = {}; ///< a digest of the ranges that `keyCount` is of; empty = it cannot be compared
+    QByteArray scope = {}; ///< a hash of the key ranges that `keyCount` covers; empty = not comparable
     RevisionClock::Mark first = {};
     RevisionClock::Mark last = {};
     LogMark log = {};
@@ -33,7 +33,8 @@ struct SavedVisits
 
     std::vector<SavedVisit> visits = {}; ///< newest first
 
-    /// Adds `own` or replaces its older state, unless it has no revision. Marks the visits in `restored`.
+    /// Adds or updates the visit `own`, unless it has no revision yet. Marks the visits whose ids are in
+    /// `restored` as Restored.
     void merge(const SavedVisit &own, const QSet<QUuid> &restored);
     [[nodiscard]] QByteArray toBytes() const;
     /// Fails with ErrorKind::Unsupported for the file of a newer release, and with Local for a damaged one.

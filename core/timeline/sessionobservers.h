@@ -29,15 +29,14 @@ public:
 
     /// Null if the first link of the session is v2.
     [[nodiscard]] SessionUsage *usage();
-    /// Null if the session has no monitor, such as that of a file.
+    /// Null if the session has no cluster monitor, as when it shows a file.
     [[nodiscard]] TimelineRecorder *recorder();
-    /// Whether the recorder has been created.
     [[nodiscard]] bool isRecording() const { return m_recorder != nullptr; }
-    /// Saves the timeline in `store`. Call it at most once, before recorder().
+    /// Sets the store in which the timeline is saved. Call it at most once, before recorder().
     void keepTimelineIn(std::unique_ptr<TimelineStore> store);
     /// Null unless the session is that of a saved connection, and has a v3 link.
     [[nodiscard]] VisitLog *visits();
-    /// Names the file of the visits. Call it before visits(). Without a file, visits are turned off.
+    /// Sets the file for the visits. Call it before visits(). Without a file, visits are turned off.
     void keepVisitsIn(const QString &path) { m_visitsPath = path; }
     /// `keys` belongs to a link of the session.
     [[nodiscard]] ApiServerPrefixes &apiServerPrefixes(KeySpace &keys);

@@ -26,7 +26,7 @@ void ChangeStretch::add(const RevisionChanges &changes, ChangeAmount amount)
         firstRevision = changes.revision;
     }
     end = std::max(end, changes.times.latest);
-    firstRevision = std::min(firstRevision, changes.revision); // each range has its own watch
+    firstRevision = std::min(firstRevision, changes.revision); // several watches may deliver out of order
     lastRevision = std::max(lastRevision, changes.revision);
     folders.add(changes.folder, amount);
     leasedCount += changes.lease != 0 ? amount.count : 0;
@@ -95,7 +95,7 @@ SurgeDetector::Excess SurgeDetector::lastingExcessOf(ChangeAmount amount, double
 
 void SurgeDetector::tick(qint64 now, bool wasWatched)
 {
-    // While the watch lags, its seconds are empty, however busy the cluster is.
+    // While the watch lags, even a busy cluster looks quiet. Such seconds must not lower the usual rate.
     const bool isLagging = !m_late.isEmpty() || m_isLateHigh;
     const bool tookLate = takeLate();
     const bool hasGrown = takeSecond(wasWatched && !isLagging) || tookLate;
@@ -154,7 +154,7 @@ bool SurgeDetector::takeSecond(bool wasWatched)
     };
     const bool isHigh = m_surge ? goesOn(sum, surgeWindow) : bool(toBegin);
     bool hasGrown = false;
-    // A surge that begins takes the seconds of the window from the first high one on.
+    // A new surge starts at the window's first high second. An ongoing surge only adds the newest second.
     for (auto second = m_surge ? m_window.end() - 1 : m_window.begin(); second != m_window.end(); ++second) {
         const bool isRaised = isHigh && goesOn(second->changes.folders.total(), 1);
         if (!m_surge && !isRaised)
@@ -169,7 +169,7 @@ bool SurgeDetector::takeSecond(bool wasWatched)
     return takeRise(sum, wasWatched) || hasGrown;
 }
 
-/// `sum` is that of the window. Returns whether a surge has begun.
+/// Starts a surge if a smaller rise has lasted for 15 s, and then returns true. `sum` is the window's total.
 bool SurgeDetector::takeRise(ChangeAmount sum, bool wasWatched)
 {
     const Excess excess = lastingExcessOf(sum, surgeWindow, 1);
@@ -189,7 +189,7 @@ bool SurgeDetector::takeRise(ChangeAmount sum, bool wasWatched)
     }
     if (m_rise->seconds < lastingRiseSeconds || !isRaised(m_window.back()))
         return false;
-    // What was learned from the rise is not usual after all.
+    // The usual rate has absorbed part of the rise meanwhile. Restore the rate from before the rise.
     m_usualCount = m_rise->usualCount;
     m_usualWeight = m_rise->usualWeight;
     for (Second &one : m_window)

@@ -12,16 +12,16 @@
 
 namespace etcdscope {
 
-/// The changes of a stretch of time. Times are milliseconds since 1970.
+/// The sum of the key changes in a period of time. Times are milliseconds since 1970.
 struct ChangeStretch
 {
     FolderTally folders;
-    RevisionClock::Times begin = {}; ///< of the first change
-    qint64 end = 0;                  ///< the last change was made by then
+    RevisionClock::Times begin = {}; ///< the earliest and latest possible time of the first change
+    qint64 end = 0;                  ///< the latest possible time of the last change
     qint64 firstRevision = 0;
     qint64 lastRevision = 0;
-    std::set<qint64> leases = {}; ///< the first `maxLeases` of RevisionChanges::lease
-    qint64 leasedCount = 0;       ///< the part of the count that had such a lease
+    std::set<qint64> leases = {}; ///< the distinct values of RevisionChanges::lease, up to `maxLeases`
+    qint64 leasedCount = 0;       ///< how many of the changes belong to revisions with such a lease
 
     static constexpr size_t maxLeases = 10'000;
 
@@ -30,25 +30,26 @@ struct ChangeStretch
     void add(const ChangeStretch &later);
 };
 
-/// Many more changes than usual.
+/// A period with many more changes than usual.
 struct Surge
 {
     ChangeStretch changes;
-    quint64 number = 0;       ///< ascending; it stays the same while the surge grows
-    bool isHighCount = false; ///< otherwise only the weight was high
+    quint64 number = 0;       ///< identifies the surge: stays the same while it grows, and rises for the next
+    bool isHighCount = false; ///< the number of changes was high, not only their weight
     bool isOngoing = true;
-    bool hasBecomeUsual = false; ///< it has not ended, but has lasted for an hour
+    bool hasBecomeUsual = false; ///< it was ended only because its rate has lasted for an hour
 };
 
-/// Finds surges among the changes of a watch. A surge begins when five seconds have `minimum` more than four
-/// times their usual count or weight, and it ends after ten quiet seconds. The usual rate is that of about
-/// the last five minutes outside of surges. Nothing is found in the first ten seconds.
+/// Finds surges among the changes of a watch. A surge begins when the count or weight of five seconds reaches
+/// four times the usual amount plus `minimum`. It ends after ten quiet seconds. The usual rate is that of
+/// about the last five minutes, without surges. Nothing is found in the first ten seconds.
 ///
-/// With a `lastingMinimum`, a smaller rise is a surge too once it has lasted for 15 seconds: throughout, five
-/// seconds must have that much more than ten times the usual. Such a rise can begin after 20 seconds.
+/// With a `lastingMinimum`, a smaller rise also becomes a surge once it has lasted for 15 seconds. During
+/// that time, every five seconds must reach ten times the usual amount plus `lastingMinimum`. Such a rise is
+/// not found in the first 20 seconds.
 ///
-/// Late changes count by their average over the whole time in which they can have been made. So a watch that
-/// catches up with a steadily busy cluster gives no surge.
+/// Changes that arrive late are averaged over the whole period in which they can have been made. So a watch
+/// that catches up with a steadily busy cluster causes no surge.
 class SurgeDetector final
 {
 public:
@@ -56,11 +57,11 @@ public:
     SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed,
                   std::optional<ChangeAmount> lastingMinimum = {});
 
-    /// `changes` are dated. Those without a time are ignored.
+    /// Call RevisionChanges::setTimesFrom() on `changes` first. Changes whose time is unknown are ignored.
     void add(const RevisionChanges &changes, ChangeAmount amount);
-    /// Call this once a second. A second that was not watched throughout does not count for the usual rate.
+    /// Call this once a second. A second in which the watch had a gap does not count for the usual rate.
     void tick(qint64 now, bool wasWatched);
-    /// Judges the changes that were added, and ends the surge that goes on.
+    /// Evaluates the changes that were added since the last tick(), and ends the ongoing surge.
     void finish();
 
 private:
@@ -76,7 +77,7 @@ private:
 
         explicit operator bool() const { return ofCount || ofWeight; }
     };
-    /// What becomes a surge if it lasts. It is judged by the usual rate from before it.
+    /// A raised rate that becomes a surge if it lasts. It is compared with the usual rate from before it.
     struct Rise
     {
         ChangeStretch changes;
@@ -86,7 +87,7 @@ private:
     };
 
     [[nodiscard]] ChangeStretch emptyStretch() const { return {FolderTally(m_separator)}; }
-    /// Whether `amount` in `seconds` is high by the `share` of what begins a surge.
+    /// Whether `amount` in `seconds` reaches the rate that begins a surge, scaled by `share` (0.5 = half).
     [[nodiscard]] Excess excessOf(ChangeAmount amount, double seconds, double share) const;
     [[nodiscard]] Excess lastingExcessOf(ChangeAmount amount, double seconds, double share) const;
     [[nodiscard]] bool takeRise(ChangeAmount sum, bool wasWatched);
@@ -100,17 +101,17 @@ private:
     char m_separator;
     std::function<void(const Surge &)> m_changed;
 
-    double m_usualCount = 0; // for a second
+    double m_usualCount = 0; // per second
     double m_usualWeight = 0;
     int m_usualSeconds = 0;
     ChangeStretch m_second;
     std::deque<Second> m_window;
-    ChangeStretch m_pause; // since the last high second of the surge
+    ChangeStretch m_pause; // the changes since the surge's last high second
     ChangeStretch m_late;
     int m_ticksSinceLate = 0;
-    bool m_isLateHigh = false; // the rest of the late changes belong to the surge too
+    bool m_isLateHigh = false; // late changes have formed a surge, so further late ones join it
     std::optional<Rise> m_rise;
-    bool m_isLasting = false; // the surge began as a rise
+    bool m_isLasting = false; // the surge began as a Rise
     std::optional<Surge> m_surge;
     quint64 m_lastNumber = 0;
 };

@@ -25,11 +25,12 @@ void appendToInterval(FigurePoints &points, const TimelineChart::Point &point, q
     points.back().value = std::max(points.back().value, point.value);
 }
 
-/// What stays is 2 hours in steps of 5 seconds, a day in steps of 2 minutes, and two weeks in steps of 15.
+/// Merges old chart points. The last 2 hours keep steps of 5 seconds, the last day steps of 2 minutes, and
+/// about two weeks steps of 15 minutes.
 void coarsenFigures(FigurePoints &points, qint64 now)
 {
     constexpr qint64 hour = 3'600'000;
-    constexpr size_t keptPoints = Timeline::maxPoints - 512; // leaves room, so that this is seldom done
+    constexpr size_t keptPoints = Timeline::maxPoints - 512; // leaves room, so that this runs seldom
     FigurePoints coarse;
     coarse.reserve(Timeline::maxPoints + 1);
     for (const TimelineChart::Point &point : points) {
@@ -52,7 +53,8 @@ public:
         const auto place = std::ranges::upper_bound(events, event.latest, {}, &TimelineEvent::latest);
         events.insert(place, std::move(event));
         if (events.size() > maxEvents) {
-            // A client that writes in bursts all day must not push out the elections and alarms.
+            // Drop the oldest finished event. If most events are from the watch, drop one of those, so that a
+            // client that writes in bursts all day cannot push out elections and alarms.
             constexpr auto watch = TimelineEvent::Source::Watch;
             const bool isFlooded =
                 size_t(std::ranges::count(events, watch, &TimelineEvent::source)) > maxEvents / 2;
@@ -64,7 +66,7 @@ public:
         }
     }
 
-    /// The events that still change are mostly the newest.
+    /// Searches from the end, because the events that still change are mostly the newest.
     std::vector<TimelineEvent>::iterator find(quint64 id)
     {
         auto &events = contents.events;
@@ -73,7 +75,8 @@ public:
         return found == events.rend() ? events.end() : std::prev(found.base());
     }
 
-    /// Null if there is no room, because all lines still grow.
+    /// Finds or creates a chart line. At `maxSeries`, a new line replaces one that got no point for a minute.
+    /// Returns null if there is no such line.
     FigurePoints *pointsOf(TimelineChart::Kind kind, const QString &member, qint64 now)
     {
         auto &series = contents.series;
@@ -160,7 +163,7 @@ void Timeline::addFigure(TimelineChart::Kind kind, const QString &member, TimeSp
     if (!found)
         return;
     FigurePoints &points = *found;
-    // It is not the last one if the clock was set back.
+    // The new point usually goes last, but not after the computer's clock was set back.
     const auto place = std::ranges::upper_bound(
         points, span.begin, {}, [](const TimelineChart::Point &one) { return one.span.begin; });
     points.insert(place, {span, value});

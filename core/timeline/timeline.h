@@ -12,22 +12,22 @@
 
 namespace etcdscope {
 
-/// In milliseconds since 1970, both included.
+/// A period in milliseconds since 1970. Both ends are included.
 struct TimeSpan
 {
     qint64 begin = 0;
     qint64 end = 0;
 };
 
-/// One chart of a timeline. Times are in seconds, sizes in bytes, and rates for a second.
+/// One chart of a timeline. Its values are durations in seconds, sizes in bytes, or rates per second.
 struct TimelineChart
 {
     enum class Kind {
         DatabaseSize,   ///< a line for each member; `limit` is the lowest quota
-        WrittenBytes,   ///< one line, from the watch
-        Writes,         ///< one line, from the revision
+        WrittenBytes,   ///< one line: the bytes per second that the watch has delivered
+        Writes,         ///< one line: how much the revision grows per second
         SlowestRequest, ///< bars, a line for each member that has a log
-        Memory,         ///< this and the rest: a line for each member
+        Memory,         ///< this and the following kinds have a line for each member
         LogSync,
         Commit,
         Calls,
@@ -47,10 +47,10 @@ struct TimelineChart
 
     Kind kind = Kind::DatabaseSize;
     std::vector<Line> lines = {};
-    double limit = 0; ///< 0 = none
+    double limit = 0; ///< a threshold to draw, such as the quota; 0 = none
 };
 
-/// All that a Timeline has. A plain value.
+/// All data of a Timeline, as a plain value that can be copied and saved.
 struct TimelineContents
 {
     struct Series
@@ -62,12 +62,12 @@ struct TimelineContents
     std::vector<TimelineEvent> events = {};
     qint64 droppedEvents = 0;
     std::vector<TimeSpan> seen = {};
-    std::vector<Series> series = {}; ///< by kind and member
+    std::vector<Series> series = {}; ///< sorted by kind and member
     double quota = 0;
 };
 
-/// What was seen of one cluster: events, figures, and the times when somebody looked. It is bounded: old
-/// figures become coarser, and the oldest events leave.
+/// The record of one cluster: events, chart points, and the periods in which a tab observed the cluster. Its
+/// size is bounded: old points become coarser, and the oldest events are dropped.
 class Timeline final : public QObject
 {
     Q_OBJECT
@@ -87,17 +87,17 @@ public:
     /// Replaces the event with the same id, if it is still there.
     void update(const TimelineEvent &event);
     void remove(quint64 id);
-    /// `member` is empty for a figure of the whole cluster.
+    /// Adds a chart point. `member` is empty for a chart of the whole cluster.
     void addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
-    /// Somebody looked during this span.
+    /// Records that a tab observed the cluster during `span`.
     void addSeen(TimeSpan span);
     /// The lowest quota of the members, in bytes.
     void setQuota(double bytes);
-    /// Calls `change` for each event. It must leave `id` and `latest` as they are.
+    /// Calls `change` for each event. `change` must not modify `id` or `latest`.
     void changeEvents(const std::function<void(TimelineEvent &)> &change);
-    /// The cluster has another history: sets the revisions of all events to 0.
+    /// Sets the revisions of all events to 0. Call it after a restore, which invalidates them.
     void forgetRevisions();
-    /// Adds what an earlier session has seen. Its events get consecutive ids; returns the first.
+    /// Adds the timeline of an earlier session. Its events get consecutive ids. Returns the first id.
     quint64 takeEarlier(TimelineContents earlier);
 
     [[nodiscard]] const TimelineContents &contents() const;
@@ -105,9 +105,9 @@ public:
     [[nodiscard]] const TimelineEvent *find(quint64 id) const;
     [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< by `latest`, oldest first
     [[nodiscard]] qint64 droppedEvents() const;
-    /// Oldest first. Nobody looked before, between and after them.
+    /// The periods in which a tab observed the cluster, oldest first. Nothing was recorded outside them.
     [[nodiscard]] const std::vector<TimeSpan> &seen() const;
-    /// The charts that have a point in `span`, with at most about `points` in a line.
+    /// The charts that have a point in `span`. Each line is reduced to at most about `points` points.
     [[nodiscard]] std::vector<TimelineChart> charts(TimeSpan span, int points) const;
 
 signals:

@@ -6,57 +6,62 @@
 
 namespace etcdscope {
 
-/// Something that has happened to a cluster. Times are milliseconds since 1970. What does not apply or is not
-/// known is empty or 0. It has names of keys, but no value except the name of an app's leader.
+/// Something that has happened to a cluster. Times are milliseconds since 1970. Unused or unknown fields are
+/// empty or 0. An event may hold key names, but no values, except the name of an app's leader.
 struct TimelineEvent
 {
-    /// The comments name the fields that a kind uses.
+    /// The comment of each kind names the fields of the event that it uses.
     enum class Kind {
-        LeaderChanged,   ///< to `member`, in `term`; `words` is the former leader, which may be the same
-        LeaderLost,      ///< nobody leads; `member` did; lasts
-        MemberStopped,   ///< `member` no longer answers; lasts
+        LeaderChanged,   ///< `member` leads in `term`; `words` is the previous leader, maybe the same
+        LeaderLost,      ///< there is no leader; `member` was the last one; has a duration
+        MemberStopped,   ///< `member` no longer answers; has a duration
         MemberReturned,  ///< `member` answers again after `seconds`, and no restart was seen
-        MemberRestarted, ///< `member`, which was away for `seconds`
-        MemberJoined,    ///< `member`; `words` is "learner" or empty
-        MemberPromoted,  ///< `member`
-        MemberRemoved,   ///< `member`
-        VersionChanged,  ///< `member` runs `words` and ran `formerWords`
-        ConnectionLost,  ///< no member answers this computer, which says nothing about the cluster; lasts
-        AlarmRaised,     ///< `words` is "NOSPACE" or "CORRUPT", of `member`; lasts
-        AlarmCleared,    ///< `words`
-        QuotaPassed,     ///< the file of `member` has passed `count` percent of its quota, and has `bytes`
-        Compacted,       ///< history now starts at revision `count`; `words` is "repeated" for several
-        Defragmented,    ///< the file of `member` has shrunk by `bytes`
-        Restored, ///< it was at revision `count`; `words` is the first revision seen of the other history
-        Burst,    ///< `count` writes of `bytes` below `key`; lasts
-        LargeDeletion,    ///< `count` keys below `key`
-        LeasesEnded,      ///< `count` leases, at least if `words` is "more", with keys below `key`
-        OwnWrites,        ///< `count` keys; `words` is "put", "delete" or "mixed"; `key` is the key or folder
-        OwnAction,        ///< one that no other kind tells of: `words` is "snapshot" (`bytes`) or "access"
-        Started,          ///< `member`, in version `words`
-        Stopping,         ///< `member` has got the signal `words`
-        Election,         ///< `member` stands in `count` terms from `term` on
-        SlowSyncs,        ///< `count` on `member`, the slowest of `seconds`
-        SlowRequests,     ///< `count` on `member`, the slowest of `seconds`
-        Panic,            ///< of `member`, with the message `words` and the cause `formerWords`
-        CheckFailed,      ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
-        NamespaceDeleted, ///< `key` was that of a Kubernetes Namespace
-        ChangesMissed, ///< the keys were polled through `count` revisions, which have no other events; lasts
-        AppLeaderElected, ///< `member` leads the app `words`, whose leader key is `key`; names may be empty
-        AppLeaderChanged, ///< likewise, after `formerWords`
-        AppLeaderLost,    ///< likewise; `formerWords` led
+        MemberRestarted, ///< `member` has restarted, and was away for `seconds`
+        MemberJoined,    ///< `member` was added; `words` is "learner" or empty
+        MemberPromoted,  ///< the learner `member` has become a voter
+        MemberRemoved,   ///< `member` was removed from the cluster
+        VersionChanged,  ///< `member` now runs the version `words`, and ran `formerWords` before
+        ConnectionLost,  ///< this computer reaches no member, though the cluster may be fine; has a duration
+        AlarmRaised,     ///< `member` has the alarm `words`, "NOSPACE" or "CORRUPT"; has a duration
+        AlarmCleared,    ///< the alarm that `words` names was disarmed
+        QuotaPassed,     ///< the database of `member`, now `bytes` large, passed `count` % of its quota
+        Compacted,       ///< history now starts at revision `count`; `words` is "repeated" if merged
+        Defragmented,    ///< the database file of `member` has shrunk by `bytes`
+        Restored, ///< the revision was `count` before the restore; `words` is the first one seen after it
+        Burst,    ///< `count` writes with `bytes` in total, in the folder `key`; has a duration
+        LargeDeletion, ///< `count` keys were deleted in the folder `key`
+        LeasesEnded,   ///< `count` leases with keys below `key` ended; more if `words` is "more"
+        OwnWrites, ///< this tab wrote `count` keys at or below `key`; `words` is "put", "delete" or "mixed"
+        /// This tab saved a snapshot of `bytes`, or changed users or roles: `words` is "snapshot" or
+        /// "access".
+        OwnAction,
+        Started,      ///< a log shows that `member` started, in the version `words`
+        Stopping,     ///< a log shows that `member` received the signal `words`
+        Election,     ///< `member` campaigned in `count` consecutive terms, starting with `term`
+        SlowSyncs,    ///< `member` logged `count` slow WAL fsyncs; the slowest took `seconds`
+        SlowRequests, ///< `member` logged `count` slow requests; the slowest took `seconds`
+        Panic,        ///< `member` panicked with the message `words` and the cause `formerWords`
+        /// The check with the Health::idOf() `words` fails on `member`, or on an endpoint. Has a duration.
+        CheckFailed,
+        NamespaceDeleted, ///< the key of a Kubernetes Namespace, `key`, was deleted
+        /// The feed polled instead of watching, so `count` revisions have no other events. Has a duration.
+        ChangesMissed,
+        AppLeaderElected, ///< `member` leads the app `words`; `key` is its leader key; names may be empty
+        AppLeaderChanged, ///< as AppLeaderElected, and `formerWords` is the previous leader
+        AppLeaderLost,    ///< the app `words` has no leader; `formerWords` was the last one
         ServiceEmptied,   ///< the folder `key` of the app `words` has lost its last instance
-        AppEventsOmitted, ///< `count` events of the four kinds before, below `key`; lasts
-        LoggedProblem, ///< of `member`; `words` and `formerWords` are a LogWarning's problem and cause; never
-                       ///< stored
+        /// Replaces `count` app events in the folder `key` that exceeded AppObserver's limits.
+        AppEventsOmitted,
+        /// `member` logged the LogWarning::problem `words`, with the cause `formerWords`. Never saved.
+        LoggedProblem,
     };
-    /// How it became known. An event of the cluster that this tab has caused is there once, with You.
+    /// How the event became known. A cluster event that this tab has caused appears once, as You.
     enum class Source { Cluster, Watch, You, Log };
-    /// What `end` says of an event that is not ongoing.
+    /// How exact `end` is, for an event that is no longer ongoing.
     enum class Ending {
         Exact,
-        AtTheLatest, ///< it was first seen to be over then
-        OrLater,     ///< it was last seen then, and nobody saw it end
+        AtTheLatest, ///< the event was first seen to be over at `end`, and may have ended earlier
+        OrLater,     ///< the event was last seen at `end`, and its real end was not observed
     };
 
     static constexpr qint64 closeSpan = 15'000;
@@ -65,17 +70,17 @@ struct TimelineEvent
     Source source = Source::Cluster;
     quint64 id = 0; ///< stays the same while an event grows; unique in an excerpt
 
-    /// It began between these two. They are far apart for what was learned after a time when nobody looked.
+    /// The event began between these two times. They are far apart if it fell into a gap in the recording.
     qint64 earliest = 0;
     qint64 latest = 0;
-    qint64 end = 0; ///< of one that lasts; while it goes on, the last time at which it was seen
+    qint64 end = 0; ///< for an event with a duration; while it is ongoing, when it was last seen
     bool isOngoing = false;
 
-    /// The store's revisions at its begin and end. They are 0 once the cluster has another history.
+    /// The store's revisions when the event began and ended. Both become 0 after a restore.
     qint64 firstRevision = 0;
     qint64 lastRevision = 0;
 
-    QString member = {}; ///< its name, else its id in hexadecimal
+    QString member = {}; ///< the member's name, else its id in hexadecimal
     qint64 term = 0;
     QByteArray key = {};
     bool isFolder = false;
@@ -83,19 +88,21 @@ struct TimelineEvent
     qint64 bytes = 0;
     double seconds = 0;
     QString words = {};
-    /// Of OwnWrites: "undo", or "unknown" if an answer was lost. Of an event from the watch: "usual" if it
-    /// ends only because its rate has become the usual one. Of an outage or alarm: "over" if it was seen
-    /// to end, "logged" if a log dates that. Of a log's LeaderChanged: as LogEvent::learnedBy. Of Restored:
-    /// "cluster" if the cluster ID has changed.
+    /// A second text, whose meaning depends on the event. Besides the uses that Kind lists:
+    /// - OwnWrites: "undo", or "unknown" if a response was lost.
+    /// - A surge from the watch: "usual" if it ended only because its rate has become the usual one.
+    /// - An outage or alarm: "over" if it was seen to end, "logged" if `end` comes from a log.
+    /// - LeaderChanged from a log: see LogEvent::learnedBy.
+    /// - Restored: "cluster" if the cluster ID has changed.
     QString formerWords = {};
-    QString file = {}; ///< the log that tells of it, without its folder
+    QString file = {}; ///< the name of the log file that reports the event, without its folder
 
-    qint64 likely = 0;      ///< only in an excerpt; see time()
-    bool isForeign = false; ///< only in an excerpt; its log is one of TimelineExcerpt::foreignLogs
+    qint64 likely = 0;      ///< the most likely begin; set only in an excerpt, see time()
+    bool isForeign = false; ///< set only in an excerpt: the event is from one of TimelineExcerpt::foreignLogs
 
-    /// Whether its begin is known as well as the members are asked, so that one time can stand for it.
+    /// Whether the begin is known to within `closeSpan`, a few polls, so it can be shown as a single time.
     [[nodiscard]] bool hasCloseTime() const { return earliest != 0 && latest - earliest <= closeSpan; }
-    /// Where the list, the charts and the report place it: from `earliest` to `latest`.
+    /// Where the list, the charts and the report place the event. It lies between `earliest` and `latest`.
     [[nodiscard]] qint64 time() const { return likely != 0 ? likely : latest; }
     [[nodiscard]] Ending ending() const
     {

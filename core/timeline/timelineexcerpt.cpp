@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr quint64 firstLogEventId = quint64(1) << 48; // no timeline counts so far
+constexpr quint64 firstLogEventId = quint64(1) << 48; // far above any id that a Timeline assigns
 
 TimelineEvent::Kind timelineKindOf(LogEvent::Kind kind)
 {
@@ -51,7 +51,7 @@ TimelineEvent::Kind timelineKindOf(LogEvent::Kind kind)
     return Panic;
 }
 
-/// `logged` is as LogEvent::member.
+/// Returns the member's name if `logged` is the hexadecimal id of a known member, else `logged` itself.
 QString nameOfLogged(const QString &logged, const KnownCluster *cluster)
 {
     bool isId = false;
@@ -69,7 +69,7 @@ bool isForeignLog(const LogFileFacts &file, const KnownCluster *cluster)
                cluster->members.end();
 }
 
-/// For each event of the logs, whether its log is foreign.
+/// For each log event, whether its log has only member ids that the cluster does not have.
 std::vector<bool> foreignEventsOf(const TimelineSources &sources)
 {
     if (!sources.logs)
@@ -104,13 +104,13 @@ TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const Timeli
             .file = logged.file};
 }
 
-/// An alarm that was on at the first look has no earliest time.
+/// The earliest known time of the event. An alarm that was active at the first poll has no `earliest`.
 qint64 knownBeginOf(const TimelineEvent &event)
 {
     return event.earliest != 0 ? event.earliest : event.latest;
 }
 
-/// Apart from the time.
+/// Whether a recorded event and a log event describe the same thing. Their times are not compared.
 bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownCluster *cluster)
 {
     using enum LogEvent::Kind;
@@ -122,7 +122,7 @@ bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownC
     if (seen.kind != timelineKindOf(logged.kind))
         return false;
     switch (logged.kind) {
-    case LeaderElected: // a term has one leader, whom a log may know only by its id
+    case LeaderElected: // compare terms: each has one leader, and a log may know only its id
         return seen.term > 0 ? logged.term == seen.term : isSameMember();
     case AlarmRaised:
     case AlarmCleared:
@@ -134,8 +134,8 @@ bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownC
     }
 }
 
-/// The place of the nearest event of the logs that tells the same, and is not `taken`. Terms and revisions
-/// come again after a restore, so the times must fit too.
+/// Returns the index of the nearest log event that matches `seen` and is not `taken`. The times must be close
+/// too, because terms and revisions repeat after a restore.
 std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<LogEvent> &logged,
                                  const std::vector<bool> &taken, const KnownCluster *cluster)
 {
@@ -157,24 +157,24 @@ std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<Lo
     return best;
 }
 
-/// Whether `step` only led up to `elected`, which came at about the same time.
+/// Whether `step` is the candidacy or the leader loss that led to `elected`. The caller compares their times.
 bool isStepToLeader(const LogEvent &step, const LogEvent &elected)
 {
     if (step.kind == LogEvent::Kind::Election)
         return step.term == elected.term && step.count <= 1;
     if (step.kind != LogEvent::Kind::LeaderLost || step.term > elected.term)
         return false;
-    // The new leader may be lost at once.
+    // A loss of the new leader right after its election is a separate event.
     return step.member != elected.member || step.term < elected.term || step.begin < elected.begin;
 }
 
-/// Marks the steps of each quick election as `taken`. Returns the former leaders, by the place of the new
-/// one.
+/// Marks the candidacies and leader losses just before each election as `taken`, so that they are not listed
+/// separately. Returns the lost leaders, by the index of the LeaderElected event.
 std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged,
                                              const std::vector<bool> &foreign, std::vector<bool> &taken)
 {
     constexpr qint64 maxBefore = 5'000;
-    constexpr qint64 maxAfter = 1'000; // members learn of it one by one, and their clocks differ
+    constexpr qint64 maxAfter = 1'000; // members learn of an election one by one, and their clocks differ
     constexpr size_t maxSteps = 64;    // bounds the work for a log with thousands of lines at one time
     std::map<size_t, QString> formerLeaders;
     for (size_t place = 0; place < logged.size(); ++place) {
@@ -205,7 +205,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     static const std::vector<LogEvent> none;
     const std::vector<LogEvent> &logged = sources.logs ? sources.logs->events : none;
     const std::vector<bool> foreign = foreignEventsOf(sources);
-    std::vector<bool> taken = foreign; // so that none of them becomes a twin
+    std::vector<bool> taken = foreign; // events of foreign logs start as taken, so that they match nothing
     if (sources.timeline) {
         for (const TimelineEvent &seen : sources.timeline->events()) {
             const std::optional<size_t> twin = twinInLogs(seen, logged, taken, sources.cluster);
@@ -239,7 +239,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     settleEventTimes(excerpt.events, sources);
 }
 
-/// `lag` is added to the last time at which somebody looked.
+/// The sorted periods that the tab has observed or a log covers. `lag` extends the last observed period.
 std::vector<TimeSpan> coveredSpans(const TimelineSources &sources, qint64 lag)
 {
     std::vector<TimeSpan> covered = sources.timeline ? sources.timeline->seen() : std::vector<TimeSpan>();
@@ -315,7 +315,7 @@ TimeSpan wholeSpanOf(const TimelineSources &sources)
 
 TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points)
 {
-    constexpr qint64 seenLag = 7'000; // Timeline::seen() grows every few seconds
+    constexpr qint64 seenLag = 7'000; // Timeline::seen() is extended only every few seconds, which is no gap
     TimelineExcerpt excerpt{.span = span, .unseen = unseenIn(span, coveredSpans(sources, seenLag))};
     addExcerptEvents(excerpt, sources);
     if (sources.timeline) {

@@ -14,26 +14,26 @@ class RevisionClock;
 struct KnownCluster;
 struct LogDigest;
 
-/// What the page and the report show of one span. A plain value.
+/// The events and charts of one time range, for the timeline page and the report. A plain value.
 struct TimelineExcerpt
 {
     TimeSpan span = {};
-    /// Those that touch the span, oldest first. What both the tab and a log tell of is there once.
+    /// The events that overlap `span`, oldest first. An event that is both recorded and logged appears once.
     std::vector<TimelineEvent> events = {};
-    qint64 eventsWithoutTime = 0;           ///< of logs; they are first in `events`, with the times 0
-    qint64 droppedEvents = 0;               ///< older ones, beyond the limits
-    std::vector<TimeSpan> unseen = {};      ///< nobody looked, and no log covers them
+    qint64 eventsWithoutTime = 0;           ///< how many log events have no time; they come first in `events`
+    qint64 droppedEvents = 0;               ///< how many old events were dropped because of the limits
+    std::vector<TimeSpan> unseen = {};      ///< the periods that neither the tab nor a log covers
     std::vector<TimelineChart> charts = {}; ///< in the order of their kinds; none is empty
-    /// The tab did not look, but a log covers them. Logs have no bursts, deletions or figures. Empty without
-    /// a timeline.
+    /// The periods that only a log covers, so their bursts, deletions and metrics are unknown. Empty if there
+    /// is no recorded timeline.
     std::vector<TimeSpan> onlyLogged = {};
-    qint64 recordedSince = 0; ///< when the tab first looked; 0 = never
-    /// The paths of logs that name member ids, of which the cluster has none. Their events are joined with no
-    /// others and have no revisions, and they cover no time.
+    qint64 recordedSince = 0; ///< when the recording began; 0 = nothing is recorded
+    /// The paths of logs whose member ids are all unknown to the cluster. Their events get no revisions and
+    /// are not merged with other events, and these logs fill no gaps in the recording.
     QStringList foreignLogs = {};
 };
 
-/// Each may be null.
+/// The inputs of an excerpt. Each pointer may be null.
 struct TimelineSources
 {
     const Timeline *timeline = nullptr;
@@ -42,10 +42,10 @@ struct TimelineSources
     const KnownCluster *cluster = nullptr; ///< gives names to members that logs know only by their ids
 };
 
-/// From the first to the last moment of which something is known; both 0 if there is none.
+/// The span from the first to the last moment that `sources` cover. Both ends are 0 if they cover nothing.
 [[nodiscard]] TimeSpan wholeSpanOf(const TimelineSources &sources);
 
-/// Quick enough for the window's thread.
+/// Collects the events and charts of `span`, with about `points` per line. Fast enough for the GUI thread.
 [[nodiscard]] TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points);
 
 } // namespace etcdscope

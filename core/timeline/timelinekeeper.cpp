@@ -55,7 +55,7 @@ TimelineKeeper::~TimelineKeeper()
 
 void TimelineKeeper::load(SavedTimeline &saved)
 {
-    // The other API's counter would look like another history, and so like a restore.
+    // Ignore revisions saved with the other API. Comparing v2 and v3 counters would look like a restore.
     if (saved.counter != SavedTimeline::Counter::Unknown && saved.counter != counterOf(m_keys.store())) {
         saved.witness = {};
         saved.cluster.revision = 0;
@@ -77,8 +77,8 @@ void TimelineKeeper::load(SavedTimeline &saved)
     checkHistory();
 }
 
-/// Both tabs have seen the cluster. Only the other one knows its own work, and the last writes before this
-/// one was opened.
+/// Called when this tab becomes the file's writer. Adds only what this tab cannot have seen itself: the
+/// previous writer's own writes and actions, and watch events from before this tab loaded the file.
 void TimelineKeeper::takeOver(const SavedTimeline &saved)
 {
     using enum TimelineEvent::Kind;
@@ -88,7 +88,7 @@ void TimelineKeeper::takeOver(const SavedTimeline &saved)
         if (event.latest <= m_knownUntil || !isOnlyTheirs)
             continue;
         event.isOngoing = false;
-        event.firstRevision = event.lastRevision = 0; // nothing confirms their history
+        event.firstRevision = event.lastRevision = 0; // they may be from before a restore
         m_timeline.add(std::move(event));
     }
 }
@@ -99,7 +99,8 @@ void TimelineKeeper::dropEarlierRevisions()
     m_earlier.reset();
 }
 
-/// Not before the keys are live: until then the feed may still empty its clock.
+/// Checks whether the cluster was restored since the file was saved. This waits until the feed is live or
+/// polls, because until then the feed may still clear its RevisionClock.
 void TimelineKeeper::checkHistory()
 {
     const LiveFeed &feed = m_keys.feed();
@@ -133,16 +134,16 @@ void TimelineKeeper::judge(bool isSame)
     });
 }
 
-/// The file is rewritten as a whole, so a large one waits longer.
+/// Schedules a save after a new revision. The file is rewritten as a whole, so the delay grows with its size.
 void TimelineKeeper::scheduleSave()
 {
-    const qint64 revision = m_keys.feed().position().value; // a feed that polls repeats it
+    const qint64 revision = m_keys.feed().position().value; // a polling feed announces the same one again
     if (std::exchange(m_lastRevision, revision) == revision || m_nextSave.isActive())
         return;
     size_t samples = m_keys.feed().clock().marks().size() + m_timeline.events().size();
     for (const TimelineContents::Series &series : m_timeline.contents().series)
         samples += series.line.points.size();
-    m_nextSave.start(int(std::clamp<size_t>(samples, 5'000, 60'000))); // a millisecond for each
+    m_nextSave.start(int(std::clamp<size_t>(samples, 5'000, 60'000))); // 1 ms of delay per sample
 }
 
 void TimelineKeeper::saveWhenReady()
@@ -172,7 +173,7 @@ void TimelineKeeper::save()
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     SavedTimeline saved{.contents = m_timeline.contents(), .cluster = m_observer.known(), .savedAt = now};
     saved.counter = counterOf(m_keys.store());
-    if (m_earlier) { // a file has the revisions of one history only
+    if (m_earlier) { // not confirmed yet: save only the old revisions, so that two histories never mix
         saved.witness = m_earlier->witness;
         saved.marks = m_earlier->marks;
         for (TimelineEvent &event : saved.contents.events) {

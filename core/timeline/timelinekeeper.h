@@ -16,10 +16,10 @@ class ClusterObserver;
 class KeySpace;
 class TimelineStore;
 
-/// Brings a timeline back from its store, and saves it: 5 to 60 seconds after a new revision, a minute after
-/// new events, each ten minutes, and when this object ends. The revisions of old events and the marks of the
-/// clock come back only when the cluster has confirmed that it has the same history. All arguments are
-/// borrowed.
+/// Loads a timeline from its store, and saves it: 5 to 60 seconds after a new revision, a minute after new
+/// events, every ten minutes, and on destruction. The saved revisions of events and the marks of the
+/// RevisionClock are used only after the cluster has confirmed that it was not restored since. All arguments
+/// are borrowed.
 class TimelineKeeper final : public QObject
 {
     Q_OBJECT
@@ -29,16 +29,16 @@ public:
     TimelineKeeper(TimelineStore &store, Timeline &timeline, ClusterObserver &observer, KeySpace &keys);
     ~TimelineKeeper() override;
 
-    /// Until then the observer must not look.
+    /// Whether the file has been read. Until then, ClusterObserver::addState() must not be called.
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
-    /// The cluster has another history, so the revisions of the file will not come back.
+    /// Discards the file's revisions and clock marks that await confirmation. Call it after a restore.
     void dropEarlierRevisions();
     /// Saves now, or as soon as the file is read and its history is checked.
     void saveWhenReady();
 
 signals:
     void loaded();
-    /// The file is of a history that the cluster no longer has.
+    /// The cluster was restored or replaced since the file was saved.
     void otherHistoryFound(const etcdscope::HistoryWitness &witness);
 
 private:
@@ -47,12 +47,12 @@ private:
         qint64 first = 0;
         qint64 last = 0;
     };
-    /// What waits for the cluster's confirmation.
+    /// The file's revisions and clock marks, held back until the cluster confirms that it was not restored.
     struct Earlier
     {
         HistoryWitness witness;
         std::vector<RevisionClock::Mark> marks;
-        std::vector<EventRevisions> revisions; ///< of the events from `firstId` on
+        std::vector<EventRevisions> revisions; ///< of the loaded events; index 0 has the id `firstId`
         quint64 firstId = 0;
 
         [[nodiscard]] EventRevisions revisionsOf(quint64 id) const;
@@ -73,11 +73,11 @@ private:
     std::optional<Earlier> m_earlier;
     Call<bool> m_check;
     QTimer m_timer;
-    QTimer m_nextSave;       // runs while the clock has times that the file lacks
-    qint64 m_loadedAt = 0;   // since 1970
-    qint64 m_knownUntil = 0; // when the file that was loaded had been saved
+    QTimer m_nextSave;       // runs while the RevisionClock has marks that are not saved yet
+    qint64 m_loadedAt = 0;   // in milliseconds since 1970
+    qint64 m_knownUntil = 0; // when the loaded file was saved
     qint64 m_savedEvents = 0;
-    qint64 m_lastRevision = 0; // for which a save was scheduled
+    qint64 m_lastRevision = 0; // the last revision that scheduleSave() has seen
     int m_unsavedMinutes = 0;
     bool m_isLoaded = false;
 };

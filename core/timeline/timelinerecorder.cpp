@@ -64,7 +64,7 @@ public:
         followFeed();
         followRequests();
         connect(&session.jobs(), &JobList::changed, &q, [this] { followJobs(); });
-        // Last, so that it hears of a restore after the timeline has.
+        // Created last, so that the ClusterObserver handles a restore before the WriteObserver does.
         writes.emplace(session, timeline, usage);
     }
 
@@ -98,7 +98,7 @@ public:
 
     void followFeed()
     {
-        // The feed has forgotten its position by the time it tells of another history.
+        // Remember the feed's position now. By the time of historyReplaced(), the feed has forgotten it.
         connect(&feed, &LiveFeed::positionChanged, &q, [this] { noteFeed(); });
         connect(&feed, &LiveFeed::stateChanged, &q, [this] { noteFeed(); });
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
@@ -210,17 +210,17 @@ public:
     Link &link;
     LiveFeed &feed;
     ClusterMonitor &monitor;
-    TimelineStore *const store; // null = nothing is kept
+    TimelineStore *const store; // null = the timeline is not saved
     Timeline timeline;
     LogSet logs;
     ClusterObserver observer{timeline};
     std::optional<TimelineKeeper> keeper;
-    std::optional<WriteObserver> writes; // ends before the keeper saves
+    std::optional<WriteObserver> writes; // declared after `keeper`, so it is destroyed before the last save
     QTimer confirming;
     qint64 confirmedAt = 0;
     qint64 liveRevision = 0;
     qint64 liveAt = 0;
-    const MaintenanceStep *workingStep = nullptr; // only compared: its run may be gone
+    const MaintenanceStep *workingStep = nullptr; // never dereferenced, because its run may be destroyed
     quint64 defragmented = 0;
     bool isRequestExpected = false;
 };

@@ -15,27 +15,27 @@ class Session;
 class SessionUsage;
 class TimelineStore;
 
-/// Fills the timeline of a session from its monitor, its watch and its own work, whichever page is shown.
-/// With a TimelineStore, the timeline goes on from the one that is saved there.
+/// Fills the timeline of a session from its cluster monitor, its watch and its own writes, whichever page is
+/// shown. With a TimelineStore, it continues the timeline that is saved there.
 class TimelineRecorder final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TimelineRecorder)
 
 public:
-    /// `session` is open and has a monitor. `usage` is null for v2. `store` is null if nothing is kept. All
-    /// outlive this object.
+    /// `session` is open and has a monitor. `usage` is null for v2. `store` is null if the timeline is not
+    /// saved. All three outlive this object.
     TimelineRecorder(Session &session, SessionUsage *usage, TimelineStore *store);
     ~TimelineRecorder() override;
 
     [[nodiscard]] Timeline &timeline();
-    /// The logs that the user has added to this tab. They are not kept.
+    /// The logs that the user has added to this tab. They are not saved with the timeline.
     [[nodiscard]] LogSet &logs();
-    /// Valid until the next turn of the event loop.
+    /// The pointers in the result are valid until control returns to the event loop.
     [[nodiscard]] TimelineSources sources() const;
     /// The timeline is saved on disk, and comes back at the next start.
     [[nodiscard]] bool isKept() const;
-    /// Saves without the usual pause, if there is a store. Call it after adding earlier times to the clock.
+    /// Saves without the usual delay, if there is a store. Call it after adding marks to the RevisionClock.
     void saveSoon();
 
 signals:

@@ -65,7 +65,8 @@ void TimelineStore::open()
     claim();
 }
 
-/// A tab that has just been closed may still be writing, so the file is not read at the first refusal.
+/// Tries to become the file's writer, and keeps retrying. A tab that was just closed may still be writing the
+/// file. So if another writer has the file, it is read only at the fourth attempt.
 void TimelineStore::claim()
 {
     constexpr int quickAttempts = 4;

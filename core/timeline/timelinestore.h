@@ -12,9 +12,9 @@ namespace etcdscope {
 class StoredFile;
 struct SavedTimeline;
 
-/// The file of one connection's timeline. Workers read and write it. Of all stores with the same path, in
-/// this program and in others, one writes; the others only read, and one of them takes over when it ends. A
-/// file that cannot be read is renamed, never overwritten. A write that is under way outlives the object.
+/// The file of one connection's timeline, which workers read and write. Of all stores with the same path, in
+/// any process, only one is the writer. The others only read, and one of them takes over when the writer
+/// ends. An unreadable file is renamed, never overwritten. A running write outlives this object.
 class TimelineStore final : public QObject
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ public:
     explicit TimelineStore(const QString &path);
     ~TimelineStore() override;
 
-    /// opened() follows within a second.
+    /// Starts to read the file. opened() follows within a second.
     void open();
     /// Does nothing unless isWriter().
     void save(SavedTimeline saved);
@@ -34,17 +34,17 @@ public:
     void withdrawConsent();
 
     [[nodiscard]] bool isWriter() const { return m_isWriter; }
-    /// It is the writer, and the last write has not failed.
+    /// Whether this store is the file's writer, and its last write has not failed.
     [[nodiscard]] bool isKept() const { return m_isWriter && !m_hasFailed; }
 
 signals:
-    /// Comes once. `saved` is empty if there was no usable file. The receiver may move from it.
+    /// Emitted once. `saved` is empty if there was no usable file. The receiver may move from it.
     void opened(etcdscope::SavedTimeline &saved);
-    /// The former writer has ended, and has left `saved`.
+    /// The previous writer has ended, and this store takes over. `saved` is the file as that writer left it.
     void tookOver(const etcdscope::SavedTimeline &saved);
     void keptChanged();
-    /// `detail` names the file, for Damaged and Newer by its new name. NotWritten comes once for a run of
-    /// failures.
+    /// `detail` names the file. For Damaged and Newer the file was renamed, and `detail` has the new name.
+    /// NotWritten is emitted once for consecutive failures.
     void problemFound(etcdscope::TimelineStore::Problem problem, const QString &detail);
 
 private:

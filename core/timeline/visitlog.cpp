@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Empty if a range is a single key, whose name could be guessed from the digest.
+/// A short hash of `ranges`. Empty if a range is a single key, whose name could be guessed from the hash.
 QByteArray scopeOfRanges(const KeyRanges &ranges)
 {
     QByteArray bounds;
@@ -97,11 +97,12 @@ void VisitLog::withdrawConsent()
     emit changed();
 }
 
-/// Every tab writes, so the file is locked only from reading to writing. A FileClaim cannot wait for that.
+/// Reads the file, merges `own` into it, and writes it back. Every tab does this, so the file is locked only
+/// for that time. The lock is a QLockFile, because a FileClaim cannot wait for another holder.
 VisitLog::Exchange VisitLog::exchange(StoredFile &file, const SavedVisit &own, const QSet<QUuid> &restored)
 {
     const QString &path = file.path();
-    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // without it, locking fails
+    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // an error shows below, when locking fails
     QLockFile lock(path + QLatin1String(".lock"));
     const bool isLocked = lock.tryLock(2'000);
     const Result<SavedVisits> read = StoredFile::read(path, &SavedVisits::fromBytes, SavedVisits::maxBytes);
@@ -145,7 +146,7 @@ void VisitLog::synchronize()
         [this](const Exchange &result) { take(result); });
 }
 
-/// Only the first reading counts: a tab that was opened later is not an earlier visit.
+/// Only the first read of the file gives earlier visits. A tab that was opened later is no earlier visit.
 void VisitLog::take(const Exchange &result)
 {
     if (result.problem && (result.problem != Problem::NotWritten || !std::exchange(m_hasFailed, true)))
@@ -169,7 +170,7 @@ void VisitLog::followFeed()
     if (isOtherScope)
         m_present.keyCount.reset();
     else
-        record(); // the last moment of a feed that was live
+        record(); // m_isLive still has its old value, so this saves the state of a feed that just stopped
     m_isLive = feed.state() == LiveFeed::State::Live ||
                (feed.isPolling() && feed.state() == LiveFeed::State::Reconnecting);
     if (m_isLive && m_present.revision == 0)
@@ -195,7 +196,7 @@ void VisitLog::followPulse()
     judge();
 }
 
-/// The present visit has ended with its history.
+/// After a restore, the present visit becomes an earlier one, and a new visit begins.
 void VisitLog::beginAnew()
 {
     synchronize();
@@ -222,7 +223,8 @@ void VisitLog::record()
     const qint64 revision = feed.position().value;
     if (!m_isLive || revision <= 0)
         return;
-    // The index is ahead of the position in the middle of a transaction, and while one of several watches is.
+    // The key count must be that of `revision`. The index can be ahead of `revision` in the middle of a
+    // transaction, and while one of several watches is ahead of the others.
     const KeyIndex &index = m_link.keys().index();
     if (feed.mode() == LoadMode::Everything && feed.isComplete() && !feed.isPartlyCompared() &&
         index.newestChange().modRevision <= revision)
@@ -248,7 +250,7 @@ void VisitLog::record()
     }
 }
 
-/// The answer to one of the clock's linearizable reads that was sent after `time`.
+/// The revision that a linearizable read sent after `time` has returned, according to the RevisionClock.
 std::optional<qint64> VisitLog::revisionAfter(qint64 time) const
 {
     const std::vector<RevisionClock::Mark> &marks = m_link.keys().feed().clock().marks();
@@ -256,7 +258,7 @@ std::optional<qint64> VisitLog::revisionAfter(qint64 time) const
     return mark == marks.end() ? std::nullopt : std::optional(mark->revision);
 }
 
-/// Either the member lags, or the cluster was restored.
+/// Whether the member's status is behind `visit`. Then either the member lags, or the cluster was restored.
 bool VisitLog::isBehind(const SavedVisit &visit) const
 {
     return m_status && (m_status->position.value < std::max(visit.revision, visit.last.revision) ||
@@ -270,7 +272,7 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
         return visit.history;
     if (visit.clusterId != 0 && visit.clusterId != clusterId)
         return OtherCluster;
-    // Another tab may still be on that visit, so only a read after its last sample counts.
+    // Another tab may still be extending that visit, so only a read sent after its last sample counts.
     const qint64 seenAt = std::min(std::max(visit.time, visit.last.seenBy), m_readAt);
     const std::optional<qint64> reached = revisionAfter(std::max(seenAt, m_begunAt));
     if (reached && *reached < std::max(visit.revision, visit.last.revision))
@@ -281,7 +283,8 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
         return Restored;
     if (!isBehind(visit))
         return Same;
-    // A leader that has just confirmed a read does not lag. The first status may be older than that read.
+    // The member is behind the visit. That proves a restore only if the member cannot be lagging: it is the
+    // leader, and has caught up with a linearizable read. The first status may be older than that read.
     const bool isCurrent = reached && m_answers > 1 && m_status->memberId == m_status->leaderId &&
                            m_status->position.value >= *reached &&
                            m_status->appliedIndex >= m_status->raftIndex;
@@ -291,13 +294,13 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
 void VisitLog::judge()
 {
     using enum Visit::History;
-    constexpr int patience = 4; // answers of the pulse
+    constexpr int patience = 4; // status polls to wait for a member that is behind
     LiveFeed &feed = m_link.keys().feed();
     if (m_readAt == 0 || (m_answers == 0 && !m_isLive))
         return;
     const quint64 clusterId = m_status ? m_status->clusterId : m_isLive ? feed.clusterId() : 0;
     bool isChanged = false;
-    bool isRestored = false; // since a visit, and so also since all before it
+    bool isRestored = false; // a restore after one visit is also after all older visits, which follow
     bool isInDoubt = false;
     for (SavedVisit &visit : m_earlier) {
         if (clusterId == 0)
@@ -318,7 +321,7 @@ void VisitLog::judge()
         m_isClockDue = m_isClockDue || (history == Same) != (visit.history == Same);
         isChanged = std::exchange(visit.history, history) != history || isChanged;
     }
-    // Until the feed is live, it may still empty its clock.
+    // Add the marks only when the feed is live. Until then, the feed may still clear its clock.
     if (m_isLive && std::exchange(m_isClockDue, false))
         feedClock();
     if (isChanged && isRestored)

@@ -15,10 +15,10 @@ namespace etcdscope {
 class Link;
 class StoredFile;
 
-/// Records the present visit of a saved connection, and judges the earlier ones against the cluster that
-/// answers now. Visits of the same history go into the feed's RevisionClock. The log sends no request: it
-/// only looks at what the link asks anyway. Workers read and write the file, and the last write outlives the
-/// object. Any number of logs, in any program, may share a file.
+/// Records the present visit of a saved connection, and checks whether the cluster was restored or replaced
+/// since each earlier visit. If it was not, the visit's revision times go into the feed's RevisionClock. The
+/// log sends no requests: it uses the link's status polls and the clock's reads. Workers read and write the
+/// file, and the last write outlives this object. Any number of logs, in any process, may share a file.
 class VisitLog final : public QObject
 {
     Q_OBJECT
@@ -35,19 +35,20 @@ public:
     [[nodiscard]] std::vector<Visit> earlier() const;
     /// False if visits are turned off.
     [[nodiscard]] bool isKept() const;
-    /// The file is read, and the first status has been answered or refused. If that status is behind a visit,
-    /// the log waits up to six seconds longer, to tell a restore from a member that lags.
+    /// Whether earlier() is ready: the file is read, and the first status request was answered or refused. If
+    /// that status is behind a visit, it takes up to 6 s longer, to tell a restore from a lagging member.
     [[nodiscard]] bool isSettled() const { return m_isSettled; }
 
-    /// Says that the last visit with the present ranges saw another history, as its key cache or its timeline
-    /// has shown.
+    /// Call this when the key cache or the saved timeline shows a restore. The newest earlier visit that had
+    /// the same key ranges as the present one becomes Restored, and so do all older visits of that cluster.
     void noteOtherHistory();
     /// Deletes the file, and writes no more.
     void withdrawConsent();
 
 signals:
     void changed();
-    /// `detail` names the file, for Damaged and Newer by its new name. NotWritten comes at most once.
+    /// `detail` names the file. For Damaged and Newer the file was renamed, and `detail` has the new name.
+    /// NotWritten is emitted at most once.
     void problemFound(etcdscope::VisitLog::Problem problem, const QString &detail);
 
 private:
@@ -71,17 +72,17 @@ private:
     const std::shared_ptr<StoredFile> m_file; // shared with the workers
     std::vector<SavedVisit> m_earlier;
     SavedVisit m_present;
-    std::optional<MemberStatus> m_status;      // the last one of the present history
-    std::optional<MemberStatus> m_unpaired;    // waits for a revision that was read after it
-    std::optional<QByteArray> m_replacedScope; // the last visit with this scope saw another history
+    std::optional<MemberStatus> m_status;      // the latest status; reset after a restore
+    std::optional<MemberStatus> m_unpaired;    // awaits a later read's revision, to form a LogMark
+    std::optional<QByteArray> m_replacedScope; // the newest visit with this scope is to be marked Restored
     QTimer m_timer;
     qint64 m_unpairedAt = 0; // all times are in milliseconds since 1970
     qint64 m_begunAt;
     qint64 m_readAt = 0; // 0 = the file is not read yet
-    int m_answers = 0;   // of the pulse
+    int m_answers = 0;   // how many status polls were answered or refused
     bool m_isLive = false;
     bool m_isSettled = false;
-    bool m_isClockDue = false; // a visit of the same history is not in the clock yet
+    bool m_isClockDue = false; // the RevisionClock lacks the marks of a confirmed visit
     bool m_hasFailed = false;
 };
 

@@ -89,7 +89,7 @@ public:
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
         connect(usage, &SessionUsage::historySpanRead, &q,
                 [this](qint64 oldest, qint64 newest, qint64 askedAt) {
-                    // Until the answer has come, a new oldest revision may be anybody's work.
+                    // Ignore readings during this tab's compaction, which would look like another client's.
                     if (compactionsUnderWay == 0)
                         compactions.take({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
                 });
@@ -128,7 +128,7 @@ public:
         }
     }
 
-    /// One act of the user can be several calls.
+    /// Merges user and role changes less than 30 s apart into one event: one action can take several calls.
     void noteAccessChange(qint64 now)
     {
         constexpr qint64 maxPause = 30'000;
@@ -168,7 +168,7 @@ public:
     Session &session;
     Timeline &timeline;
     std::map<Api, std::unique_ptr<KeysObserver>> observers;
-    std::map<quint64, qint64> writesUnderWay; // when each began, by its id
+    std::map<quint64, qint64> writesUnderWay; // the start time of each write, by operation id
     SessionUsage *const usage;                // null for v2, which keeps no history
     CompactionLog compactions;
     int compactionsUnderWay = 0;

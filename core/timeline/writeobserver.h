@@ -11,16 +11,16 @@ class Session;
 class SessionUsage;
 class Timeline;
 
-/// Notes in a timeline what is written to the cluster of an open session: Burst, LargeDeletion, LeasesEnded,
-/// ChangesMissed, Compacted, OwnWrites, OwnAction, the events of apps, and the figure WrittenBytes. It uses
-/// the watches that the session has. Both the session and the timeline outlive it.
+/// Records in a timeline what is written to the cluster of an open session: Burst, LargeDeletion,
+/// LeasesEnded, ChangesMissed, Compacted, OwnWrites, OwnAction, the events of apps, and the chart
+/// WrittenBytes. It uses the session's existing watches. Both the session and the timeline outlive it.
 class WriteObserver final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WriteObserver)
 
 public:
-    /// `usage` is borrowed; null = compactions are not followed.
+    /// `usage` is borrowed. If it is null, compactions are not recorded.
     WriteObserver(Session &session, Timeline &timeline, SessionUsage *usage);
     ~WriteObserver() override;
 
