@@ -73,7 +73,8 @@ KnownHealth healthOfKine(const Session &session)
     return health;
 }
 
-/// The monitor of a hidden workspace asks only every few seconds, so the pulse has to agree with good news.
+/// While the Cluster page is hidden, its monitor polls only every few seconds. So a good verdict counts only
+/// if the session's own status poll (StorePulse) is also being answered.
 KnownHealth healthOfTab(SessionView &view)
 {
     using enum KnownHealth::Verdict;
@@ -96,7 +97,7 @@ KnownHealth healthOfTab(SessionView &view)
     const StorePulse &pulse = session.firstLink()->pulse();
     const bool isHeard = !pulse.error() && pulse.silence() <= StorePulse::longestSilence;
     if (health.verdict == NoAnswer && view.summary().level == SessionSummary::Level::Live) {
-        health.verdict = Partial; // it serves keys, but no status
+        health.verdict = Partial; // the cluster serves keys, but no member reports its status
         health.answered = health.seen;
     } else if ((health.verdict == Well || health.verdict == Partial) && !isHeard) {
         return {};
@@ -104,7 +105,8 @@ KnownHealth healthOfTab(SessionView &view)
     return health;
 }
 
-/// The way to the cluster, without what concerned only that tab.
+/// Returns the settings that are needed to connect again, as a profile in JSON. Settings that concern only
+/// the open tab, such as its name and prefixes, are reset.
 QJsonObject wayToAddress(const SessionSettings &settings)
 {
     Profile profile = profileOf(settings);
@@ -171,14 +173,14 @@ bool HealthChecks::readTab(const Tab &tab)
     const QString id = shelfName(settings);
     const auto profile = m_connections.store().profile(settings.profile);
     if (profile && placeOfProfile(*profile) != tab.place)
-        return false; // the connection leads elsewhere now
+        return false; // the saved connection was edited, and leads elsewhere now
     const auto knowsBetter = [&id](const Tab &other) {
         return other.view && other.view->summary().level == SessionSummary::Level::Live &&
                shelfName(other.view->session().settings()) == id;
     };
     if (session.state() == Session::State::Retrying &&
         std::ranges::any_of(std::as_const(m_tabs), knowsBetter))
-        return false; // this tab may have given up long ago
+        return false; // another tab is connected, so this tab's error may be outdated
     const KnownHealth health = healthOfTab(*tab.view);
     const bool isKnown = health.verdict != KnownHealth::Verdict::Unknown;
     const bool tellsWay = settings.profile.isNull() && session.state() == Session::State::Open;
@@ -214,7 +216,7 @@ void HealthChecks::checkAll()
         if (!m_store.record(id).connection.isEmpty())
             m_skipped.insert(id, tr("it is not saved"));
     }
-    readTabs(); // an open tab knows the health of its address
+    readTabs(); // an address with an open tab does not count as skipped
     m_next.start(0);
     emit changed();
 }
@@ -270,7 +272,7 @@ void HealthChecks::run(const QString &place, const SessionSettings &settings)
         const Session &session = check->session();
         KnownHealth health = showsKine(session) ? healthOfKine(session) : healthOfState(state);
         if (health.verdict == KnownHealth::Verdict::Unknown)
-            health.verdict = KnownHealth::Verdict::Partial; // the missing answers will not come any more
+            health.verdict = KnownHealth::Verdict::Partial; // the check has ended with answers missing
         finish(health);
     });
     connect(check, &HealthCheck::failed, this,

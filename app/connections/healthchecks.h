@@ -21,8 +21,8 @@ class HealthStore;
 class SessionView;
 struct SessionSettings;
 
-/// Fills a HealthStore: from open tabs, which costs no request, and from checks that the user asks for.
-/// Connections and addresses are named by shelfName().
+/// Writes the health of clusters to a HealthStore. It comes from open tabs, which costs no request, and from
+/// checks that the user starts. An `id` is the shelfName() of a saved connection or of a typed address.
 class HealthChecks final : public QObject
 {
     Q_OBJECT
@@ -32,19 +32,19 @@ public:
     /// Both are borrowed and must outlive this object.
     HealthChecks(HealthStore &store, Connections &connections);
 
-    /// Notes the health of this session's cluster for as long as its tab is open.
+    /// Records the health of this tab's cluster for as long as the tab is open.
     void follow(SessionView &view);
-    /// Takes what the tabs know now.
+    /// Copies the health that each open tab knows now to the store.
     void readTabs();
-    /// The connections and addresses that have a tab.
+    /// The IDs of the connections and addresses that are open in a tab.
     [[nodiscard]] QList<QString> followed() const;
     /// The first tab of this connection or address; null if it has none.
     [[nodiscard]] SessionView *tabOf(const QString &id) const;
 
-    /// Asks all saved connections side by side. One that needs a tunnel or a secret that is not in memory is
-    /// skipped, see whySkipped(). An open tab answers for its connection.
+    /// Checks all saved connections in parallel, except those whose health an open tab knows. A connection is
+    /// skipped if it needs a tunnel, or a secret that is not in memory. See whySkipped().
     void checkAll();
-    /// Asks one connection. Like opening it, that may ask for a password and start a tunnel.
+    /// Checks one connection. This may ask for a password and start a tunnel, as opening it does.
     void check(const QUuid &profile, QWidget *window);
 
     [[nodiscard]] bool isChecking(const QString &id) const { return m_running.contains(id); }
@@ -59,10 +59,10 @@ private:
     struct Tab
     {
         QPointer<SessionView> view;
-        QString place; ///< of its connection when it was opened
+        QString place; ///< placeOfProfile() of the saved connection, when the tab was opened
     };
 
-    /// Returns whether the tab knows anything yet.
+    /// Copies the tab's health to the store. Returns false if the tab has no usable verdict.
     bool readTab(const Tab &tab);
     void checkNext();
     void run(const QString &place, const SessionSettings &settings);
@@ -70,8 +70,8 @@ private:
     HealthStore &m_store;
     Connections &m_connections;
     QList<Tab> m_tabs;
-    QList<QUuid> m_queue;                    // begun one in each turn of the event loop
-    QHash<QString, HealthCheck *> m_running; // null = it has not begun yet
+    QList<QUuid> m_queue;                    // connections to check; one starts per event loop turn
+    QHash<QString, HealthCheck *> m_running; // null = the check has not started yet
     QHash<QString, QString> m_skipped;
     QTimer m_reading;
     QTimer m_next;

@@ -34,8 +34,8 @@ namespace etcdscope {
 namespace {
 
 constexpr QLatin1String recentAddressesSetting("start/recentAddresses");
-// The ids of tunnelled addresses, whose settings are in the health store. Their addresses alone would lead to
-// this computer.
+// Recent addresses behind a tunnel are stored by ID, and their settings are in the health store. The address
+// alone would lead to this computer.
 constexpr QLatin1String recentTunnelsSetting("start/recentTunnels");
 constexpr QLatin1String closedFoldersSetting("connections/closedFolders");
 constexpr int maxRecentAddresses = 4;
@@ -94,8 +94,8 @@ void StartList::fill(ConnectionsPage &page)
     present();
 }
 
-/// Only the present page is watched. Do not use m_page here: a Hide event also arrives while the page is
-/// half destroyed.
+/// Refreshes the list only while the start page is visible. The filter is installed on the current page
+/// alone. Do not use m_page here: a Hide event also arrives while the page is half destroyed.
 bool StartList::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::Hide) {
@@ -119,7 +119,7 @@ void StartList::rememberAddress(Session &session)
     connect(&session, &Session::opened, this, [this, &session] {
         QStringList urls = profileOf(session.settings()).endpoints;
         if (const QString used = endpointText(session.endpointInUse()); !urls.contains(used))
-            urls = QStringList{used}; // the older port
+            urls = QStringList{used}; // the server answered at the old default port, 4001
         const bool isTunnelled = session.settings().tunnel.isSet();
         const QString address = isTunnelled ? shelfName(session.settings()) : urls.join(u',');
         const QLatin1String setting = isTunnelled ? recentTunnelsSetting : recentAddressesSetting;
@@ -227,7 +227,8 @@ QList<StartList::Address> StartList::addresses() const
         const WaitingWork work = m_work.value(path);
         if (work.isEmpty() || !QUuid::fromString(work.connection).isNull())
             continue;
-        // The file has the address without its scheme. Its name tells which one it was.
+        // The work file stores the address without its scheme. The ID is a hash of the whole address, so it
+        // shows whether the scheme was https.
         const QString secure = QLatin1String("https://") + work.name;
         add(work.connection, idOfAddress(secure) == work.connection ? secure : work.name, {});
     }
@@ -298,7 +299,7 @@ void StartList::removeRecent(const QString &id)
     present();
 }
 
-/// A tab that is open already has the work, so a second one would not get it.
+/// Shows the unsaved work of a connection. It reuses an open tab, as a second tab would not get that work.
 void StartList::openWork(const QString &id)
 {
     const QByteArray workspace = workAt(id).staged > 0 ? "changes" : "keys";

@@ -28,16 +28,16 @@ class SessionView;
 class WorkKeySource;
 struct RecognisedFile;
 
-/// Fills the list of the start page with health, waiting work, addresses and recent files, and carries out
-/// what the user asks for there. Files are read by workers, and only while the page is shown.
+/// Fills the start page's list with connections and their health, unsaved work, recent addresses and recent
+/// files. It also handles the list's commands. Workers read the files, and only while the page is shown.
 class StartList final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(StartList)
 
 public:
-    /// `connections`, `settings` and `workKeys`, which may be null, are borrowed. `stateFolder` is that of
-    /// the Application.
+    /// `connections`, `settings` and `workKeys` are borrowed, and `workKeys` may be null. `stateFolder` is
+    /// the Application's folder for local data.
     StartList(Connections &connections, QSettings &settings, const QString &stateFolder,
               WorkKeySource *workKeys = nullptr);
 
@@ -45,16 +45,16 @@ public:
     void fill(ConnectionsPage &page);
     /// Call this for each tab of a connection or an address.
     void follow(SessionView &view);
-    /// Lists the session's address among the recent ones once it has opened, so that a typing error is not.
+    /// Adds the address to the recent ones once the session connects, so a mistyped one is never listed.
     void rememberAddress(Session &session);
-    /// Takes the address off that list. It keeps its row while work is waiting there.
+    /// Removes the address from the recent ones. Its row stays while it has unsaved work.
     void forgetAddress(const Session &session);
     void rememberFile(const QString &path, const RecognisedFile &file);
 
 signals:
     /// Show the tab of this saved connection, or open it.
     void connectionRequested(const QUuid &id);
-    /// `way` is not saved and has no secrets.
+    /// Open this address. The profile `way` is not a saved connection, and has no secrets.
     void addressRequested(const etcdscope::Profile &way);
     void fileRequested(const QString &path);
     void viewRequested(etcdscope::SessionView *view);
@@ -67,7 +67,7 @@ private:
     {
         QString id; ///< see shelfName()
         Profile way;
-        QString recent; ///< as in the settings; empty = it is only listed for its work
+        QString recent; ///< its entry in the recent list; empty = it is listed only for its unsaved work
     };
 
     void look();
@@ -84,16 +84,16 @@ private:
 
     Connections &m_connections;
     QSettings &m_settings;
-    const QString m_workFolder; // empty = there is none
+    const QString m_workFolder; // empty = no local data is stored
     WorkKeySource *const m_workKeys;
     HealthStore m_health;
     HealthChecks m_checks;
     WorkFiles m_work;
     bool m_isCounting = false;
     QPointer<ConnectionsPage> m_page;
-    std::pair<QString, QByteArray> m_wanted; // the next tab with this id shows this workspace
+    std::pair<QString, QByteArray> m_wanted; // a connection ID, and the page that its next tab opens at
     QTimer m_look;
-    QTimer m_presenting; // gathers changes
+    QTimer m_presenting; // combines a burst of changes into one updateRows()
 };
 
 } // namespace etcdscope

@@ -71,7 +71,7 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
 
 std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings)
 {
-    // Kinds are listed with causes before their effects, except for the risk to the quorum.
+    // Sort causes before their effects. The enum has that order, except that QuorumAtRisk must go last.
     std::vector<ClusterFinding> ordered = findings;
     std::ranges::stable_sort(ordered, {}, [](const ClusterFinding &one) {
         return std::pair(one.kind == ClusterFinding::Kind::QuorumAtRisk, one.kind);

@@ -10,11 +10,11 @@ namespace etcdscope {
 /// A finding, with the findings that follow from it or repeat it for other members.
 struct Cause
 {
-    ClusterFinding finding = {}; ///< has the worst severity of all
+    ClusterFinding finding = {}; ///< its severity is raised to the worst among `effects`
     std::vector<ClusterFinding> effects = {};
 };
 
-/// Groups the result of findingsOf(), worst first. Notes stay single.
+/// Groups the result of findingsOf(), worst first. A finding with Severity::Note is never grouped.
 [[nodiscard]] std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings);
 
 } // namespace etcdscope

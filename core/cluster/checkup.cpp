@@ -17,7 +17,7 @@ namespace {
 
 using FindingKind = ClusterFinding::Kind;
 
-/// Each once, the oldest first. A member that is down counts with the version that it told last.
+/// The members' distinct versions, oldest first. A member that is down counts with its last reported version.
 QStringList reportedVersions(const ClusterState &state)
 {
     QStringList versions;
@@ -56,15 +56,17 @@ QString plainClientAddress(const ClusterState &state)
     return firstOnNetwork(QStringList{state.endpoint} + advertisedUrls(state, &Member::clientUrls), u"http");
 }
 
-/// An address where nothing but etcd's own users could keep a client out. Any https address may demand a
-/// client certificate, as those of Kubernetes do. Only of the endpoint in use is it known that it does not.
+/// Returns a network address at which only etcd's authentication could keep a client out; empty = none. An
+/// https address may demand a client certificate, as in Kubernetes. So it counts only if this session uses it
+/// without such a certificate.
 QString unguardedAddress(const ClusterState &state)
 {
     const QString plain = plainClientAddress(state);
     return plain.isEmpty() && !state.showsCertificate ? firstOnNetwork({state.endpoint}, u"https") : plain;
 }
 
-/// Nothing if the fault cannot hit this cluster. A note if it is rare, or if that is not known.
+/// Empty if the known issue cannot affect this cluster. Note if it is rare, or if it is unknown whether the
+/// cluster is affected. Otherwise Warning.
 std::optional<Severity> severityOfFault(const ReleaseFault &fault, const ClusterState &state)
 {
     using enum ReleaseFault::Needs;
@@ -91,7 +93,7 @@ std::optional<Severity> severityOfFault(const ReleaseFault &fault, const Cluster
     return isCertain && !fault.isRare ? Severity::Warning : Severity::Note;
 }
 
-/// A fault and the end of support are each told once, of the oldest release that they concern.
+/// Each known issue, and the end of support, gives at most one finding. It names the oldest affected version.
 void addReleaseFindings(std::vector<ClusterFinding> &findings, const ClusterState &state, QDate today)
 {
     const Releases &releases = Releases::known();
@@ -132,7 +134,7 @@ void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &s
         findings.push_back({FindingKind::UpgradeStep, Severity::Note, 0, 0, versions.front()});
 }
 
-/// An authority is told once, however many chains it is in.
+/// Warns of certificates that expire within 30 days. A CA gets one finding, even if it is in several chains.
 void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::vector<CertificateDate> &chain,
                             quint64 memberId, const QDateTime &now)
 {

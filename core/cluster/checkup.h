@@ -15,11 +15,11 @@ namespace etcdscope {
 /// socket, and for what is no http or https URL. No name is looked up.
 [[nodiscard]] bool isNetworkAddress(const QString &url);
 
-/// Whether a finding depends on ClusterState::authentication. Otherwise nobody has to ask for it.
+/// Whether any finding depends on ClusterState::authentication. If not, the monitor need not request it.
 [[nodiscard]] bool dependsOnAuthentication(const ClusterState &state);
 
-/// Appends what is to say of releases, certificates, authentication and TLS. It is a part of findingsOf().
-/// `findings` has all others already: only a cluster without trouble is told the next step of an upgrade.
+/// Appends the findings on releases, certificates, authentication and TLS. findingsOf() calls this last,
+/// because an upgrade is suggested only if `findings` has no other problem.
 void addCheckUp(std::vector<ClusterFinding> &findings, const ClusterState &state, const QDateTime &now);
 
 } // namespace etcdscope

@@ -32,8 +32,8 @@ bool ClusterAnswers::isShared(const QUrl &address, const ClusterState &state,
     return advertisers > 1 || (advertisers == 0 && balanced.contains(address));
 }
 
-/// The metrics of an endpoint that refuses its status say which member it is. Those of one that keeps its
-/// status waiting say whether it is being defragmented.
+/// This includes endpoints without a status. If the status is denied, the metrics give the member's ID. If
+/// the status is late, they show whether a defragmentation is running.
 QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const SessionRoutes &routes) const
 {
     QList<QUrl> addresses = metricsAddresses;
@@ -47,7 +47,7 @@ QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const Se
         const auto probe = probes.find(address);
         if (probe == probes.end() || !probe->second.error)
             continue;
-        // A server that is handed the token of a cluster with a longer log waits instead of refusing it.
+        // Given the login token of a cluster with a longer raft log, a server hangs instead of refusing.
         const bool mayWaitForToken = state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
         // With --listen-client-http-urls, an endpoint may have the metrics and nothing else.
         const ErrorKind kind = probe->second.error->kind;

@@ -13,8 +13,8 @@
 #include <optional>
 #include <vector>
 
-// The plain values between the classes that ask a cluster and the functions that draw conclusions. Times are
-// as steadyNow().
+// The raw answers of a cluster. The pollers write them, and conclusions.h turns them into a ClusterState.
+// Times come from steadyNow().
 
 namespace etcdscope {
 
@@ -22,7 +22,7 @@ namespace etcdscope {
 /// noticed within 2.6 s.
 namespace pollTimes {
 inline constexpr int tick = 1'000;
-inline constexpr int answer = 600; ///< how long a round waits for its answers
+inline constexpr int answer = 600; ///< how long the monitor waits for the answers of one poll
 inline constexpr qint64 reading = 5'000;
 } // namespace pollTimes
 
@@ -30,7 +30,7 @@ inline constexpr qint64 reading = 5'000;
 inline constexpr size_t maxListedMembers = 64;
 inline constexpr qsizetype maxMemberUrls = 8;
 
-/// What the conclusions need to know of the session. See ClusterSources for the fields.
+/// The session's addresses and identity, for drawConclusions(). ClusterSources explains the fields.
 struct SessionRoutes
 {
     QList<QUrl> endpoints = {}; ///< the one in use first
@@ -41,7 +41,7 @@ struct SessionRoutes
     std::function<bool(quint64)> isExpected = [](quint64) { return false; };
     bool pinsServer = false;
 
-    /// Whether one of the member's client URLs is asked at this address.
+    /// Whether addressOf() maps one of the member's client URLs to this address.
     [[nodiscard]] bool advertises(const Member &member, const QUrl &address) const;
 };
 
@@ -50,22 +50,22 @@ struct EndpointProbe
 {
     bool isAsking = false; ///< a request for the status is open
     qint64 sentAt = 0;
-    qint64 askedAt = 0; ///< when the request was sent that was answered last
+    qint64 askedAt = 0; ///< when the last answered request was sent
     qint64 answeredAt = 0;
     qint64 unansweredAt = 0;
     double roundTrip = 0;
     quint64 memberId = 0; ///< from the status, or from the metrics if that is refused; 0 = not known
-    bool isIdle = false;  ///< it is not asked, so `status` is old
-    std::optional<MemberStatus> status; ///< the last one
+    bool isIdle = false;  ///< the address has no current answer, so `status` is old
+    std::optional<MemberStatus> status; ///< the last status received
     std::optional<Error> error;
-    bool isRetried = false; ///< on a new connection, since its last answer
-    /// Why it has not answered, while a remote link may be the cause.
+    bool isRetried = false; ///< a new connection was tried since the last answer
+    /// A timeout or network error that is held back from `error`, because a remote link may be its cause.
     std::optional<Error> excuse;
-    qint64 excusedSince = 0; ///< other members have to answer requests that were sent after this
-    bool isBlamed = false;   ///< the link was ruled out, since its last answer
+    qint64 excusedSince = 0; ///< only answers to requests sent after this time can rule out the link
+    bool isBlamed = false;   ///< the link is ruled out as the cause of this silence
 
     bool isLate = false;    ///< the request has been open for longer than usual, or has timed out
-    qint64 silentSince = 0; ///< 0 = it is not silent
+    qint64 silentSince = 0; ///< when the address stopped answering; 0 = it has not
 
     qint64 readAt = 0;
     Symptom failingReads;
@@ -73,13 +73,13 @@ struct EndpointProbe
     bool hasServedReads = false;
     bool wantsLogin = false; ///< it has served reads, and now refuses them without a login
 
-    std::optional<std::vector<Member>> members; ///< as listed at this address; none if that is refused
+    std::optional<std::vector<Member>> members; ///< the list at this address; empty if that has failed
     bool isListDue = true;
-    size_t peerCount = 0; ///< from the metrics, if there is no status
+    size_t peerCount = 0; ///< the active peers in its metrics, if it gives no status
     Symptom otherList;
     Symptom unlisted;     ///< the cluster does not list the member that answers here
     Symptom twin;         ///< the same member has a longer log at another address
-    qint64 twinIndex = 0; ///< the raft index that this address has to reach
+    qint64 twinIndex = 0; ///< the raft index that this address must reach to clear `twin`
     bool isForeign = false;
 
     [[nodiscard]] bool answers() const { return status && !error && !isIdle; }
@@ -100,13 +100,13 @@ struct EndpointProbe
 struct MetricsScrape
 {
     bool isAsking = false;
-    quint64 memberId = 0; ///< whose metrics came last
-    qint64 sentAt = 0;    ///< 0 = it is due
+    quint64 memberId = 0; ///< the member in the last metrics; 0 = none
+    qint64 sentAt = 0;    ///< 0 = the next request is due now
     std::optional<Error> error;
-    int failures = 0; ///< in a row
+    int failures = 0; ///< consecutive failures
 };
 
-/// What a client sees that opens a new TLS connection.
+/// The result of a new TLS connection to one address.
 struct Handshake
 {
     std::optional<Error> error = {};                ///< only if isCertificateFault()
@@ -123,16 +123,16 @@ struct ClusterAnswers
     std::map<QUrl, Handshake> handshakes;
     QList<QUrl> metricsAddresses; ///< further addresses with metrics, which the user has given
     QSet<QUrl> balanced;          ///< addresses that have led to several members
-    std::vector<Alarm> alarms;    ///< those that were asked for because no status has them
+    std::vector<Alarm> alarms;    ///< alarms that were requested separately, because no status has them
     LinkSpeed link;
-    bool hasSparseMetrics = false; ///< the page was hidden at the last reading
-    quint64 lastLeaderId = 0;      ///< 0 = the next leader is no change of leader
+    bool hasSparseMetrics = false; ///< the Cluster page was hidden, so metrics are read rarely
+    quint64 lastLeaderId = 0;      ///< 0 = the next leader does not count as a leader change
 
-    /// Null if the address was never asked.
     [[nodiscard]] const EndpointProbe *probeAt(const QUrl &address) const;
     /// Counts the address as balanced if `former` and `now` are two different members of the cluster.
     void compareMembersAt(const QUrl &address, quint64 former, quint64 now, const ClusterState &state);
-    /// Whether the address leads to several members. Its silence then says nothing about any of them.
+    /// Whether the address leads to several members, as a load balancer does. If such an address stops
+    /// answering, no member is blamed.
     [[nodiscard]] bool isShared(const QUrl &address, const ClusterState &state,
                                 const SessionRoutes &routes) const;
     /// The addresses whose metrics are worth reading.

@@ -38,7 +38,8 @@ ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observatio
     deriveLinks(observations, contacts);
     deriveNodes(contacts);
 
-    // A leader without a quorum steps down. While it does not, the silent members may be lost only to us.
+    // A leader without a quorum steps down, but this one has not. So the members that seem down may only be
+    // unreachable from this computer.
     if (m_leaderId != 0 && stateOf(m_leaderId) != State::Down && !canLeaderHaveQuorum()) {
         for (Node &node : m_nodes) {
             if (node.state == State::Down && link(node.id, m_leaderId).state != State::Down)
@@ -105,7 +106,7 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
     struct Reports
     {
         std::vector<quint64> connected;
-        std::vector<quint64> disconnected; // only by metrics
+        std::vector<quint64> disconnected; // witnesses whose metrics show the link as lost
     };
     std::vector<Reports> reports(m_links.size());
     for (const Observation &seen : observations) {
@@ -132,7 +133,8 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
         const auto &[connected, disconnected] = reports[index];
         if (connected.empty() == (link.lostBy != 0))
             link.state = connected.empty() ? State::Down : State::Up;
-        // A witness that has lost its leader is the likelier one to be at fault.
+        // Blame the other end only if exactly one member reports the loss, and has not lost its leader.
+        // Otherwise that member is more likely at fault itself.
         if (disconnected.size() != 1 || m_nodes[indexOf(disconnected.front()).value_or(0)].hasLeader == false)
             continue;
         const quint64 other = link.ends.first == disconnected.front() ? link.ends.second : link.ends.first;

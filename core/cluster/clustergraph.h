@@ -9,19 +9,19 @@
 
 namespace etcdscope {
 
-/// One thing that a witness has seen of a member.
+/// One fact that a witness has seen about the member `subject`. A witness is this computer or another member.
 struct Observation
 {
     enum class Kind {
-        // This computer is the witness of these.
+        // Seen by this computer:
         Answers,
         Hangs,      ///< it runs, but serves no reads, so it may not store what the leader sends either
         Refuses,    ///< nothing listens at its client address, or it was never started
         TimesOut,   ///< it should answer, but does not
         ServesRead, ///< it has completed a linearizable read, for which the leader needs a quorum
-        // A member is the witness of these.
-        Connected,    ///< to `subject`, according to its metrics
-        Disconnected, ///< from `subject`, according to its metrics
+        // Seen by the member `witness`:
+        Connected,    ///< the witness's metrics show a connection to `subject`
+        Disconnected, ///< the witness's metrics show no connection to `subject`
         Follows,      ///< `subject` is its leader; 0 = it has a leader, but does not say which
         Leaderless,   ///< it has no leader, or has lost the leader `subject`
     };
@@ -29,12 +29,12 @@ struct Observation
     Kind kind = Kind::Answers;
     quint64 witness = 0; ///< 0 = this computer
     quint64 subject = 0;
-    qint64 time = 0; ///< as steadyNow(); for a silence, when it began
+    qint64 time = 0; ///< from steadyNow(); for Refuses and TimesOut, when the silence began
 };
 
 /// The members of a cluster and the links between them, as far as they were observed. A plain value.
 ///
-/// Witnesses that disagree never add up to State::Up. See quorum.h for what follows from a graph.
+/// A link whose two ends disagree is never State::Up. quorum.h predicts from a graph whether writes work.
 class ClusterGraph
 {
 public:
@@ -55,8 +55,8 @@ public:
         Ends ends = {};
         State state = State::Unknown;
         quint64 lostBy = 0;      ///< a member that reports the link as lost; 0 = none
-        quint64 unreachable = 0; ///< it receives over the link, but the other end cannot connect to it
-        qint64 time = 0;         ///< of the oldest observation that counts; 0 = there is none
+        quint64 unreachable = 0; ///< the end that its peer cannot connect to, on a one-way link; 0 = none
+        qint64 time = 0;         ///< when the oldest observation used for `state` was made; 0 = there is none
 
         [[nodiscard]] bool touches(quint64 id) const { return ends.first == id || ends.second == id; }
     };
@@ -71,15 +71,14 @@ public:
                  bool isComplete = true);
 
     [[nodiscard]] const std::vector<Node> &nodes() const { return m_nodes; }
-    /// One for each pair of nodes.
+    /// One link for each pair of nodes.
     [[nodiscard]] const std::vector<Link> &links() const { return m_links; }
     [[nodiscard]] quint64 leaderId() const { return m_leaderId; }
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
-    /// Members still name the leader, but too many of its voters have fallen silent here. Either it is about
-    /// to step down, or only this computer has lost them.
+    /// True if members still name a leader, but too few voters answer this computer for its quorum. Either
+    /// the leader is about to step down, or only this computer cannot reach those voters.
     [[nodiscard]] bool isLeaderInDoubt() const { return m_isLeaderInDoubt; }
 
-    /// The index in nodes().
     [[nodiscard]] std::optional<size_t> indexOf(quint64 id) const;
     /// State::Unknown for an ID that is no member.
     [[nodiscard]] State stateOf(quint64 id) const;

@@ -25,28 +25,29 @@ struct ClusterSources
     std::function<QUrl(const QString &advertised)> addressOf;
     /// `address` is an endpoint, or a whole URL with a path.
     std::function<Call<Metrics>(const QUrl &address)> fetchMetrics;
-    /// Reads the alarm that /health names. That needs no login. Fails where it would add to the raft log.
+    /// Reads the active alarm from /health, which needs no login. Fails where that would add a raft entry.
     std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
     /// The endpoints that the user has given.
     QList<QUrl> configured;
     /// The ID of the cluster that the session is tied to; 0 = not known yet.
     std::function<quint64()> clusterId;
-    /// The addresses with that ID that the session must not fail over to. The monitor keeps this up to date.
+    /// Addresses that report the same cluster ID but belong to another cluster. The session must not fail
+    /// over to them. The monitor keeps this set up to date.
     QSet<QUrl> &splitOff;
     /// Gives up a silent connection, so that the next request opens a new one.
     std::function<void(const QUrl &address)> reconnect;
-    /// Bulk data is under way to or from this address, so a late answer says nothing about its member.
+    /// Whether bulk data is passing to or from this address. A late answer is then not the member's fault.
     std::function<bool(const QUrl &address)> isBusy;
-    /// The link to the endpoint in use. It is busy while isBusy() holds for any address.
+    /// The speed of the network link to the endpoint in use. LinkSpeed::isBusy is set if any address is busy.
     std::function<LinkSpeed()> link;
     std::function<bool()> hasLogin;
     /// See ClusterState::endpoint and ClusterState::showsCertificate.
     std::function<QString()> endpointText;
     std::function<bool()> showsCertificate;
-    /// See Access::isRequired(). It fails if a client certificate may stand for a user.
+    /// See Access::isRequired(). The call fails if the server may take the client certificate as a login.
     std::function<Call<bool>()> isAuthenticationRequired;
     HandshakeChecks::Connect handshake;
-    /// The session accepts only one server name or certain certificates, which other members need not have.
+    /// The session accepts only one server name or pinned certificates. Other members may not match them.
     bool pinsServer = false;
     /// The ID of the other cluster that the session has met at this endpoint; 0 = none.
     std::function<quint64(const QUrl &endpoint)> foreignId;

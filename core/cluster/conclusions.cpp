@@ -18,7 +18,8 @@ namespace {
 void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes)
 {
     state.isEndpointRefusing = state.needsLogin = false;
-    // The list may never come. One member that is cut off must not stand for all then.
+    // The member list may never arrive. Then add every member that answers, so that the cluster is not judged
+    // by a single member that is cut off.
     const bool addsAll =
         state.listError || !state.members.empty() || std::ranges::any_of(answers.probes, [](const auto &one) {
             return one.second.status && one.second.status->leaderId == 0;
@@ -33,7 +34,8 @@ void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRo
     }
 }
 
-/// A member that is cut off may still name a former leader, or may count terms without one.
+/// The leader is the one named with the highest term, because a cut-off member may still name a former
+/// leader. Members without a leader are ignored, because their terms keep rising.
 void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
 {
     quint64 term = 0;
@@ -47,8 +49,8 @@ void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
             state.leaderId = one.status->leaderId;
         }
     }
-    if (!state.find(
-            answers.lastLeaderId)) { // the changes were those of another cluster, or of a removed member
+    // If the last leader is no member, it was removed, or the changes were those of another cluster.
+    if (!state.find(answers.lastLeaderId)) {
         answers.lastLeaderId = 0;
         state.leaderChanges.clear();
     }
@@ -56,7 +58,8 @@ void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
         if (const quint64 former = std::exchange(answers.lastLeaderId, state.leaderId); former != 0)
             state.leaderChanges.push_back({now, former});
     }
-    // A leader that restarts has to be replaced. Whether it does so too often is a finding of its own.
+    // Forget leader changes that are old, or that an outage of the former leader explains. Frequent restarts
+    // have a finding of their own.
     std::erase_if(state.leaderChanges, [&](const LeaderChange &change) {
         const MemberState *const former = state.find(change.formerLeader);
         return change.time < now - 15 * 60'000 ||
@@ -79,8 +82,8 @@ void findSubstitute(ClusterState &state, const ClusterAnswers &answers, const Se
     state.substituteId = isLost && !isBusy && other != state.members.end() ? other->member.id : 0;
 }
 
-/// The peers of a frozen member stay connected to it. So silence counts where the network is no excuse: at an
-/// endpoint that the user has given, or on the host of one.
+/// Whether the member's silence means that it is down. Its peers cannot tell, as they stay connected to a
+/// frozen member. Silence counts at an endpoint that the user has given, and a timeout also on the same host.
 bool shouldHaveAnswered(const MemberState &one, const ClusterState &state, const ClusterAnswers &answers,
                         const SessionRoutes &routes)
 {
@@ -93,7 +96,7 @@ bool shouldHaveAnswered(const MemberState &one, const ClusterState &state, const
     });
 }
 
-/// Decides what is known of the members that have never answered from here.
+/// Sets MemberState::reach for the members that have never answered this computer.
 void classifyUnreached(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
 {
     using enum MemberState::Reach;
@@ -138,7 +141,7 @@ void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, 
         }
         if (one.now[Figure::RoundTrip] > fastest + alertLimits::peerRoundTrip)
             one.lateAt = one.answeredAt;
-        // An answer that was long on its way has an old index.
+        // A member that answers much more slowly than the leader reports an old index, so its lag is unknown.
         if (!leader || !leader->answers() || one.appliedIndex() <= 0 ||
             (one.now[Figure::RoundTrip] - leader->now[Figure::RoundTrip]) * 1'000 > pollTimes::answer)
             one.now[Figure::Behind] = qQNaN();
@@ -199,7 +202,8 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
     MetricsScrape &scrape = answers.scrapes[address];
     const auto asked = std::ranges::find(state.members, address, &MemberState::endpoint);
     MemberState *owner = asked == state.members.end() ? nullptr : &*asked;
-    // A member that is seen only through its metrics must not go on witnessing after they have stopped.
+    // A Hidden member is seen only through its metrics. When they fail, drop the old ones, or they would
+    // still count as evidence for its links.
     if (MemberState *const former = state.find(scrape.memberId);
         former && !metrics && former->reach == MemberState::Reach::Hidden)
         former->forgetMetrics();
@@ -207,7 +211,7 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
     scrape.failures = metrics ? 0 : scrape.failures + 1;
     if (scrape.memberId != 0) {
         const auto probe = answers.probes.find(address);
-        if (probe != answers.probes.end()) // status and metrics use different connections
+        if (probe != answers.probes.end()) // a balancer may send status and metrics to different members
             answers.compareMembersAt(address, probe->second.memberId, scrape.memberId, state);
         if (probe != answers.probes.end() && probe->second.error) {
             probe->second.peerCount = metrics->activePeerCount();

@@ -7,15 +7,15 @@
 #include <QUrl>
 
 // Turns the answers of a cluster into a ClusterState. Nothing here sends a request or reads the clock, so a
-// test can write the answers by hand. `now` is as steadyNow().
+// test can write the answers by hand. `now` comes from steadyNow().
 
 namespace etcdscope {
 
-/// Brings `state` up to date. markForeignEndpoints() has to run first. `answers` changes only where a request
-/// has become due or a result is no longer needed.
+/// Brings `state` up to date. markForeignEndpoints() has to run first. It changes `answers` only for
+/// bookkeeping: it marks requests as due, drops unneeded results, and remembers the leader.
 void drawConclusions(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes, qint64 now);
 
-/// Gives the metrics that came from `address` to the member that they name. Returns its ID; 0 = none.
+/// Adds the metrics from `address` to the member whose ID they contain. Returns that ID; 0 = no such member.
 quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
                           Result<Metrics> metrics, qint64 now);
 

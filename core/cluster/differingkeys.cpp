@@ -9,12 +9,12 @@ namespace etcdscope {
 
 namespace {
 
-/// A member's page, and how much of it is compared.
+/// A position in one member's page of keys.
 struct PageCursor
 {
     const ListedPage *page = nullptr; // null = the member was not read
     qsizetype index = 0;
-    bool hasKey = false; // the one that is being compared
+    bool hasKey = false; // the cursor is at the key that is being compared
 
     [[nodiscard]] bool isAtEnd() const { return !page || index == page->entries.size(); }
     [[nodiscard]] QByteArrayView key() const { return page->entries.key(index); }
@@ -95,7 +95,7 @@ ComparedPages comparePages(const std::vector<std::optional<ListedPage>> &pages)
             outcome.last = last.toByteArray();
     }
     for (;;) {
-        const PageCursor *first = nullptr; // has the smallest key
+        const PageCursor *first = nullptr; // the cursor with the smallest key
         for (const PageCursor &cursor : cursors) {
             if (!cursor.isAtEnd() && (!first || cursor.key() < first->key()))
                 first = &cursor;

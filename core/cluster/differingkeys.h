@@ -26,8 +26,8 @@ struct KeyOnMember
     qint64 modRevision = 0;
     qint64 version = 0;
     KeyLease lease = {};
-    int variant = -1;      ///< the first member that agrees with this one in everything; -1 = Unknown
-    int valueVariant = -1; ///< the first member with the same value; -1 = not Present
+    int variant = -1;      ///< index of the first member that equals this one in all fields; -1 = Unknown
+    int valueVariant = -1; ///< index of the first member with the same value; -1 = not Present
 };
 
 struct DifferingKey
@@ -35,7 +35,7 @@ struct DifferingKey
     QByteArray key = {};
     std::vector<KeyOnMember> members = {}; ///< in the order of DifferingKeys::members
 
-    /// The variant that more than half of all voters have, read or not; -1 = there is none.
+    /// The KeyOnMember::variant of more than half of all voters, counting unread voters too; -1 = none.
     [[nodiscard]] int majority() const;
     /// Whether there is a majority, and this member is known to differ from it.
     [[nodiscard]] bool isOdd(size_t member) const;
@@ -46,7 +46,7 @@ struct ComparedMember
     quint64 id = 0;
     QString name = {};
     QUrl address = {};
-    Position newest = {};            ///< its revision when it was last asked for it
+    Position newest = {};            ///< the member's revision when it was last queried
     bool isBehind = false;           ///< it has not reached the revision of another member within a second
     std::optional<Error> error = {}; ///< why it was not read, or not to the end
     qint64 oddKeys = 0;              ///< in how many keys it differs from a majority
@@ -55,13 +55,13 @@ struct ComparedMember
 /// What a MemberDiff has found so far. A plain value that has names of keys, but none of their values.
 struct DifferingKeys
 {
-    // Further keys are only counted.
+    // Limits of `keys`. Differing keys beyond them are counted, but not listed.
     static constexpr size_t maxKeys = 10'000;
     static constexpr qsizetype maxKeyBytes = 8 * 1024 * 1024;
 
     std::vector<ComparedMember> members = {}; ///< all voters
-    std::vector<DifferingKey> keys = {};      ///< the first of them, in byte order
-    qint64 count = 0;                         ///< of the keys that differ
+    std::vector<DifferingKey> keys = {};      ///< the first differing keys, in byte order
+    qint64 count = 0;                         ///< all differing keys, listed or not
     qint64 compared = 0;
     /// The revision at which the comparison began, and the one at which it ended. They differ after a
     /// compaction. Both are invalid if each member was read at its own revision.
@@ -70,13 +70,13 @@ struct DifferingKeys
     Position hashesDifferAt = {};    ///< invalid = the hashes are not known to differ
     bool isLimitedByRights = false;  ///< the user may read only some keys
     bool isFinished = false;         ///< the last key was reached
-    std::optional<Error> error = {}; ///< why it has failed, unless that is said by the members' errors
+    std::optional<Error> error = {}; ///< why the job has failed, unless the members' errors explain it
 
     /// All keys of all voters were compared, and no member has later changes that another lacks.
     [[nodiscard]] bool isComplete() const;
 };
 
-/// What the members have answered to the same question.
+/// The result of comparePages().
 struct ComparedPages
 {
     std::vector<DifferingKey> keys = {};
@@ -86,8 +86,9 @@ struct ComparedPages
     std::optional<QByteArray> last = {};
 };
 
-/// Compares pages that begin at the same key, as far as all of them reach. A member that was not read has no
-/// page. ListedPage::position is the revision that was asked for. A page with `more` is not empty.
+/// Compares one page of each member. All pages begin at the same key, and the comparison stops where the
+/// first incomplete page ends. A member that was not read has no page. ListedPage::position is the requested
+/// revision. A page with `more` must not be empty.
 [[nodiscard]] ComparedPages comparePages(const std::vector<std::optional<ListedPage>> &pages);
 
 } // namespace etcdscope

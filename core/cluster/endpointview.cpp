@@ -13,7 +13,7 @@ const Member *listedMember(const EndpointView &view, quint64 id)
     return found == view.members.end() ? nullptr : &*found;
 }
 
-/// A member without a leader may just have an outdated list.
+/// Whether `view` has a leader, and lists itself but not `other`. Without a leader, its list may just be old.
 bool leadsWithout(const EndpointView &view, const EndpointView &other)
 {
     return view.status.leaderId != 0 && listedMember(view, view.status.memberId) &&

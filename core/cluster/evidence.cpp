@@ -14,9 +14,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr double minSlowFsyncs = 3; // with few writes, a single one is the 99th percentile already
+constexpr double minSlowFsyncs = 3; // with few writes, one slow fsync is already the 99th percentile
 
-/// Counts the whole bucket that contains `seconds`.
+/// The number of samples above `seconds`, including the whole bucket that contains `seconds`.
 double countAbove(const Histogram &histogram, double seconds)
 {
     const auto &counts = histogram.buckets;
@@ -35,14 +35,15 @@ bool isComparable(const MemberState &one)
     return one.answers() && one.status->raftIndex > 0 && one.status->position.isValid();
 }
 
-/// Each raft entry makes one revision or none. So two readings of one history limit each other, whenever they
-/// were taken.
+/// Whether the two members cannot have the same history. A raft entry creates at most one revision. So if one
+/// member is n entries ahead, it must be 0 to n revisions ahead, whenever each was read.
 bool haveConflict(const MemberState &one, const MemberState &other)
 {
     const auto conflicts = [](qint64 entries, qint64 revisions) {
         return revisions < std::min<qint64>(entries, 0) || revisions > std::max<qint64>(entries, 0);
     };
-    // A small gap shows only in one order of the readings, so the former ones are compared too.
+    // Whether a few lost writes show depends on which member was read later. So each member is also compared
+    // with the other's previous reading.
     const auto conflictsWithFormer = [&](const MemberState &now, const MemberEvidence &former) {
         return former.applied > 0 && now.appliedIndex() > former.applied &&
                conflicts(now.appliedIndex() - former.applied, revisionOf(now) - former.revision);
@@ -52,8 +53,8 @@ bool haveConflict(const MemberState &one, const MemberState &other)
             conflictsWithFormer(one, other.evidence) || conflictsWithFormer(other, one.evidence));
 }
 
-/// Of two members in conflict, the odd one is further from the rest in how many of its entries made no
-/// revision. Without a majority, it is the one that lacks writes.
+/// Whether `one` is to blame for a conflict with another member. The blame goes to the member whose applied
+/// index minus revision is further from that of the others. In a tie, the one that lacks writes is blamed.
 bool isOddOneOut(const ClusterState &state, const MemberState &one)
 {
     const auto offsetOf = [](const MemberState &member) {
@@ -70,8 +71,8 @@ bool isOddOneOut(const ClusterState &state, const MemberState &one)
     });
 }
 
-/// Status does not read revision and index atomically. So it takes two readings of a member at rest, or five
-/// of a busy one.
+/// Status does not read revision and index atomically, so a single conflict proves nothing. Confirming a
+/// divergence takes two readings of an idle member, or five of a busy one.
 void checkRevision(const ClusterState &state, MemberState &one)
 {
     constexpr int certain = 5;
@@ -99,7 +100,7 @@ void checkReplication(MemberState &one, qint64 committed)
     evidence.committed = committed;
 }
 
-/// For a member that refuses its status, the metrics have to tell.
+/// If the member denies the status request, its own metrics and those of the leader decide.
 bool followsLeader(const ClusterState &state, const MemberState &one)
 {
     if (one.answers())
@@ -143,7 +144,7 @@ void DiskTrend::begin(const Metrics &metrics, qint64 time)
 void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interval, qint64 time)
 {
     constexpr qint64 longestSuspicion = 300'000;
-    constexpr qint64 longestCredit = 5'000; // it is not known when in the interval the slowness began
+    constexpr qint64 longestCredit = 5'000; // milliseconds; the slowness may have begun late in the interval
     const double latest = provenPercentile99(before, now);
     if (qIsNaN(latest)) {
         if (!isConfirmed() && time - slowUntil > longestSuspicion)
@@ -176,7 +177,7 @@ bool DiskTrend::isSuspected() const
 
 void WatcherTrend::add(double watchers, qint64 time)
 {
-    constexpr double tolerance = 0.98; // other clients come and go
+    constexpr double tolerance = 0.98; // a drop of 2 % is normal, because other clients come and go
     if (since == 0 || watchers < highest * tolerance || time - grewAt > 3 * DiskTrend::window())
         *this = {.since = time, .grewAt = time, .first = watchers, .highest = watchers};
     if (watchers > highest) {
@@ -203,7 +204,7 @@ void compareMembers(ClusterState &state)
         if (one.answers())
             committed = std::max({committed, one.status->raftIndex, one.appliedIndex()});
     }
-    // The first answers of a round have nothing to be compared with yet.
+    // Compare nothing while a member's first answer is still awaited.
     const bool isAsking =
         std::ranges::count(state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
     const auto isNew = [isAsking](const MemberState &one) {

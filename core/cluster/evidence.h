@@ -9,21 +9,22 @@ namespace etcdscope {
 
 struct ClusterState;
 
-/// A condition that is normal for a moment, as during an election, and a failure if it lasts. Times are as
+/// A condition that is normal for a moment, as during an election, but a failure if it lasts. Times come from
 /// steadyNow().
 struct Symptom
 {
-    static constexpr qint64 patience = 2'500; ///< milliseconds
+    static constexpr qint64 patience = 2'500; ///< milliseconds until a symptom is confirmed
 
-    qint64 absentAt = 0; ///< when it was last ruled out; 0 = never
-    qint64 since = 0;    ///< 0 = it is not present
+    qint64 absentAt = 0; ///< when it was last seen to be absent; 0 = never
+    qint64 since = 0;    ///< when it appeared; 0 = it is not present
     bool isConfirmed = false;
 
     void note(bool isPresent, qint64 time);
     [[nodiscard]] bool isSuspected() const { return since != 0 && !isConfirmed; }
 };
 
-/// How long a member's WAL fsync p99 has been above the limit. Time without writes says nothing either way.
+/// Tracks how long a member's WAL fsync p99 has been above the limit. An interval without writes counts as
+/// neither slow nor fast.
 struct DiskTrend
 {
     static constexpr double limit = 0.1; ///< seconds
@@ -33,19 +34,19 @@ struct DiskTrend
     qint64 slowSince = 0;
     qint64 slowUntil = 0;
     double slowCount = 0;
-    double p99 = 0; ///< of the last slow interval, as provenPercentile99()
+    double p99 = 0; ///< provenPercentile99() of the last slow interval
     bool isLatestSlow = false;
     bool isSinceStart = false; ///< only the totals since the member's start are known
 
-    /// Takes the first metrics of a process.
+    /// Restarts the trend from the first metrics of a server process, which cover its whole uptime.
     void begin(const Metrics &metrics, qint64 time);
-    /// Takes the fsyncs between two readings that are `interval` milliseconds apart.
+    /// Adds the fsyncs between two readings that are `interval` milliseconds apart.
     void add(const Histogram &before, const Histogram &now, qint64 interval, qint64 time);
     [[nodiscard]] bool isConfirmed() const;
     [[nodiscard]] bool isSuspected() const;
 };
 
-/// How long a member's watchers have done nothing but grow, as they do when a client never cancels them.
+/// Tracks how long a member's watcher count has only grown, as it does when a client never cancels watches.
 struct WatcherTrend
 {
     qint64 since = 0;
@@ -54,7 +55,7 @@ struct WatcherTrend
     double highest = 0;
 
     void add(double watchers, qint64 time);
-    /// By how many they have grown; 0 unless that is by half, and over ten times DiskTrend::window().
+    /// How much the count has risen; 0 unless that is 50 % or more, over at least ten minutes.
     [[nodiscard]] double growth() const;
 };
 
@@ -69,12 +70,12 @@ struct MemberEvidence
     bool areReadsRefused = false;
 
     qint64 readingAt = 0;
-    qint64 applied = 0; ///< at that reading
+    qint64 applied = 0; ///< the applied index at `readingAt`
     qint64 revision = 0;
-    qint64 committed = 0; ///< the highest index of any member at that reading
-    int divergence = 0;   ///< rises with each conflicting reading, and falls with each other one
+    qint64 committed = 0; ///< the highest raft index of any member at `readingAt`
+    int divergence = 0;   ///< rises with each reading that conflicts with other members, and else falls
 
-    /// More readings will soon settle a question.
+    /// Whether a symptom is present but not confirmed yet, so that further readings are needed.
     [[nodiscard]] bool isInDoubt() const;
 };
 

@@ -28,7 +28,7 @@ void addSpaceFindings(std::vector<ClusterFinding> &findings, const MemberState &
     const double share = size / member.now[Figure::Quota];
     if (share > alertLimits::quotaShare)
         findings.push_back({.kind = NearQuota, .memberId = member.member.id, .figure = share});
-    // Closer to the quota, the advice of NearQuota is to defragment.
+    // Above quotaShare, the NearQuota finding already advises defragmenting.
     const bool approachesQuota = share > alertLimits::highQuotaShare && share <= alertLimits::quotaShare;
     if (inUse < size * alertLimits::inUseShare && (inUse > alertLimits::leastInUse || approachesQuota))
         findings.push_back({.kind = Unused, .memberId = member.member.id, .figure = size - inUse});
@@ -56,7 +56,7 @@ void addDiskFindings(std::vector<ClusterFinding> &findings, const MemberState &m
     }
 }
 
-/// The share of failed calls is that of a whole minute, which outlasts the trouble.
+/// Whether no call has failed in the last seconds. The failed share covers a minute, so it stays high longer.
 bool haveCallsRecovered(const MemberState &member)
 {
     constexpr qint64 calm = 9'000; // milliseconds: two readings
@@ -71,7 +71,7 @@ void addFailedCalls(std::vector<ClusterFinding> &findings, const MemberState &me
 {
     const double failed = increaseOf(member, &Metrics::failedCalls);
     const double share = failed / std::max(increaseOf(member, &Metrics::calls), 1.0);
-    // Some versions count it as a failed call when they refuse this program their status.
+    // Skip a member that denies our status requests, because some etcd versions count those as failed calls.
     if (!member.answers() || failed < minFailedCalls || share <= alertLimits::failedShare)
         return;
     const Severity severity = haveCallsRecovered(member)                 ? Severity::Note
@@ -88,8 +88,8 @@ double writeCallsOf(const Metrics &metrics)
     return calls;
 }
 
-/// A client that searches for the server's limit of operations causes one short burst, as this program does.
-/// So the count has to rise between several readings.
+/// A client that probes for --max-txn-ops, as this program does, causes one short burst of rejected writes.
+/// So the count has to rise at several readings. Range calls are not counted: our own denied reads would be.
 void addRejectedWrites(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
     if (!hasSeveralRejectedWrites(member))
@@ -123,7 +123,7 @@ void addWatcherFindings(std::vector<ClusterFinding> &findings, const MemberState
         findings.push_back({.kind = SlowWatchers, .memberId = member.member.id, .figure = slow});
 }
 
-/// etcd keeps some files for itself, and accepts only as many clients as the rest of its limit allows.
+/// etcd reserves some file descriptors, and accepts only as many clients as the rest of its limit allows.
 void addOpenFiles(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
     constexpr double reservedFiles = 150;

@@ -11,7 +11,7 @@ namespace etcdscope {
 /// docs/design/cluster-alerts.md explains their limits.
 void addFigureFindings(std::vector<ClusterFinding> &findings, const MemberState &member);
 
-/// Whether enough writes were rejected in the last minute that further metrics may show a finding.
+/// Whether enough writes were rejected in the last minute that more readings may lead to a finding.
 [[nodiscard]] bool hasSeveralRejectedWrites(const MemberState &member);
 
 } // namespace etcdscope

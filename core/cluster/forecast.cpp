@@ -19,7 +19,7 @@ namespace {
 
 constexpr double secondsInMinute = 60;
 
-/// The sizes of a member since the last long gap in its readings. Times are in seconds, and the newest is 0.
+/// A member's DB sizes since the last long gap in its readings. Times are in seconds, and the newest is 0.
 class SizeHistory final
 {
 public:
@@ -30,7 +30,7 @@ public:
         qint64 newest = 0;
         for (auto one = member.history.rbegin(); one != member.history.rend(); ++one) {
             const double file = (*one)[Figure::DatabaseSize];
-            const double inUse = (*one)[Figure::DatabaseInUse]; // etcd 3.3 may not say
+            const double inUse = (*one)[Figure::DatabaseInUse]; // etcd 3.3 may not report it
             if (later - one->time > longestGap)
                 break;
             if (qIsNaN(file))
@@ -76,8 +76,8 @@ private:
 
     void findCompactions()
     {
-        constexpr double leastFall = 64 * 1024; // bytes; the pages in use waver with each commit
-        constexpr double longestPause = 15;     // within one compaction
+        constexpr double leastFall = 64 * 1024; // bytes; the size in use varies a little with each commit
+        constexpr double longestPause = 15;     // seconds; drops that are closer belong to one compaction
         for (size_t i = 1; i < m_points.size(); ++i) {
             Point &point = m_points[i];
             const double change = point.inUse - m_points[i - 1].inUse;
@@ -101,21 +101,21 @@ private:
         return from.*figure + (to.*figure - from.*figure) * share;
     }
 
-    /// Bytes a second in the `length` seconds that ended `ago`.
+    /// The growth in bytes per second, over the `length` seconds that ended `ago` seconds ago.
     [[nodiscard]] double slope(double length, double ago = 0, double Point::*figure = &Point::written) const
     {
         return (valueAt(figure, -ago) - valueAt(figure, -ago - length)) / length;
     }
 
-    /// Each third of that time has its part in the growth. That is not so for a burst.
+    /// Whether the size has grown in each third of the last `length` seconds. A single burst fails this test.
     [[nodiscard]] bool growsThroughout(double length) const
     {
         const double third = length / 3;
         return std::min({slope(third), slope(third, third), slope(third, 2 * third)}) > slope(length) / 4;
     }
 
-    /// The last minute is neither faster nor slower than all those before it. The first third is left out,
-    /// because the calm before a burst is no pause in it.
+    /// Whether the last minute's rate lies within the range of the earlier minutes' rates. The oldest third
+    /// of `minutes` is ignored, so that the quiet before a burst does not count as a pause in writing.
     [[nodiscard]] bool isLastMinuteUsual(int minutes) const
     {
         const double last = slope(secondsInMinute);
@@ -125,7 +125,7 @@ private:
         bool wasBusier = false;
         for (int i = 1; i < minutes * 2 / 3; ++i) {
             const double earlier = slope(secondsInMinute, i * secondsInMinute);
-            // A calm that still lasts does not show that the writer has paused before.
+            // Slow minutes that last until now are no earlier pause. Count only those before a busier minute.
             if (earlier > last + slack && !std::exchange(wasBusier, true))
                 hasSlower = false;
             hasSlower |= earlier <= last + slack;
@@ -134,7 +134,8 @@ private:
         return hasSlower && hasFaster;
     }
 
-    /// A long average evens out a writer that pauses. The last minute follows one that starts or stops.
+    /// The write rate in bytes per second. A long average suits a writer that pauses now and then. If a
+    /// writer has just started or stopped, only the last minute is used.
     [[nodiscard]] double writtenRate() const
     {
         for (const int minutes : {15, 6}) {
@@ -145,7 +146,7 @@ private:
         return growsThroughout(secondsInMinute) ? slope(secondsInMinute) : 0;
     }
 
-    /// Seconds until it is due; std::nullopt = they do not come regularly, or no longer.
+    /// Seconds until the next compaction is expected. Empty if compactions are not regular, or have stopped.
     [[nodiscard]] std::optional<double> nextCompaction() const
     {
         if (m_troughs.size() < 2)
@@ -155,8 +156,8 @@ private:
         return since > 1.5 * period ? std::nullopt : std::optional(std::max(period - since, 0.0));
     }
 
-    /// The growth that outlasts compactions: the lesser of the last two periods, since one may have had a
-    /// burst.
+    /// The growth per second that remains after compactions. It is the lower rate of the last two periods
+    /// between compactions, because one of them may have had a burst.
     [[nodiscard]] double keptRate() const
     {
         const auto before = [this](size_t i) {
@@ -167,7 +168,8 @@ private:
         return last > 1 ? std::min(before(last), before(last - 1)) : before(last);
     }
 
-    /// Writes that only fill free pages look like the time between two compactions, until that is too long.
+    /// Whether a compaction may still come before the database is full. Writes that only fill free pages
+    /// suggest that compactions are running. That assumption ends after `patience` seconds without one.
     [[nodiscard]] bool mayBeCompactedBefore(double secondsLeft) const
     {
         constexpr double patience = 6 * secondsInMinute; // Kubernetes compacts every five minutes
@@ -177,7 +179,7 @@ private:
     }
 
     std::vector<Point> m_points;
-    std::vector<Point> m_troughs; // where each compaction ended
+    std::vector<Point> m_troughs; // the point at the end of each compaction
 };
 
 } // namespace

@@ -7,13 +7,14 @@
 
 namespace etcdscope {
 
-/// For the member that is full first. Free pages count as room, and compactions that come regularly are
-/// allowed for. std::nullopt in the first minute, without a quota, and if nothing grows. `now` is as
+/// Forecasts when the first member reaches its quota. Free pages count as available, and regular compactions
+/// are taken into account. Empty in the first minute, without a quota, and if nothing grows. `now` comes from
 /// steadyNow().
 [[nodiscard]] std::optional<QuotaForecast> quotaForecast(const ClusterState &state, qint64 now);
 
-/// The next ClusterState::quotaWarning. It begins below QuotaForecast::warningSeconds. So that it does not
-/// flap, it ends only when the forecast has been well above that, or gone, for half a minute.
+/// Returns the new value of ClusterState::quotaWarning. A warning begins when less than
+/// QuotaForecast::warningSeconds is left. To avoid flapping, it ends only when the forecast has been well
+/// above that limit, or absent, for 30 s.
 [[nodiscard]] std::optional<QuotaForecast> quotaWarning(const ClusterState &state, qint64 now);
 
 } // namespace etcdscope

@@ -8,7 +8,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Separate servers with the same flags have the same IDs. Only their logs tell them apart.
+/// Finds endpoints that report the same member ID but have different raft logs. Separate servers that were
+/// started with the same flags have the same IDs, so only their raft indexes tell them apart.
 void findTwins(ClusterAnswers &answers, const SessionRoutes &routes)
 {
     for (auto &entry : answers.probes) {
@@ -31,8 +32,8 @@ void findTwins(ClusterAnswers &answers, const SessionRoutes &routes)
     }
 }
 
-/// A larger cluster that refuses this session's login cannot be shown. But its metrics tell that the listed
-/// members are the ones that have split off.
+/// Handles a split in which the larger side refuses this session's login, and so cannot be shown. If its
+/// metrics show that it is larger, the members of the shown side are reported as split off.
 void blameSmallerSide(ClusterState &state, const ClusterAnswers &answers)
 {
     const auto isOfLarger = [&](const StrayEndpoint &stray) {
@@ -96,7 +97,8 @@ QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers, co
         const bool isThere = probe.answers() || probe.isRefused() || hasMetrics;
         probe.unlisted.note(isThere && state.isListed && probe.memberId != 0 && !state.find(probe.memberId),
                             hasMetrics ? now : probe.answeredAt);
-        // A member that starts anew with the same peer URL gets the same ID. Then only the login shows it.
+        // A member that starts afresh with the same peer URL gets the same member ID. If it denies the status
+        // request, only the cluster ID that the session saw at login shows that it is foreign.
         const bool isOtherAtLogin = probe.isRefused() && routes.foreignId(address) != 0;
         probe.isForeign = probe.answers() ? best.isEmpty() || differ(answers.probes[best], probe)
                                           : probe.unlisted.isConfirmed || isOtherAtLogin;
@@ -148,7 +150,7 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
                             .status = probe.answers() ? probe.status : std::nullopt,
                             .error = probe.error,
                             .time = std::max(probe.answeredAt, probe.unansweredAt)};
-        // Without a status, the metrics have to say whose address it is.
+        // If the status has failed, wait for the metrics to show which member is at this address.
         const auto scrape = answers.scrapes.find(address);
         const bool awaitsMetrics = probe.error && probe.memberId == 0 && !probe.isLate &&
                                    scraped.contains(address) &&
@@ -158,7 +160,7 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
         state.isCheckingEndpoints |= isConfigured && (stray.time == 0 || awaitsMetrics || isAskedAgain ||
                                                       (probe.unlisted.isSuspected() && !probe.isForeign));
         const auto owner = std::ranges::find(state.members, address, &MemberState::endpoint);
-        // Where it is not certain whose certificate it is, the address is blamed.
+        // A failed handshake is blamed on the address, unless that is known to be a member's own address.
         const bool isOfMember = std::ranges::count(state.members, address, &MemberState::ownEndpoint) > 0;
         if (const auto seen = answers.handshakes.find(address);
             seen != answers.handshakes.end() && seen->second.error && !isOfMember) {

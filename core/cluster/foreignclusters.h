@@ -6,22 +6,23 @@
 #include <QSet>
 #include <QUrl>
 
-// Which addresses lead to another cluster than the one that is shown, or to none.
+// Finds the addresses that lead to another cluster than the one that is shown, or to no cluster.
 
 namespace etcdscope {
 
-/// Sets EndpointProbe::isForeign, and updates `splitOff` (see ClusterSources). Of several clusters, the one
-/// with the most members that answer is shown, even if the session is connected to another one. So the member
-/// that has split off gets the blame.
+/// Sets EndpointProbe::isForeign, and updates `splitOff` (see ClusterSources). If the addresses lead to
+/// several clusters, the one with the most answering members is shown, even if the session is connected to
+/// another. So a member that has split off is the one that gets reported.
 ///
-/// Returns the address at which the members have to be listed; empty = the endpoint in use.
+/// Returns the address from which to read the member list; empty = the endpoint in use.
 [[nodiscard]] QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers,
                                         const SessionRoutes &routes, QSet<QUrl> &splitOff, qint64 now);
 
-/// The cluster is replaced, not split, if nothing of it answers and the endpoints agree on its successor.
+/// Sets ClusterState::replacementId. The cluster counts as replaced, not split, if none of its members
+/// answers and all addresses that answer report the same new cluster ID.
 void findReplacement(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes);
 
-/// Sets ClusterState::strays. The members have to be located first.
+/// Sets ClusterState::strays, the endpoints that are dead or foreign. locateMembers() has to run first.
 void findStrays(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes);
 
 } // namespace etcdscope

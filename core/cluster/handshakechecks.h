@@ -14,22 +14,22 @@
 
 namespace etcdscope {
 
-/// Makes a new TLS connection to each address once a minute, and sooner after a failure. etcd reads its
-/// certificate files for each new connection, so an open one shows neither a bad rotation nor a renewal.
+/// Makes a new TLS connection to each address once a minute, and sooner after a failure. etcd rereads its
+/// certificate files for each new connection. So an open one does not show a broken or renewed certificate.
 class HandshakeChecks final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(HandshakeChecks)
 
 public:
-    /// The call fails if nothing was learned about TLS.
+    /// A certificate error is a result, in Handshake::error. The call itself fails only for other errors.
     using Connect = std::function<Call<Handshake>(const QUrl &address)>;
 
     explicit HandshakeChecks(Connect connect);
 
     /// Checks those of `addresses` that use TLS and are due, and forgets all others.
     void check(const QSet<QUrl> &addresses);
-    /// Makes all due.
+    /// Makes the next check() connect to every address again.
     void expire();
     /// An address is missing until it has a result.
     [[nodiscard]] std::map<QUrl, Handshake> results() const;
@@ -42,7 +42,7 @@ private:
     struct Check
     {
         Call<Handshake> call;
-        qint64 dueAt = 0; ///< as steadyNow()
+        qint64 dueAt = 0; ///< when to connect again, from steadyNow()
         std::optional<Handshake> result;
     };
 

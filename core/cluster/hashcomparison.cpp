@@ -20,7 +20,7 @@ void HashComparison::start(bool skipsStuck)
     m_hashing.clear();
     HashCheck &check = m_state.hashes = {};
     check.time = steadyNow();
-    // A voter that refuses its status is asked too. It answers with its hash, or says why it does not.
+    // A voter that denies the status request is asked too. It returns its hash or an error.
     std::vector<const MemberState *> voters = m_state.runningVoters();
     if (skipsStuck)
         std::erase_if(voters, [](const MemberState *one) {
@@ -58,8 +58,8 @@ void HashComparison::start(bool skipsStuck)
     }
 }
 
-/// An idle cluster may be compacted to its newest revision. Asked for that revision by number, etcd refuses,
-/// or gives the hash from before the compaction.
+/// An idle cluster may be compacted to its newest revision. If that revision is requested by number, etcd
+/// refuses, or returns the hash from before the compaction. So the first request then has no revision.
 Call<KeysHash> HashComparison::hashKeys(const MemberAddress &address, Position at, bool isIdle)
 {
     return chained<KeysHash>(m_maintenance.hashKeys(address, isIdle ? Position() : at), this,

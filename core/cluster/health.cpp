@@ -12,7 +12,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The check that this finding fails, if any.
+/// Returns the check that fails because of this finding; empty = none.
 std::optional<Health::Kind> failedCheck(const ClusterFinding &finding)
 {
     const bool isStillValid = finding.kind == ClusterFinding::Kind::CertificateEnds && finding.figure > 0;
@@ -24,7 +24,7 @@ bool makesUnhealthy(const ClusterFinding &finding)
     return finding.severity == Severity::Critical && finding.is(FindingTraits::MakesUnhealthy);
 }
 
-/// Waiting would not bring the evidence for this check.
+/// Whether this member answers, but cannot give the evidence for this check however long we wait.
 bool isGap(Health::Kind kind, const MemberState &one)
 {
     using enum Health::Kind;
@@ -81,7 +81,7 @@ bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberStat
     }
 }
 
-/// When a running member last showed that it passes; 0 = it has not.
+/// Returns when this running member last gave evidence that it passes the check; 0 = never.
 qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState &one)
 {
     using enum Health::Kind;
@@ -99,7 +99,7 @@ qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState 
         return one.evidence.stalled.absentAt;
     case Revisions:
         return one.evidence.diverged.absentAt;
-    case Alarms: // the status has them since 3.4, like the size in use
+    case Alarms: // the status has alarms since etcd 3.4, which also added databaseInUse
         return one.answers() && one.status->databaseInUse > 0 ? statusAt : state.alarmsAskedAt;
     case Space:
         return qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]) ? 0 : one.answeredAt;

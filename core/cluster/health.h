@@ -17,14 +17,14 @@ struct Health
     enum class Verdict {
         Checking,   ///< the first answers are still to come
         Incomplete, ///< nothing has failed, but evidence is missing
-        Healthy,    ///< but see `gaps`
+        Healthy,    ///< all checks have passed, except those in `gaps`
         Degraded,   ///< a check has failed or there is another warning, but the cluster works
         Unhealthy,  ///< it refuses writes, or its clients see different data
     };
     using Kind = ClusterCheck;
     /// From best to worst.
     enum class Outcome {
-        NotApplicable, ///< this API, version or role does not have it
+        NotApplicable, ///< the check does not exist for this API, version or role
         Passed,
         NotChecked,
         Failed,
@@ -35,7 +35,7 @@ struct Health
         quint64 memberId = 0; ///< 0 = an endpoint that belongs to no member
         QUrl endpoint = {};
         Outcome outcome = Outcome::NotChecked;
-        qint64 time = 0; ///< of the evidence, as steadyNow(); 0 = there is none
+        qint64 time = 0; ///< when the evidence was seen, from steadyNow(); 0 = there is none
         std::optional<ClusterFinding> failure = {};
     };
     struct Check
@@ -43,20 +43,19 @@ struct Health
         Kind kind = Kind::Reachable;
         Outcome outcome = Outcome::NotChecked; ///< the worst of the members and the cluster
         std::vector<MemberResult> members = {};
-        std::optional<ClusterFinding> failure = {}; ///< one that names no current member
+        std::optional<ClusterFinding> failure = {}; ///< a failure that belongs to no current member
     };
 
     Verdict verdict = Verdict::Checking;
     std::vector<Check> checks = {}; ///< in the order of Kind
     std::vector<ClusterFinding> findings = {};
-    std::vector<quint64> checkedMembers = {}; ///< those for which no evidence is missing
-    std::vector<Kind> gaps = {};              ///< checks for which members that answer cannot give evidence
-    int coveredCount = 0;                     ///< members that lack only the evidence of `gaps`
-    int connectedCount = 0;                   ///< others, to which their peers are connected
-    int memberCount = 0;                      ///< 0 = they are not known
+    std::vector<quint64> checkedMembers = {}; ///< members for which no evidence is missing
+    std::vector<Kind> gaps = {};              ///< checks for which an answering member can give no evidence
+    int coveredCount = 0;                     ///< members that were fully checked, apart from `gaps`
+    int connectedCount = 0;                   ///< the remaining members that are connected to a peer
+    int memberCount = 0;                      ///< 0 = the member list is unknown
     qint64 time = 0;                          ///< of the newest answer; 0 = there is none
 
-    /// `findings` are those of findingsOf().
     [[nodiscard]] static Health of(const ClusterState &state, std::vector<ClusterFinding> findings);
     [[nodiscard]] static Health of(const ClusterState &state);
     /// The name in JSON and in stored files.

@@ -21,12 +21,12 @@ constexpr int revisionAttempts = 4;
 constexpr int revisionPause = 350; // milliseconds
 constexpr int revisionDeadline = 5'000;
 constexpr int maxCompactionsInARow = 3;
-// etcd up to 3.5 counts the rest of the range for each page, so pages must not be small. But a member builds
-// a page in its memory, and the next values may be far larger than the last.
+// Limits for the keys in a page. Small pages are slow, because etcd up to 3.5 counts the rest of the range
+// for each. But a member builds a page in memory, and the next values may be far larger than the last.
 constexpr qint64 maxPageKeys = 10'000;
 constexpr qint64 firstPageKeys = 32;
 
-/// Why an answer cannot stand for this member.
+/// Returns an error if the answer is incomplete, or comes from another member than `memberId`.
 std::optional<Error> faultOfAnswer(Listing &listing, const ListQuery &query, quint64 memberId, bool hasMore)
 {
     const auto fault = [](const QString &detail) {
@@ -53,7 +53,8 @@ MemberDiff::Plan MemberDiff::Plan::of(const ClusterState &state)
         member.id = one.member.id;
         member.name = one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
         member.address = one.endpoint;
-        // At the revision of a diverged member, the others lack the keys that it has missed.
+        // A diverged member has a lower revision. At that revision, the others would not have the keys that
+        // it has missed either, so each member is read at its own.
         plan.usesOwnRevisions |= one.evidence.diverged.isConfirmed;
         if (!one.isKnownToRun() || one.endpoint.isEmpty())
             member.error = one.error.value_or(Error{.kind = ErrorKind::Network});
@@ -108,7 +109,7 @@ void MemberDiff::end(State state)
     setState(state);
 }
 
-/// The page's position is the one that was asked for, or else the member's newest.
+/// Reads one page from one member. The page's position is `query.at`, or else the member's newest revision.
 Call<ListedPage> MemberDiff::read(size_t member, ListQuery query)
 {
     query.member = m_result.members[member].address;
@@ -140,7 +141,8 @@ Call<ListedPage> MemberDiff::read(size_t member, ListQuery query)
     return promise.call();
 }
 
-/// Asks each member that has not failed. `then` gets the pages, unless the job has to end or to begin anew.
+/// Reads a page from each member that has not failed, and passes the pages to `then`. `then` is not called if
+/// the job fails, or has to choose a new revision after a compaction.
 void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::function<void(Pages)> then)
 {
     const auto pages = std::make_shared<Pages>(m_result.members.size());
@@ -170,7 +172,7 @@ void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::f
     });
 }
 
-/// The revisions come from reads, because not every user is told a member's status.
+/// Gets each member's revision from a read, because not every user may request the status.
 void MemberDiff::askRevisions(Position target, int attemptsLeft)
 {
     const QByteArray first = m_rest.front().begin;
@@ -181,7 +183,8 @@ void MemberDiff::askRevisions(Position target, int attemptsLeft)
             [this, target, attemptsLeft](const Pages &pages) { takeRevisions(pages, target, attemptsLeft); });
 }
 
-/// `target` is the highest revision of the first attempt. In a busy cluster, the others reach it in a moment.
+/// Chooses the revision at which to read each member. It first waits briefly for all of them to reach
+/// `target`, the highest revision of the first attempt. In a busy cluster they do so in a moment.
 void MemberDiff::takeRevisions(const Pages &pages, Position target, int attemptsLeft)
 {
     std::vector<Position> revisions;
@@ -240,7 +243,8 @@ void MemberDiff::compare(Pages pages)
 void MemberDiff::take(ComparedPages outcome)
 {
     m_result.compared += outcome.compared;
-    // What was not used is read again. So a member that lacks many keys gets short pages meanwhile.
+    // Entries beyond the compared range are read again. A member that lacks many keys would waste most of
+    // each page, so its limit is lowered.
     for (size_t i = 0; i < m_limits.size(); ++i)
         m_limits[i] = std::max<qint64>(std::min(m_limits[i], 4 * outcome.used[i]), 1);
     for (DifferingKey &found : outcome.keys) {
@@ -275,7 +279,7 @@ Call<std::optional<QByteArray>> MemberDiff::valueOf(const DifferingKey &key, siz
                 return Value(page->entries.value(0).toByteArray());
             });
     };
-    // A key that has not changed is still there after a compaction.
+    // If the revision was compacted, read the newest one. It has the same value if the key has not changed.
     return chained<Value>(readAt(compared.at), this, [readAt](const Result<Value> &value) {
         return !value && value.error().kind == ErrorKind::Compacted ? readAt({}) : answered(value);
     });

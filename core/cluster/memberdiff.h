@@ -18,8 +18,8 @@ namespace etcdscope {
 class JobList;
 struct ClusterState;
 
-/// Finds the keys in which the voters of a cluster differ. It reads the same page from each of them alone, at
-/// one revision, and compares value, revisions, version and lease. Only one page of each member is in memory.
+/// Finds the keys in which the voters of a cluster differ. It reads the same page directly from each voter,
+/// at one revision, and compares value, revisions, version and lease. Only one page per member is in memory.
 ///
 /// A member that fails is left out from there on. The job fails when fewer than two are left. After a
 /// compaction it goes on at a newer revision. progress() counts keys.
@@ -35,8 +35,8 @@ public:
         std::vector<ComparedMember> members = {};
         KeyRanges readable = KeyRange::all();
         Position hashesDifferAt = {};
-        /// Each member is read at its newest revision. That finds what a member which stays behind has
-        /// missed, but also keys that are being written.
+        /// Read each member at its own newest revision. That finds the writes that a lagging member has
+        /// missed, but also reports keys that are just being written.
         bool usesOwnRevisions = false;
 
         [[nodiscard]] static Plan of(const ClusterState &state);
@@ -45,11 +45,11 @@ public:
     /// A page ends when it has this many bytes, whatever its number of keys.
     static constexpr qsizetype maxPageBytes = 8 * 1024 * 1024;
 
-    /// Starts at once. `store` is borrowed, and knows ListQuery::member.
+    /// Starts at once. `store` is borrowed, and must support ListQuery::member.
     MemberDiff(KeyStore &store, Plan plan);
     ~MemberDiff() override;
 
-    /// The newest such job of a list; null if there is none.
+    /// The newest MemberDiff in `jobs`; null if there is none.
     [[nodiscard]] static const MemberDiff *lastOf(const JobList &jobs);
 
     [[nodiscard]] const DifferingKeys &result() const { return m_result; }
@@ -76,12 +76,12 @@ private:
     KeyStore &m_store;
     const bool m_usesOwnRevisions;
     DifferingKeys m_result;
-    KeyRanges m_rest;             // still to be compared
-    std::vector<Position> m_at;   // by member
+    KeyRanges m_rest;             // the key ranges still to be compared
+    std::vector<Position> m_at;   // the revision to read at, for each member
     std::vector<qint64> m_limits; // keys in the next page, by member
     qint64 m_total = 0;
-    qsizetype m_keyBytes = 0; // of m_result.keys
-    int m_compactions = 0;    // since the last page
+    qsizetype m_keyBytes = 0; // the total size of the names in m_result.keys
+    int m_compactions = 0;    // compactions met since the last compared page
     Call<void> m_step;
     QTimer m_pause;
 };

@@ -22,19 +22,20 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
     if (!probe)
         return;
     if (isCertificateFault(one.error) && !answers.isShared(one.endpoint, state, routes)) {
-        // An advertised address that has never worked from here may lead to an unrelated server. But these
-        // causes come only after the CA was accepted.
+        // Blame the member only if the certificate is surely its own: an address that has never worked from
+        // here may lead to an unrelated server. The causes below are reported only after the CA was accepted.
         const TlsCause cause = one.error->tlsCause;
         if (cause == TlsCause::Expired || cause == TlsCause::NotYetValid ||
             (cause == TlsCause::WrongName && !routes.pinsServer) || probe->memberId == one.member.id ||
             routes.configured.contains(one.endpoint)) {
             one.tlsError = one.error;
-            one.reach = Unknown; // its process runs
+            one.reach = Unknown; // not Down, because its process runs
         }
     }
     const bool isDefragmenting = !one.metrics.empty() && one.metrics.back().second.isDefragmenting > 0 &&
                                  one.metrics.back().first > now - 3 * pollTimes::reading;
-    // A member that wants a login refuses its status at once, even during a defragmentation.
+    // A defragmentation normally shows as a late status. A member that wants a login denies the status at
+    // once, so there a hanging read is used instead.
     if (isDefragmenting &&
         (one.isKnownToRun() ? one.reach == Refuses && probe->failingReads.since != 0 : probe->isLate))
         one.reach = Busy;
@@ -108,7 +109,8 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
             one.ownEndpoint = address;
     }
     copyProbe(one, state, answers, routes, now);
-    // Without metrics, only this shows a restart. While nobody answers, it may be this computer's network.
+    // Without metrics, a failed connection is the only sign of a restart. It counts only if another address
+    // kept answering, because otherwise this computer's network may be the cause.
     if (wasGone && one.isKnownToRun() && one.processStart == 0 &&
         std::ranges::any_of(answers.probes, [&](const auto &other) {
             return other.second.isHeard() && other.second.unansweredAt < lastAnswer;
@@ -143,7 +145,8 @@ void addUnlistedMember(ClusterState &state, ClusterAnswers &answers, quint64 id,
     state.members.emplace_back().member = {
         .id = id, .name = {}, .peerUrls = {}, .clientUrls = {}, .isLearner = isLearner};
     for (auto &[address, scrape] : answers.scrapes) {
-        if (scrape.memberId == id && scrape.error) // its metrics were dropped, because they had no member
+        // These metrics were dropped for lack of a member, so read them again.
+        if (scrape.memberId == id && scrape.error)
             scrape.sentAt = 0;
     }
 }

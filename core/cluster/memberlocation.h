@@ -9,15 +9,15 @@
 
 namespace etcdscope {
 
-/// Replaces the members with those of a new list. What is known of each stays. Returns false if nothing has
-/// changed.
+/// Replaces `state.members` with a new list, and keeps the state of each member that stays. Returns false if
+/// nothing has changed.
 [[nodiscard]] bool setListedMembers(ClusterState &state, std::vector<Member> members);
 
-/// Until there is a list, the members are those that answer. This adds one of them.
+/// Adds a member that has answered, while no member list is available. Does nothing once there is a list.
 void addUnlistedMember(ClusterState &state, ClusterAnswers &answers, quint64 id, bool isLearner);
 
-/// Chooses the best address of each member, and copies its answers to the member. An address that leads to
-/// that member alone is best, and of those the session's own.
+/// Chooses the best address for each member, and copies that address's answers to the member. It prefers an
+/// address that answers, then one that leads to this member alone, then an endpoint of the session.
 void locateMembers(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes,
                    qint64 now);
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr qsizetype maxMetricLine = 4'096; // bytes
 
-/// What the comments above a group of samples say about it.
+/// What the HELP and TYPE comments of /metrics say about the samples below them.
 struct MetricFamily
 {
     QByteArrayView name = {};
@@ -62,7 +62,7 @@ MetricSeriesList MetricSeriesList::parse(QByteArrayView text, qint64 time, const
     MetricSeriesList list;
     list.m_time = time;
     MetricFamily family;
-    // A last line without its end may have been cut.
+    // A last line without a newline is ignored, because it may have been cut off.
     for (qsizetype end = text.indexOf('\n'); end >= 0;
          text = text.sliced(end + 1), end = text.indexOf('\n')) {
         const QByteArrayView line = text.first(std::min(end, maxMetricLine));

@@ -16,7 +16,7 @@ struct MetricSeries
     QByteArray name = {}; ///< with its labels; never begins with '#'
     QByteArray help = {}; ///< the server's description of its family; may be empty
     double value = 0;
-    bool isCounter = false; ///< also the buckets, sum and count of a histogram
+    bool isCounter = false; ///< also true for the buckets, sum and count of a histogram
     double rate = qQNaN();  ///< of a counter, per second since the previous answer; NaN = not known
 };
 
@@ -33,7 +33,6 @@ public:
 
     /// In the server's order, with unique names.
     [[nodiscard]] const std::vector<MetricSeries> &series() const { return m_series; }
-    /// Null if there is no such series.
     [[nodiscard]] const MetricSeries *find(const QByteArray &name) const;
     /// The answer had more than maxSeries.
     [[nodiscard]] bool isTruncated() const { return m_isTruncated; }
@@ -42,7 +41,7 @@ private:
     void addRates(const MetricSeriesList &previous);
 
     std::vector<MetricSeries> m_series;
-    QHash<QByteArray, size_t> m_indexes; // by name
+    QHash<QByteArray, size_t> m_indexes; // the index in m_series, by name
     qint64 m_time = 0;
     bool m_isTruncated = false;
 };

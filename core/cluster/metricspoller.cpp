@@ -33,8 +33,8 @@ void MetricsPoller::scrapeAll()
         scrape(address);
 }
 
-/// How often a hidden page reads metrics, in milliseconds. Without new raft entries there are no fsyncs, so
-/// little is to be learned.
+/// How often to read a member's metrics while the Cluster page is hidden, in milliseconds. The interval is
+/// longest on an idle cluster, because without new raft entries there are no fsyncs to measure.
 qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) const
 {
     const qint64 busy = DiskTrend::window() / 4;
@@ -51,7 +51,7 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
         one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
         last.failedCalls > one->metrics.front().second.failedCalls || hasSeveralRejectedWrites(*one))
         return pollTimes::reading;
-    // The metrics of one member tell whether it is connected to those that cannot be reached from here.
+    // The first running member is read more often, because its metrics show its links to the missing members.
     if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
         any([](const MemberState &other) {
             return !other.isKnownToRun() || other.evidence.otherLeader.isConfirmed;
@@ -71,7 +71,7 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
 void MetricsPoller::scrapeOld(bool isStarting)
 {
     const SessionRoutes routes = m_sources.routes();
-    QSet<quint64> asked; // members
+    QSet<quint64> asked; // member IDs, so that a member with several addresses is read once
     for (const QUrl &address : updateAddresses()) {
         const auto atEndpoint = std::ranges::find(m_state.members, address, &MemberState::endpoint);
         const quint64 id =

@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// Reads /metrics from the members of a cluster. Metrics are large, so a hidden page reads them only as often
-/// as there is something to learn. The arguments of the constructor are borrowed.
+/// Reads /metrics from the members of a cluster. The responses are large, so they are read less often while
+/// the Cluster page is hidden. The arguments of the constructor are borrowed.
 class MetricsPoller final : public QObject
 {
     Q_OBJECT
@@ -22,9 +22,9 @@ public:
 
     /// Reads the metrics of all members, whatever their age.
     void scrapeAll();
-    /// Reads those that are too old for a hidden page. `isStarting`: the first rates are still missing.
+    /// Reads the metrics that are due while the page is hidden. `isStarting`: there are no rates yet.
     void scrapeOld(bool isStarting);
-    /// Reads those that were never read, and those that were marked as due.
+    /// Reads the metrics that were never read, or were marked as due by setting MetricsScrape::sentAt to 0.
     void scrapeMarked();
     /// Metrics that came before their member was listed have been dropped. This makes them due again.
     void forgetDropped();

@@ -11,7 +11,8 @@ namespace etcdscope {
 
 namespace {
 
-/// What a witness said while its peer was away says nothing about the link since the peer's return.
+/// Whether the metrics of `witness` are new enough to judge its link to `peer`. Metrics from before the peer
+/// came back from an outage are not.
 bool hasCurrentMetricsOf(const MemberState &witness, const MemberState &peer)
 {
     if (&witness == &peer || !isPeerWitness(witness))
@@ -69,7 +70,7 @@ std::optional<Observation> leaderSeenBy(const MemberState &one, const ClusterSta
         return std::nullopt;
     if (one.answers() && state.leaderId != 0 && one.status->leaderId == state.leaderId)
         return Observation{Follows, id, state.leaderId, one.answeredAt};
-    // Members lose their leader for a moment in each election, so only a lasting loss tells of a link.
+    // Members briefly lack a leader in each election. Only a lasting loss counts as a broken link to it.
     if (one.answers())
         return Observation{Leaderless, id, one.evidence.otherLeader.isConfirmed ? state.leaderId : 0,
                            one.answeredAt};
@@ -128,7 +129,8 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
         const MemberState &first = *state.find(link.ends.first);
         const MemberState &second = *state.find(link.ends.second);
         if (link.lostBy != 0 && runs(first) && runs(second)) {
-            // Each witness has to repeat its report. Otherwise one of them may just have older metrics.
+            // A broken link is confirmed only when each witness has reported it again later. Until then, one
+            // witness may just have older metrics.
             const BrokenLink &former = state.brokenLinks[link.ends];
             const bool isSame =
                 former.link.state == link.state && former.link.unreachable == link.unreachable;
@@ -136,7 +138,7 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
             symptom.note(true, symptom.since == 0 ? now : link.time);
             broken[link.ends] = {link, symptom};
         }
-        // Behind a load balancer, the next readings may all come from other members.
+        // Wait only for a witness with fresh metrics. Behind a load balancer, it may never be reached again.
         const auto awaits = [&state, now](const MemberState &witness, const MemberState &peer) {
             return hasCurrentMetricsOf(witness, peer) &&
                    witness.metrics.back().first > now - Symptom::patience &&

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-// What the answers of the members say about each other. ClusterState::graph() is made of it.
+// Turns the members' answers into Observations, from which ClusterState::graph() is built.
 
 namespace etcdscope {
 
@@ -15,7 +15,7 @@ namespace etcdscope {
 /// The leader that the members name in their status, or else in their metrics; 0 = none.
 [[nodiscard]] quint64 observedLeaderOf(const ClusterState &state);
 
-/// Updates ClusterState::brokenLinks and ClusterState::awaitsLinkTraffic. `now` is as steadyNow().
+/// Updates ClusterState::brokenLinks and ClusterState::awaitsLinkTraffic. `now` comes from steadyNow().
 void confirmBrokenLinks(ClusterState &state, qint64 now);
 
 } // namespace etcdscope

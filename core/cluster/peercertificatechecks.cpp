@@ -11,10 +11,11 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the member's first peer URL with TLS that can lead to it from here; empty = there is none.
+/// Returns the member's first https peer URL that can lead to it from this computer; empty = there is none.
 QUrl peerUrlToCheck(const Member &member, const ClusterState &state)
 {
-    // Behind a port-forward, a loopback address of the cluster would lead to a server on this computer.
+    // A loopback peer URL is used only if the cluster runs on this computer. Behind a port-forward, it would
+    // lead to an unrelated local server.
     const bool isClusterLocal = std::ranges::any_of(state.members, [](const MemberState &one) {
         return !one.ownEndpoint.isEmpty() && !isNetworkAddress(one.ownEndpoint.toString());
     });
@@ -42,14 +43,15 @@ void PeerCertificateChecks::checkNewOutages()
         const MemberState *const member = m_state.find(check.first);
         return !member || member->isKnownToRun() || member->reach == MemberState::Reach::Hidden;
     });
-    // While nobody answers, the cause is more likely the network of this computer.
+    // Check nothing while no member answers, because this computer's network is then the likelier cause.
     const bool canCheck = m_connect && std::ranges::any_of(m_state.members, &MemberState::isKnownToRun);
     for (MemberState &member : m_state.members) {
         const quint64 id = member.member.id;
         const auto former = m_checks.find(id);
         if (former == m_checks.end())
             member.expiredPeerCertificate.reset();
-        // An expiry shows at a restart. The first check may have come before the new process.
+        // An expired certificate takes effect at a restart, and the first check may have come before the new
+        // process. So check again when the client port changes from refusing connections to timing out.
         const bool isRunning = member.error && member.error->kind == ErrorKind::Timeout;
         const bool isDue = former == m_checks.end() || (isRunning && !former->second.wasRunning);
         if (!canCheck || !isDue || !member.isUnreachable() || member.expiredPeerCertificate)

@@ -12,9 +12,9 @@
 
 namespace etcdscope {
 
-/// Finds out whether a member is down because its peer certificate has expired. Such a member runs, but
-/// serves no client, so only a TLS handshake with its peer URL tells it from a dead one. etcd logs that
-/// handshake as a rejected connection, so it is made once for each outage.
+/// Finds out whether a member is down because its peer certificate has expired. Such a member runs but serves
+/// no clients, so only a TLS handshake with its peer URL distinguishes it from a dead member. etcd logs that
+/// handshake as a rejected connection, so it is made only once per outage.
 class PeerCertificateChecks final : public QObject
 {
     Q_OBJECT
@@ -39,7 +39,7 @@ private:
     struct Check
     {
         Call<CertificateDate> call;
-        bool wasRunning = false; ///< its client port was silent, and did not refuse the connection
+        bool wasRunning = false; ///< at this check, the client port timed out instead of refusing
     };
 
     const Connect m_connect;

@@ -51,7 +51,8 @@ bool hasHeard(const MemberState &witness, quint64 peerId, qint64 age)
     return traffic && traffic->receivedBytes > 0;
 }
 
-/// The cluster version can be older than the member's: it is not raised while a member is out of reach.
+/// Whether the member's active peers gauge stays up for a hanging link, as it does from etcd 3.5 on. The
+/// member's own version counts too, because the cluster version is not raised while a member is down.
 bool missesHangingLinks(const MemberState &member)
 {
     const QVersionNumber own =
@@ -59,7 +60,7 @@ bool missesHangingLinks(const MemberState &member)
     return std::max(own, member.metrics.back().second.clusterVersion) >= QVersionNumber(3, 5);
 }
 
-/// How many of its active peers a follower does not hear.
+/// How many of a follower's active peers send it no heartbeats.
 struct SilentPeers
 {
     int count = 0;
@@ -67,21 +68,21 @@ struct SilentPeers
     bool isMeasured = false;
 };
 
-/// Two followers exchange only heartbeats, and etcd counts those without their sender. A follower sends as
-/// many bytes to another one as it should receive from each peer. So the ratio tells how many peers it hears,
-/// but not which.
+/// Two followers exchange only heartbeats, and etcd counts the received ones in one total, without the
+/// sender. Each peer should send as many bytes as this follower sends to another follower. So the total
+/// divided by that amount tells how many peers are heard, but not which.
 SilentPeers silentPeersOf(const MemberState &follower)
 {
     const auto &[time, now] = follower.metrics.back();
     const auto peers = qint64(now.activePeerCount());
-    // The ratio tells n peers from n - 1 once each has had the time for 2n heartbeats.
+    // Distinguishing n peers from n - 1 takes an interval of 2n heartbeats.
     const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
     const auto &[since, before] = distant ? *distant : follower.metrics.front();
     if (!missesHangingLinks(follower) || now.isLeader > 0 || now.hasLeader == 0)
         return {};
     if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
         return {.needsMoreTime = true};
-    double sent = 0; // the most, so that a link with a heartbeat fewer cannot hide a silent peer
+    double sent = 0; // the most sent to any follower; a lower figure could hide a silent peer
     for (const auto &[id, counters] : now.peers) {
         const PeerCounters then = before.peer(id);
         if (counters.active != then.active || counters.losses != then.losses)
@@ -94,7 +95,7 @@ SilentPeers silentPeersOf(const MemberState &follower)
     const double heard = (now.heartbeatBytes - before.heartbeatBytes) / sent;
     if (!distant)
         return {.needsMoreTime = heard < double(peers) - 0.25};
-    // Each link has its own rhythm, so one may fit a heartbeat more into the interval than another.
+    // Links send their heartbeats at different moments, so one may have an extra heartbeat in the interval.
     constexpr qint64 jitter = 500;
     const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
     const bool isAnySilent = heard < double(peers) * beats / (beats + 1) - 0.01;
@@ -115,7 +116,7 @@ PeerConnection byHeartbeats(const ClusterState &state, const MemberState &witnes
         if (witness.metrics.back().second.peer(id).active == 0 || hasHeard(witness, id, aboutOneHeartbeat))
             continue;
         const SilentPeers ofOther = isPeerWitness(other) ? silentPeersOf(other) : SilentPeers();
-        if (!ofOther.isMeasured || ofOther.count > 0) // otherwise it hears everybody, also the witness
+        if (!ofOther.isMeasured || ofOther.count > 0) // a peer that hears everybody is no suspect
             suspects.push_back(&other);
     }
     if (std::ranges::count_if(suspects, &MemberState::isUnreachable) >= silent.count)
@@ -124,8 +125,8 @@ PeerConnection byHeartbeats(const ClusterState &state, const MemberState &witnes
     return isCertain ? Disconnected : Unconfirmed;
 }
 
-/// The witness leads and hears other followers, but not this one. A follower with a stuck disk is silent too,
-/// so one that runs has to say that it has lost the leader.
+/// Whether the leader receives bytes from other followers, but none from `peer`. A follower with a stuck disk
+/// sends nothing either. So a peer that is running must also report that it has lost the leader.
 bool isSilentFollower(const MemberState &leader, const MemberState &peer)
 {
     const TimedMetrics *const before = readingBefore(leader, twoHeartbeats);
@@ -140,7 +141,8 @@ bool isSilentFollower(const MemberState &leader, const MemberState &peer)
            std::ranges::any_of(now.peers, isHeard);
 }
 
-/// For a peer that was lost before, the gauge may show only what is left of a double count.
+/// Judges the link by whether bytes are still sent to the peer. The active peers gauge can count a peer
+/// twice, and then stays at 1 after that peer is lost.
 PeerConnection bySentBytes(const MemberState &witness, quint64 peerId)
 {
     using enum PeerConnection;
@@ -176,7 +178,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
         return connection;
     if (!missesHangingLinks(witness))
         return Connected;
-    // A member without a leader keeps asking for votes, which spoils the count of its heartbeats.
+    // A member without a leader keeps requesting votes, so its byte counters no longer measure heartbeats.
     if (metrics.hasLeader == 0)
         return Unconfirmed;
     if (metrics.isLeader > 0)

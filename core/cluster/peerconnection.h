@@ -18,7 +18,7 @@ enum class PeerConnection {
 ///
 /// The gauge etcd_network_active_peers is not enough. A member that has joined later can count a peer twice,
 /// so that the gauge falls from 2 to 1 when the peer dies. And since 3.5, etcd does not notice that a peer is
-/// frozen or that a link drops all packets. The counters of bytes show both.
+/// frozen or that a link drops all packets. The byte counters reveal both cases.
 [[nodiscard]] PeerConnection peerConnection(const ClusterState &state, const MemberState &witness,
                                             const MemberState &peer);
 

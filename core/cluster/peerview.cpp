@@ -34,7 +34,7 @@ struct PeerLink
     bool isSlow = false;
 };
 
-/// etcd notes two smoothed round trips to each peer every 30 seconds.
+/// etcd records two smoothed RTT samples for each peer every 30 seconds.
 constexpr double samplesOfOneRound = 2;
 
 std::vector<PeerLink> measuredLinks(const ClusterState &state)
@@ -50,8 +50,8 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
             const MemberState *const peer = state.find(to);
             if (qIsNaN(p99) || !peer || peer->isUnreachable())
                 continue;
-            // etcd smooths its samples, so those of a starved member rise slowly. If the member's answers to
-            // us are late by more than the limit, one sample near the limit is enough.
+            // etcd smooths its samples, so those of an overloaded member rise slowly. If that member also
+            // answers this computer late by more than the limit, one sample near the limit is enough.
             const double nearLimit = countNearOrAbove(before, now, alertLimits::peerRoundTrip);
             const bool isSlow = peer->lateAt > since
                                     ? nearLimit >= 1
@@ -64,7 +64,7 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
 
 } // namespace
 
-/// Servers that do not name themselves do not name their peers either.
+/// A server whose metrics lack its own member ID does not give the IDs of its peers either.
 bool isPeerWitness(const MemberState &one)
 {
     return !one.isUnreachable() && !one.metrics.empty() && one.metrics.back().second.memberId != 0;
@@ -90,7 +90,7 @@ void notePeerLosses(ClusterState &state, const MemberState &witness)
         if (now.peer(peer.member.id).losses > before.peer(peer.member.id).losses)
             lost.push_back(&peer);
     }
-    if (lost.size() + 1 >= state.members.size()) // the witness itself was away
+    if (lost.size() + 1 >= state.members.size()) // it lost all peers, so the witness itself was away
         return;
     for (MemberState *const peer : lost) {
         if (peer->metrics.empty())
@@ -98,11 +98,12 @@ void notePeerLosses(ClusterState &state, const MemberState &witness)
     }
 }
 
-/// A slow round trip is blamed on the member that it goes to, unless the sender is the worse of the two.
+/// A slow round trip is blamed on the receiver. The sender is blamed instead if it has no fast link, and the
+/// receiver has a fast link or fewer slow ones.
 std::map<quint64, double> slowPeersOf(const ClusterState &state)
 {
     const std::vector<PeerLink> links = measuredLinks(state);
-    std::map<quint64, std::set<quint64>> slow; // in either direction
+    std::map<quint64, std::set<quint64>> slow; // each member's peers with a slow RTT in either direction
     std::set<quint64> withFastLink;
     for (const PeerLink &link : links) {
         if (link.isSlow) {
@@ -127,7 +128,8 @@ std::map<quint64, double> slowPeersOf(const ClusterState &state)
     return blamed;
 }
 
-/// The counters of the peers have no dates, so they count only together with a present sign.
+/// The peers' counters do not say when they rose. So they count only if the member is also late or has just
+/// restarted.
 bool needsLongerLook(const ClusterState &state)
 {
     constexpr double young = 20; // seconds

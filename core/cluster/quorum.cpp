@@ -17,7 +17,7 @@ constexpr NodeSet nodeBit(size_t index)
     return NodeSet(1) << index;
 }
 
-/// One way in which the links of a cluster may be. More links never make writes fail.
+/// One assumption about which links of the cluster are up. Adding a link never makes writes fail.
 class LinkMatrix
 {
 public:
@@ -47,12 +47,12 @@ private:
     size_t m_size;
 };
 
-/// Who takes part in the cluster once a scenario has played out.
+/// The voters of the cluster after a scenario.
 struct Electorate
 {
-    NodeSet voters = 0;     ///< without those that the scenario takes away
-    NodeSet candidates = 0; ///< those of them that may lead
-    int count = 0;          ///< of all voters
+    NodeSet voters = 0;     ///< the voters, without a member that the scenario stops or removes
+    NodeSet candidates = 0; ///< the voters that may become leader
+    int count = 0;          ///< the number of configured voters, including stopped ones
 
     [[nodiscard]] int needed() const { return count / 2 + 1; }
 };
@@ -92,13 +92,12 @@ bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electora
     return false;
 }
 
-/// Whether the election can fail. The leader has a quorum now, so some of its unknown links must be up. Each
-/// smallest choice of them is tried.
+/// Whether the election after the scenario can fail. The leader has a quorum now, so enough of its unknown
+/// links must be up. Each smallest set of such links is tried.
 bool canFail(const LinkMatrix &certain, NodeSet unknown, size_t leader, const Electorate &now,
              const Electorate &after)
 {
-    constexpr int maxUnknownLinks =
-        10; // beyond that there are too many choices, and no cluster is that large
+    constexpr int maxUnknownLinks = 10; // more give too many sets, and no real cluster is that large
     const int missing = now.needed() - certain.votesFor(leader, now.voters);
     if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
         return !canElect(certain, leader, after);
@@ -176,11 +175,12 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
         LinkMatrix possible = allPossible;
         LinkMatrix certain = allCertain;
         if (graph.leaderId() == 0) {
-            // If this member leads, it is linked to exactly those that say that they have a leader.
+            // If this member leads, it is linked to exactly the members that report having a leader.
             const NodeSet others = followers & ~nodeBit(leader);
             const bool isContradicted = (others & ~possible.neighborsOf(leader)) != 0 ||
                                         (leaderless & certain.neighborsOf(leader)) != 0;
-            if (node.hasLeader.has_value() || isContradicted) // a leader in view would have named itself
+            // A member that answers here would have named itself as the leader.
+            if (node.hasLeader.has_value() || isContradicted)
                 continue;
             possible.setLinks(leader, leaderless, false);
             certain.setLinks(leader, others, true);
@@ -219,7 +219,7 @@ Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario)
                   .writes = predictWrites(graph, scenario)};
     if (quorum.writes != Prediction::Yes || !graph.isComplete())
         return quorum;
-    // Counting gives the answer only if each voter that is up could lead all the others.
+    // `spare` is a simple count only if all voters that are up are linked to each other, or if none is spare.
     const LinkMatrix links = linksOf(graph, false);
     bool areAllLinked = unknown == 0;
     for (NodeSet rest = up; rest != 0; rest &= rest - 1)

@@ -24,7 +24,7 @@ struct Scenario
         AddVoter, ///< the new member does not run yet
         Promote,
         MovePeerUrl, ///< the new address may be wrong, which cuts the member off
-        MoveLeader,  ///< to this member
+        MoveLeader,  ///< `memberId` becomes the leader
     };
 
     Kind kind = Kind::Now;

@@ -12,19 +12,20 @@ namespace etcdscope {
 /// A minor version of etcd, such as 3.5, with its patch releases.
 struct ReleaseLine
 {
-    /// What the guide to the next line warns of.
+    /// What the upgrade guide to the next minor version warns of.
     enum class Caveat { None, NoRollingWithAuthentication, DropsV2 };
 
     QVersionNumber newest;
-    bool isSupported = false; ///< at Releases::date
+    bool isSupported = false; ///< as of Releases::date
     QDate supportEnd = {};    ///< past or announced; null = no source names the day
     QString supportSource = {};
-    QVersionNumber neededForNext = {}; ///< the oldest release that the guide to the next line accepts
+    /// The oldest patch from which the next minor version may be installed.
+    QVersionNumber neededForNext = {};
     Caveat caveat = Caveat::None;
-    QString guide = {}; ///< to the next line
+    QString guide = {}; ///< the URL of the upgrade guide to the next minor version
 };
 
-/// A fault of some releases that loses data, or makes the data of the members differ.
+/// A known issue of some etcd releases that loses data, or makes the data of the members differ.
 struct ReleaseFault
 {
     enum class Kind {
@@ -41,7 +42,7 @@ struct ReleaseFault
         ForcedNewCluster,
         PromotionNotStored,
     };
-    /// The clusters that it can hit. Authentication also means several members.
+    /// What a cluster must have to be affected. Authentication implies SeveralMembers.
     enum class Needs { Nothing, OneVoter, SeveralMembers, Authentication };
     struct Span
     {
@@ -51,11 +52,11 @@ struct ReleaseFault
 
     Kind kind = Kind::CrashUnderLoad;
     Needs needs = Needs::Nothing;
-    bool isRare = false; ///< it takes more than a crash, a restart or a new member
+    bool isRare = false; ///< a crash, a restart or a new member alone does not trigger it
     std::vector<Span> spans;
     QString source;
 
-    /// The release that mends `version`; null if `version` does not have the fault.
+    /// The release that fixes this issue for `version`; null if `version` is not affected.
     [[nodiscard]] QVersionNumber fixFor(const QVersionNumber &version) const;
 };
 
@@ -65,23 +66,22 @@ struct Releases
     QDate date;
     std::vector<ReleaseLine> lines; ///< oldest first, without a gap
     std::vector<ReleaseFault> faults;
-    QString listSource;     ///< where newer releases are listed
-    QString policySource;   ///< which lines are supported
-    QString upgradeSource;  ///< the order of upgrades
-    QString securitySource; ///< TLS and authentication
+    QString listSource;     ///< the URL that lists newer releases
+    QString policySource;   ///< the URL that says which minor versions are supported
+    QString upgradeSource;  ///< the URL that explains the order of upgrades
+    QString securitySource; ///< the URL that explains TLS and authentication
 
-    /// The data of releasedata.cpp.
     [[nodiscard]] static const Releases &known();
 
-    /// The release that a member reports, such as 3.5.13 for "3.5.13-k3s1". Null if the data cannot speak of
-    /// it: it is newer, it is a pre-release, or the text is no version.
+    /// Parses the version that a member reports, such as 3.5.13 from "3.5.13-k3s1". Null if the version is
+    /// newer than this data, is a pre-release, or cannot be parsed.
     [[nodiscard]] QVersionNumber identify(const QString &reported) const;
-    /// Null for a line that the data does not have.
+    /// Null for a minor version that is not in `lines`.
     [[nodiscard]] const ReleaseLine *lineOf(const QVersionNumber &version) const;
     [[nodiscard]] const ReleaseLine *lineAfter(const QVersionNumber &version) const;
-    /// Precondition for both: `version` is from identify().
+    /// Here and in nextStep(), `version` must come from identify().
     [[nodiscard]] bool isSupported(const QVersionNumber &version, QDate today) const;
-    /// The newest patch of the same line, or else that of the next line. Null if there is neither.
+    /// The next upgrade: the newest patch of the same minor version, or else of the next one. Null if none.
     [[nodiscard]] QVersionNumber nextStep(const QVersionNumber &version) const;
 };
 

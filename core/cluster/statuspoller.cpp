@@ -17,8 +17,8 @@ StatusPoller::StatusPoller(const ClusterSources &sources, const ClusterState &st
 {
 }
 
-/// While nobody looks, a member that runs is asked at one address only, unless the user has given several.
-/// Behind a load balancer, and without a leader, it matters whether its own address works.
+/// While the Cluster page is hidden, a running member is polled at one address only, besides the endpoints
+/// that the user has given. Its own addresses are still polled behind a load balancer, and without a leader.
 bool StatusPoller::isNeeded(const QUrl &address) const
 {
     if (m_sources.configured.contains(address) || m_state.isLeaderless())
@@ -99,7 +99,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         probe.excuse.reset();
     } else {
         probe.unansweredAt = probe.sentAt;
-        // A connection without a watch is never pinged, so nothing else would replace it.
+        // Only the connection in use has a watch and is pinged. Any other dead one has to be replaced here.
         if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
             m_sources.reconnect(address);
         if (isNews && probe.memberId != 0)
@@ -107,7 +107,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
     }
     if (status) {
         if (probe.status && status->raftIndex < probe.status->raftIndex && status->memberId == probe.memberId)
-            m_answers.lastLeaderId = 0; // it was restored
+            m_answers.lastLeaderId = 0; // a lower raft index means a restore, which is no leader change
         if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
             probe.isListDue = true;
         m_answers.compareMembersAt(address, probe.memberId, status->memberId, m_state);
@@ -121,17 +121,17 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         return;
     if (const auto scrape = m_answers.scrapes.find(address); scrape != m_answers.scrapes.end())
         scrape->second.sentAt = 0;
-    if (!probe.members ||
-        !m_calls[address].listing.isActive()) // else the list shows whose member has come back
+    // If the member list is being read again, wait for it. It shows which cluster this member belongs to.
+    if (!probe.members || !m_calls[address].listing.isActive())
         emit newsArrived();
 }
 
-/// Follows each status. A read counts as failed only when much later status requests have overtaken it, so a
-/// slow link cannot fail it.
+/// Runs after each status answer, and sends a test read when one is due. The read counts as failed only if
+/// status requests that were sent much later are answered first. So a slow link cannot make it fail.
 void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
 {
     const MemberState *const one = m_state.find(probe.memberId);
-    // Without a leader, a read would only make the reads of others wait longer for their error.
+    // Send no read without a leader. It would only make other clients' reads wait longer for their error.
     const bool lacksLeader = probe.status && !probe.error && probe.status->leaderId == 0;
     if (probe.isSilent() || probe.isForeign || lacksLeader || (one && one->member.isLearner)) {
         m_calls[address].read.cancel();
@@ -142,14 +142,14 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
     if (probe.failingReads.since == 0 &&
         probe.sentAt - probe.readAt < pollTimes::reading - pollTimes::tick / 2)
         return;
-    // The status may have been long on its way, and the first read leaves only now.
+    // The first read is timed from now, because the status request may have been sent long ago.
     probe.failingReads.note(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
     if (m_calls[address].read.isActive())
         return;
     probe.readAt = probe.sentAt;
     m_calls[address].read =
         m_sources.maintenance.probeRead(address).then(this, [this, &probe](const Result<void> &read) {
-            // The v3 API waits for the read index before it checks the login, so its refusal is proof too.
+            // The v3 API waits for the read index before it checks the login. So a denied read passes too.
             const bool wantsLogin = !read && read.error().kind == ErrorKind::Unauthenticated;
             const bool isDenied = wantsLogin || (!read && read.error().kind == ErrorKind::PermissionDenied);
             const bool isProof = read || (isDenied && read.error().grpcCode >= 0);
@@ -162,7 +162,8 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
         });
 }
 
-/// Follows each status. The list at an address is read again only while it differs from the cluster's.
+/// Runs after each status answer. It reads the member list at this address when the status has changed, and
+/// for as long as that list differs from the cluster's.
 void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
 {
     if (!probe.answers()) {
@@ -202,7 +203,7 @@ void StatusPoller::checkDeadlines()
 void StatusPoller::findSilent()
 {
     const LinkSpeed link = m_sources.link();
-    // While the link is down, the session can fail over to an endpoint that was never measured.
+    // Keep the old link speed if the session has failed over to an unmeasured endpoint that is silent too.
     const auto inUse = m_answers.probes.find(m_sources.endpoints().value(0));
     if (link.roundTrip > 0 || (inUse != m_answers.probes.end() && inUse->second.isHeard()))
         m_answers.link = link;
@@ -224,8 +225,8 @@ void StatusPoller::findSilent()
     m_answers.link.isRemote ? excuseSilent() : retrySilent();
 }
 
-/// How long a remote link may delay the first answer on a new connection, in milliseconds. The fastest member
-/// shows how long its queues are now.
+/// The extra time that a remote link needs for the first answer on a new connection, in milliseconds. The
+/// round trip to the fastest member is used, because it includes the link's current queueing delay.
 qint64 StatusPoller::linkAllowance() const
 {
     constexpr qint64 roundTrips = 4; // TCP, TLS 1.2 and the call
@@ -247,8 +248,8 @@ void StatusPoller::reconnect(const QUrl &address, EndpointProbe &probe)
     probe.isAsking = false;
 }
 
-/// A remote link that is full, down or new silences the members one after the other. So a silence is shown
-/// only when all are silent, which blames none of them, or when testExcuse() has ruled out the link.
+/// A remote link that is saturated, down or new makes the members time out one after the other. So their
+/// errors are held back until checkDeferredError() rules out the link, or until all are silent.
 void StatusPoller::excuseSilent()
 {
     bool isCutOff = !m_answers.link.isBusy;
@@ -282,8 +283,9 @@ void StatusPoller::excuseSilent()
     }
 }
 
-/// When another address answers a later question, this one gets a new connection. If that is overtaken too,
-/// the member is at fault. A queue cannot cause that, because it keeps the order.
+/// Finds out whether the member or the link causes the silence. If another address answers a later request,
+/// this address gets a new connection. If that happens again, the member is at fault. Queueing on the link
+/// cannot cause this, because it keeps the order of answers.
 void StatusPoller::testExcuse(const QUrl &address, EndpointProbe &probe)
 {
     const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : pollTimes::tick / 2;
@@ -335,7 +337,8 @@ void StatusPoller::retrySilent()
     }
 }
 
-/// When a member is late, its own metrics may say why. When it is silent, those of its peers may.
+/// Marks addresses as late or silent, and makes the metrics due that may explain why: a late member's own, or
+/// all members' when one falls silent.
 void StatusPoller::findLate()
 {
     const qint64 now = steadyNow();

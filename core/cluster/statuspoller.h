@@ -15,8 +15,8 @@ namespace etcdscope {
 /// Asks each address of a cluster for its status, a linearizable read and its member list, and writes the
 /// answers to ClusterAnswers::probes. Each address is asked on its own, so a silent member delays nobody.
 ///
-/// On a remote link, a silent address counts as being asked until the link is ruled out as the cause. The
-/// arguments of the constructor are borrowed.
+/// On a remote link, a timeout is not reported until the link is ruled out as its cause. The arguments of the
+/// constructor are borrowed.
 class StatusPoller final : public QObject
 {
     Q_OBJECT
@@ -25,11 +25,11 @@ class StatusPoller final : public QObject
 public:
     StatusPoller(const ClusterSources &sources, const ClusterState &state, ClusterAnswers &answers);
 
-    /// While nobody watches, fewer addresses are asked, and they get more time.
+    /// `isWatched`: the Cluster page is visible. Otherwise fewer addresses are polled, with a longer timeout.
     void setWatched(bool isWatched) { m_isWatched = isWatched; }
-    /// Asks the addresses that are needed and that `isDue` accepts.
+    /// Requests the status at each address that is needed now. `isDue`, if given, narrows these down.
     void askAll(const std::function<bool(const QUrl &)> &isDue = {});
-    /// Asks the addresses that were not needed so far.
+    /// Like pollAddresses(), but only for addresses that are new, or have no current answer.
     void askNew();
     /// Marks the requests that are late or overdue, and tries silent addresses again on new connections.
     void checkDeadlines();
@@ -48,9 +48,9 @@ private:
         Call<std::vector<Member>> listing;
     };
 
-    // In milliseconds.
+    // How long a status request may stay unanswered, in milliseconds.
     static constexpr int longestSilence = 1'400;
-    static constexpr int longestUnwatchedSilence = 3'000; // a slow line must not put a mark on the tab
+    static constexpr int longestUnwatchedSilence = 3'000; // longer, so a slow link raises no alert on the tab
 
     [[nodiscard]] bool isNeeded(const QUrl &address) const;
     void requestStatus(const QUrl &address);
@@ -68,9 +68,9 @@ private:
     const ClusterSources &m_sources;
     const ClusterState &m_state;
     ClusterAnswers &m_answers;
-    std::map<QUrl, Calls> m_calls; // they refer to the probes, so both are erased together
+    std::map<QUrl, Calls> m_calls; // their callbacks refer to the probes, so erase both together
     bool m_isWatched = false;
-    bool m_wasCutOff = false; // no address has answered
+    bool m_wasCutOff = false; // no address answered at the last check
 };
 
 } // namespace etcdscope

@@ -15,8 +15,8 @@ namespace etcdscope {
 
 namespace {
 
-// The monitor notices a failed list of members only in its next round.
-constexpr qint64 healthRound = ClusterMonitor::readingInterval + 2'000; // milliseconds
+// Milliseconds to allow for one round of the monitor, which notices a failed member list only in its next.
+constexpr qint64 healthRound = ClusterMonitor::readingInterval + 2'000;
 
 std::chrono::milliseconds timerSpan(qint64 milliseconds)
 {
@@ -56,7 +56,7 @@ void HealthCheck::start()
     m_session->open();
 }
 
-/// Each endpoint gets one attempt. An error that will not pass needs no second one.
+/// Each endpoint gets one connection attempt. A local or login error fails at once, as retrying cannot help.
 void HealthCheck::followSession()
 {
     if (m_isFinished)
@@ -74,7 +74,7 @@ void HealthCheck::followSession()
 void HealthCheck::examine()
 {
     Link &link = *m_session->firstLink();
-    if (!link.members()) { // kine, whose status call is a read
+    if (!link.members()) { // kine has no members, so one answer to the status poll ends the check
         connect(&link.pulse(), &StorePulse::changed, this, [this] {
             const std::optional<Error> &error = m_session->lastError();
             error ? fail(Error(*error)) : finish();

@@ -44,7 +44,7 @@ QRect ChartGrid::areaOf(int chart) const
             QPoint((column + 1) * width() / columns() - 1, (row + 1) * bottom / rows() - 1)};
 }
 
-/// The labels of all scales get the same room, so that a moment has the same place in each chart of a column.
+/// All y axes get the same label width, so that the time axes of the charts in a column line up.
 QRectF ChartGrid::plotIn(const QRect &area) const
 {
     const int line = fontMetrics().height();
@@ -62,7 +62,7 @@ QString ChartGrid::limitText(const Chart &chart, const ChartScale &scale) const
 void ChartGrid::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.setLayoutDirection(Qt::LeftToRight); // as time goes
+    painter.setLayoutDirection(Qt::LeftToRight); // the time axis always runs left to right
     painter.fillRect(rect(), palette().base());
     for (size_t i = 0; i < m_scales.size(); ++i) {
         const QRect area = areaOf(int(i));

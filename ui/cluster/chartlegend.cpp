@@ -63,7 +63,7 @@ void ChartLegend::paintEvent(QPaintEvent *)
 {
     constexpr int sample = 18;
     constexpr int gap = 5;
-    constexpr int around = sample + gap + 14; // what an entry needs besides its name
+    constexpr int around = sample + gap + 14; // the width of an entry without its name
     const auto fontOf = [this](const MemberState &one) {
         QFont look = font();
         look.setBold(one.member.id == m_selected);

@@ -16,8 +16,8 @@ namespace etcdscope {
 [[nodiscard]] QPen memberPen(const QPalette &palette, const ClusterState &state, quint64 member,
                              quint64 selected);
 
-/// Names the members, each beside a piece of its line. Where room is short, names are cut, and the tooltip
-/// has them whole.
+/// Shows each member's name beside a sample of its chart line. If space is short, the names are elided, and
+/// the tooltip has them in full.
 class ChartLegend final : public QWidget
 {
     Q_OBJECT

@@ -7,7 +7,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The separators belong to the owner of the actions.
+/// Joins the groups with separator actions, which get the same parent as the first action.
 QList<QAction *> joinWithSeparators(const QList<QList<QAction *>> &groups)
 {
     QList<QAction *> entries;

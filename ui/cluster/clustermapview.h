@@ -19,14 +19,14 @@ class ClusterMapView final : public QWidget
 public:
     explicit ClusterMapView(QWidget *parent);
 
-    /// The view arranges the map itself.
+    /// Shows the map. The view computes its geometry, so the caller need not.
     void setMap(ClusterMap map);
     [[nodiscard]] const ClusterMap &map() const { return m_map; }
     /// Highlights this member; 0 = none. Emits no signal.
     void setSelected(quint64 member);
 
 signals:
-    /// The owner answers with setSelected().
+    /// The user has chosen a member. The view highlights it only when its owner calls setSelected().
     void chosen(quint64 member);
     void activated();
 

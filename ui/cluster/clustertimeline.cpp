@@ -45,7 +45,7 @@ ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionOb
     connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
 }
 
-/// Each page has a switch of its own, which always shows that page.
+/// Creates a Members | Timeline switch. Each page has its own, which always keeps that page checked.
 QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
 {
     auto *const control = new QWidget(parent);
@@ -80,7 +80,7 @@ void ClusterTimeline::refresh(const Health &health, const std::vector<FindingTex
     if (findings.empty() || findings.front().finding.severity == Severity::Note)
         return notice.dismiss();
     const FindingText former = std::exchange(m_worst, findings.front());
-    // A new message would be announced again, and would take the focus from its buttons.
+    // Leave an unchanged notice alone. Showing it again would announce it again, and take its buttons' focus.
     if (!notice.isHidden() && former.headline == m_worst.headline && former.step == m_worst.step &&
         former.finding.severity == m_worst.finding.severity)
         return;

@@ -21,23 +21,23 @@ class SessionObservers;
 class TimelinePage;
 class TimelineRecorder;
 
-/// The timeline's place in the Cluster workspace: its page, the switch to it, the worst finding above it, and
-/// the recent events on Members. Recording runs for as long as this exists.
+/// Adds the timeline to the Cluster page: the Timeline view with the worst finding above it, the switch
+/// between Members and Timeline, and the recent events on Members. Creating it starts the recording.
 class ClusterTimeline final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ClusterTimeline)
 
 public:
-    /// All are borrowed. `workspace` owns this object and the page. `showMembers` leads away from the page.
+    /// All are borrowed. `workspace` owns this object and the page. `showMembers` switches to Members.
     ClusterTimeline(OpenTabs &openTabs, Session &session, SessionObservers &observers,
                     ActionRegistry &registry, QAction *showMembers, QWidget &workspace);
 
     /// Hidden until the workspace shows it.
     [[nodiscard]] TimelinePage *page() const { return m_page; }
-    /// For the page of the members.
+    /// Creates the Members | Timeline switch for the Members view.
     [[nodiscard]] QWidget *newSwitch(QWidget *parent) { return newSwitch(false, parent); }
-    /// Keeps the recent events of `pane` up to date. It is borrowed.
+    /// Makes refresh() show the recent events in `pane`, which is borrowed.
     void reportTo(HealthPane &pane);
 
     /// Brings the recent events and the notice up to date. `findings` are those of the cluster, worst first.
@@ -57,7 +57,7 @@ private:
     TimelinePage *m_page;
     VerdictLabel *m_verdict;
     HealthPane *m_pane = nullptr;
-    FindingText m_worst; // that the page's notice shows
+    FindingText m_worst; // the finding that the page's notice shows
     qint64 m_recentSince = 0;
 };
 

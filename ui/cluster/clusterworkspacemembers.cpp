@@ -49,14 +49,14 @@ void ClusterWorkspace::replaceMember()
     showPage(m_replacement);
 }
 
-/// The sheet stays until the change has happened, so that nothing has to be typed again after a refusal.
+/// Sends the sheet's change. The sheet closes only on success, so its input survives an error.
 void ClusterWorkspace::send(MemberSheet &sheet)
 {
     const MemberChange change = sheet.change();
     for (const QString &url : change.adds() ? change.peerUrls : QStringList())
         m_unlisted[url] = {sheet.name(), sheet.clientUrl()};
     if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
-        m_monitor.trust(leader); // the sheet has named it
+        m_monitor.trust(leader); // the user has confirmed a sheet that names this address
     m_sheets->message().dismiss();
     sheet.setSending(true);
 

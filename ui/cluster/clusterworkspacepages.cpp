@@ -23,7 +23,7 @@ void ClusterWorkspace::showMember(bool isShown)
     showPage(m_opened != 0 ? m_page : nullptr);
 }
 
-/// Null shows the board.
+/// Shows `page` in front. Null shows the overview of the members, board().
 void ClusterWorkspace::showPage(QWidget *page)
 {
     QWidget *const usual = &board();
@@ -61,7 +61,7 @@ void ClusterWorkspace::restoreState(const QJsonObject &state)
     m_timeline->page()->restoreState(state[u"timeline"].toObject());
     if (state[u"page"].toString() != u"timeline")
         return;
-    // Not showPage(), which would take the keyboard from the workspace in front.
+    // showPage() is not used here, because it would take the keyboard focus from the visible workspace.
     m_front = m_timeline->page();
     m_sheets->setPage(m_front);
     refresh();

@@ -24,7 +24,7 @@
 
 namespace etcdscope {
 
-/// A button that shows and hides a body. While the body is hidden, a summary stands beside the button.
+/// A collapsible section: a button that shows and hides `body`. While hidden, a summary is beside the button.
 class PaneSection final : public QWidget
 {
 public:
@@ -181,7 +181,8 @@ const std::vector<FindingText> &HealthPane::problems() const
 
 void HealthPane::addNote(QWidget *note)
 {
-    m_column->insertWidget(m_column->indexOf(m_checkSection), note); // the open checks can fill the pane
+    // Below the expanded checks, it might be out of sight.
+    m_column->insertWidget(m_column->indexOf(m_checkSection), note);
 }
 
 void HealthPane::showMap(ClusterMap map)

@@ -39,21 +39,20 @@ public:
     /// Both lists are sorted worst first.
     void showHealth(const Health &health, std::vector<FindingText> problems, std::vector<FindingText> notes);
     [[nodiscard]] const std::vector<FindingText> &problems() const;
-    /// `events` is such as "1 restart, 2 leader changes"; empty hides the section. `latest` is a moment in
-    /// words.
+    /// `events` is a summary such as "1 restart, 2 leader changes"; empty hides the section. `latest` is the
+    /// formatted time of the last event.
     void showRecent(const QString &events, const QString &latest);
-    /// Takes a line, and puts it below the sections.
+    /// Takes ownership of `note`, and shows it between the problems and the checks.
     void addNote(QWidget *note);
-    /// A tall pane has the map above the problems, and a flat one has it beside them, with the width
-    /// `mapWidth`. A tall pane also shows the checks while there is no problem, until the user opens or
-    /// closes them.
+    /// A tall pane has the map above the problems. Otherwise the map is beside them, `mapWidth` wide. A tall
+    /// pane also expands the checks while there is no problem, unless the user has toggled them.
     void setTall(bool isTall, int mapWidth);
 
 signals:
     void stepChosen(const etcdscope::FindingText &finding);
     void timelineRequested();
     void metricsRequested();
-    /// New buttons need their place in the tab order.
+    /// New findings were added. The owner has to put their buttons into the tab order.
     void rowsAdded();
 
 private:
@@ -73,7 +72,7 @@ private:
     QPushButton *m_setMetrics;
     QWidget *m_mapPanel = nullptr;
     QWidget *m_mapLine = nullptr;
-    QBoxLayout *m_parts = nullptr; // the map, its line, and m_column
+    QBoxLayout *m_parts = nullptr; // holds the map, a separator line, and m_column
     QVBoxLayout *m_column = nullptr;
     QVBoxLayout *m_checks = nullptr;
     PaneSection *m_checkSection = nullptr;

@@ -92,7 +92,7 @@ ReplaceMemberPage::Step ReplaceMemberPage::step() const
     const MemberState *const added = successor();
     if (!added)
         return Step::Add;
-    // A member that has run once must never be told again to drop its data directory.
+    // Step::Start tells the user to empty the data directory, so never show it for a member that has run.
     if (added->reach == MemberState::Reach::NeverStarted)
         return Step::Start;
     return added->member.isLearner ? Step::Promote : Step::Verify;
@@ -137,7 +137,8 @@ QString ReplaceMemberPage::instructions() const
               "member stay until you disarm them.");
 }
 
-/// Why the step cannot be taken now. A removal is final, so it also needs the later steps to be possible.
+/// Why the current step cannot be done now; empty = it can. A removal cannot be undone, so it is also blocked
+/// if the later steps would fail.
 QString ReplaceMemberPage::obstacle() const
 {
     const ClusterState &state = m_monitor.state();
@@ -178,7 +179,7 @@ void ReplaceMemberPage::refresh()
     if (m_oldId == 0)
         return;
     if (step() > Step::Add)
-        m_newId = successor()->member.id; // its peer URLs may still be updated
+        m_newId = successor()->member.id; // remember the ID, because the peer URLs may change
     const QString problem = obstacle();
     say(tr("Replace %1: step %2 of 5").arg(m_oldName, QString::number(int(step()) + 1)),
         problem.isEmpty() ? instructions() : problem);
@@ -207,7 +208,7 @@ void ReplaceMemberPage::takeStep()
         return emit changeRequested({.kind = Kind::Promote, .id = successor()->member.id}, m_name);
     case Step::Verify:
         m_oldId = 0;
-        m_actions.showBoard->trigger(); // differing hashes are a finding there
+        m_actions.showBoard->trigger(); // the overview shows differing hashes as a finding
         m_actions.compareHashes->trigger();
     }
 }

@@ -51,7 +51,7 @@ private:
 
     const ClusterMonitor &m_monitor;
     const ClusterActions &m_actions;
-    quint64 m_oldId = 0; // 0 = closed
+    quint64 m_oldId = 0; // 0 = the guide is closed
     quint64 m_newId = 0; // 0 = the successor was not listed yet
     QString m_oldName;
     QString m_name;

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// The verdict in its colour, for the head of a page.
+/// Shows the health verdict, such as "Degraded", in its colour at the top of a page.
 class VerdictLabel final : public QLabel
 {
 public:

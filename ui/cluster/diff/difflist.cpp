@@ -89,7 +89,8 @@ ListCell DiffList::cell(const QByteArray &id, int column) const
     return shown;
 }
 
-/// One member stands for all that agree with it. The majority is on the left.
+/// Lists the pairs of members whose values can be compared. Of members that agree, only the first is listed.
+/// The majority is the left side of its pairs.
 void DiffList::offerPairs()
 {
     m_pairs->clear();

@@ -18,15 +18,15 @@ class Preferences;
 class ValueChangeView;
 struct ListCell;
 
-/// The keys that a MemberDiff has found, with what each member has. Below stands the difference between the
-/// values of two members, which are read when a key is chosen.
+/// Lists the keys that a MemberDiff has found, with a column for each member. Below the list is a diff of two
+/// members' values, which are read when a key is selected.
 class DiffList final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(DiffList)
 
 public:
-    /// Both are borrowed. The job has ended, and may be destroyed before the list.
+    /// `job` and `preferences` are borrowed. The job has ended, and may be destroyed before the list.
     DiffList(MemberDiff &job, const Preferences &preferences, QWidget *parent);
 
 private:
@@ -43,8 +43,8 @@ private:
     Call<void> m_reading;
 };
 
-/// Returns the list with a line for each key and member, without values. Keys are written as printable()
-/// does. May be called on any thread.
+/// Returns CSV with one line per key and member, without values. Keys are escaped with printable(). May be
+/// called on any thread.
 [[nodiscard]] QByteArray differingKeysAsCsv(const DifferingKeys &result, char separator);
 
 } // namespace etcdscope

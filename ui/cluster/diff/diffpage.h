@@ -35,7 +35,7 @@ class DiffPage final : public QWidget
     Q_DISABLE_COPY_MOVE(DiffPage)
 
 public:
-    /// Both are borrowed and must outlive the page. The session has a monitor, and `back` leaves the page.
+    /// `openTabs` and `session` must outlive the page. The session needs a monitor. `back` closes the page.
     DiffPage(OpenTabs &openTabs, Session &session, QAction *back);
     ~DiffPage() override;
 
@@ -52,7 +52,7 @@ private:
     void showProgress();
     void showOutcome();
     void showBody();
-    /// The addresses that want a login, and to which the user has not allowed it.
+    /// Member addresses that demand a login, but that the user has not trusted with the credentials.
     [[nodiscard]] QList<QUrl> untrustedAddresses() const;
     void followLink();
     void copy();
@@ -74,7 +74,7 @@ private:
     FrameRow *m_buttons;
     QVBoxLayout *m_result = nullptr; // the list, and the conclusions below it
     EmptyView *m_nothing;
-    DiffList *m_list = nullptr; // while there are keys to show
+    DiffList *m_list = nullptr; // null unless there are differing keys
     Call<void> m_copying;
 };
 

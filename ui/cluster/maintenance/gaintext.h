@@ -10,16 +10,16 @@ namespace etcdscope {
 struct ClusterState;
 struct UsageReport;
 
-/// Whether the way out of NOSPACE frees enough, in words.
+/// A text that says whether compacting and defragmenting frees enough space to clear a NOSPACE alarm.
 struct GainText
 {
     Q_DECLARE_TR_FUNCTIONS(GainText)
 
 public:
-    /// For a plan that compacts to `revision`. `report` is null if there is none.
+    /// For a plan that compacts to `revision`. `report` is null if the usage was not estimated or measured.
     [[nodiscard]] static GainText ofRecovery(const ClusterState &state, const UsageReport *report,
                                              qint64 revision);
-    /// The smallest quota of the members, in bytes; 0 = none tells it.
+    /// The smallest quota of the members, in bytes; 0 = no member reports it.
     [[nodiscard]] static qint64 quotaOf(const ClusterState &state);
 
     QString text = {};

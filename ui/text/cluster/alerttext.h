@@ -8,16 +8,16 @@
 
 namespace etcdscope {
 
-/// The worst finding in a word.
+/// Makes the short Alert that a tab shows for the cluster's worst finding.
 struct AlertText
 {
     Q_DECLARE_TR_FUNCTIONS(AlertText)
 
 public:
-    /// Empty if there are only notes or a forecast. `servesKeys`: the session gets answers, even if no member
-    /// tells its status.
+    /// Empty if there are only notes or a quota forecast. With `servesKeys`, the session's reads work, so
+    /// there is no alert for an unreachable cluster even if no member reports its status.
     [[nodiscard]] static Alert of(const ClusterState &state, const QDateTime &now, bool servesKeys);
-    /// That the quota is reached soon, which Usage shows. Empty if it is not.
+    /// The alert for the Usage page that the quota will soon be reached. Empty without such a forecast.
     [[nodiscard]] static Alert ofForecast(const ClusterState &state, const QDateTime &now);
 };
 

@@ -12,7 +12,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the next round number, at least 1.
+/// Rounds up to 1, 2, 3, 4, 6 or 8 times a power of ten, and to at least 1.
 double roundedUp(double value)
 {
     const double decade = std::pow(10, std::floor(std::log10(std::max(value, 1.0))));
@@ -23,7 +23,7 @@ double roundedUp(double value)
     return 10 * decade;
 }
 
-/// Returns the next number that is round in the unit in which the figure is shown.
+/// Rounds `value` up to a number that looks round in the figure's display unit, such as 200 ms or 4 MiB.
 double roundTopOf(Figure figure, double value)
 {
     using enum Figure;
@@ -64,7 +64,7 @@ ChartScale ChartScale::fit(Figure figure, double highest, double limit)
 ChartScale ChartScale::fit(const TimelineChart &chart, double highest)
 {
     using enum TimelineChart::Kind;
-    // Only the unit of the figure matters: bytes, a rate or seconds.
+    // Pick any Figure with the same unit as the chart: bytes, a rate or seconds.
     if (chart.kind == DatabaseSize || chart.kind == WrittenBytes || chart.kind == Memory)
         return fit(Figure::DatabaseSize, highest, chart.limit);
     return fit(chart.kind == Writes || chart.kind == Calls ? Figure::Calls : Figure::RoundTrip, highest,

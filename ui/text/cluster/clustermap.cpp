@@ -36,7 +36,7 @@ bool areMetricsOutOfReach(const MemberState &one)
            (one.lacksMetrics || !one.isKnownToRun());
 }
 
-/// 0 if the endpoint leads to no member, or to several.
+/// The ID of the member at this endpoint; 0 if the endpoint leads to no member, or to several.
 quint64 memberAtEndpoint(const ClusterState &state, const QUrl &endpoint)
 {
     const auto found = std::ranges::find_if(state.members, [&endpoint](const MemberState &one) {
@@ -132,7 +132,8 @@ QString peersInWords(const ClusterMap &map, size_t from, ClusterMap::Link::State
     return ClusterMap::tr("%1, and %2").arg(peers.join(ClusterMap::tr(", ")), last);
 }
 
-/// Who leads, and where this computer is connected. The leader is named last, so that "It" can follow.
+/// The first sentences of the map's description: where this computer is connected, and which member leads.
+/// The leader is named last, because the next sentence calls it "It".
 QStringList mapIntroduction(const ClusterMap &map, TunnelSettings::Kind tunnel)
 {
     using enum TunnelSettings::Kind;
@@ -188,7 +189,8 @@ ClusterMap ClusterMap::of(const ClusterState &state, const QUrl &inUse, TunnelSe
     for (const MemberState &one : state.members)
         map.nodes.push_back(mapNodeOf(state, graph, one));
 
-    // The member at the endpoint goes to the left or to the top, where no other is in the arrow's way.
+    // Put the leader first, at the left, and the member at the endpoint next, at the top. In both places no
+    // other box is in the way of the arrow from "You".
     const quint64 entranceId = memberAtEndpoint(state, inUse);
     std::ranges::stable_sort(map.nodes, {}, [entranceId](const Node &node) {
         return std::pair(!node.isLeader, node.id != entranceId);

@@ -56,12 +56,14 @@ public:
         Label sign = {};  ///< "×", "!" or "?", for a link that is not up
         QLineF line = {}; ///< between the edges of the boxes
     };
-    /// How this computer is connected to one member.
+    /// The arrow from "You" to the member that this computer is connected to.
     struct Entrance
     {
         size_t node = 0;
         Label you = {};
-        Label way = {}; ///< empty without a tunnel, because a proxy or a forwarded port cannot be ruled out
+        /// The kind of tunnel. Without one it is empty and not "direct", because a proxy or a forwarded port
+        /// cannot be ruled out.
+        Label way = {};
         QLineF line = {};
     };
     struct Font

@@ -28,8 +28,8 @@ QPointF edgeTowards(const QRectF &box, QPointF target)
     return box.center() + way / boxes;
 }
 
-/// The names in a cluster mostly differ at their end, or just before a domain that they share. So a long name
-/// loses that domain first, and then its start.
+/// Shortens a name to the width `room`. Names mostly differ at their end, or just before a shared domain. So
+/// the shared domain is removed first, and then characters from the start.
 QString nameThatFits(const ClusterMap &map, QString name, double room, const ClusterMap::Font &font)
 {
     if (font.widthOf(name) <= room)
@@ -97,14 +97,14 @@ public:
         return isFree;
     }
 
-    /// On the line, as near to its middle as there is room.
+    /// Places the label on the line, as near to its middle as possible.
     bool putOn(ClusterMap::Label &label, QSizeF size, const QLineF &line)
     {
         return std::ranges::any_of(
             shares, [&](double share) { return put(label, rectAround(line.pointAt(share), size)); });
     }
 
-    /// Beside the line, if possible on the side away from the middle row.
+    /// Places the label beside the line, if possible on the side away from the map's vertical centre.
     bool putBeside(ClusterMap::Label &label, QSizeF size, const QLineF &line)
     {
         const QLineF normal = line.normalVector().unitVector();
@@ -168,7 +168,7 @@ void ClusterMap::arrange(double width, const Font &font)
         const QRectF above = rectAround(entrance->line.center() - QPointF(0, font.height / 2 + 2), way);
         if (!entrance->way.text.isEmpty() && !placer.put(entrance->way, above))
             placer.put(entrance->way, QRectF(QPointF(mapMargin, target.bottom() + 1), way));
-        // A round trip next to the arrow would seem to belong to it.
+        // Keep round trip labels away from the arrow, because they would seem to belong to it.
         placer.keepClear(rectAround(entrance->line.center(), {entrance->line.length(), 2 * font.height}));
     }
     placeMapLinks(*this, placer, font);

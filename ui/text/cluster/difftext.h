@@ -15,7 +15,7 @@ struct DiffText
     Q_DECLARE_TR_FUNCTIONS(DiffText)
 
 public:
-    /// A headline. It can mislead without gaps().
+    /// A headline for the result. Always show gaps() with it, because alone it can mislead.
     [[nodiscard]] static QString verdict(const DifferingKeys &result);
     /// How many keys were compared, and at which revision; empty if none were.
     [[nodiscard]] static QString scope(const DifferingKeys &result);
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] static QString aspects(const DifferingKey &key);
     /// "12 B, revision 7", "Missing" or "Not read".
     [[nodiscard]] static QString summary(const KeyOnMember &key);
-    /// All that is compared but the value; empty unless the member has the key.
+    /// The key's version, create revision and lease; empty unless the member has the key.
     [[nodiscard]] static QString details(const KeyOnMember &key);
 };
 

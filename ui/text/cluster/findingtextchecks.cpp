@@ -116,7 +116,7 @@ FindingText FindingText::ofNotListed(const ClusterState &state)
             Step::SignIn};
 }
 
-/// Removing a member is advised only if its peers have lost it too.
+/// The text for an unreachable member. It advises removing the member only if its peers have lost it too.
 FindingText FindingText::ofDown(const MemberState &one, const ClusterState &state)
 {
     const ClusterGraph graph = state.graph();

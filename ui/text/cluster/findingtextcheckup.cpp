@@ -26,7 +26,7 @@ QString releaseLineName(const QVersionNumber &version)
     return QVersionNumber(version.majorVersion(), version.minorVersion()).toString();
 }
 
-/// Tells apart the headlines of one release's faults.
+/// A few words that name a known issue in its headline, so that several issues of one release differ.
 struct FaultTopic
 {
     Q_DECLARE_TR_FUNCTIONS(FaultTopic)

@@ -59,7 +59,7 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
                      finding.kind == Unused      ? Step::Defragment
                      : finding.kind == NearQuota ? Step::ShowUsage
                                                  : Step::Recover};
-    // An alarm stops the whole cluster, so the fullest member decides what ends it.
+    // A NOSPACE alarm blocks the whole cluster, so its advice depends on the fullest member.
     double inUse = qQNaN();
     double quota = qQNaN();
     for (const MemberState &one : state.members) {

@@ -26,7 +26,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     const QString words = shortName(finding.words.trimmed().toUtf8());
     const QString time = MemberText::figure(Figure::LogSync, finding.figure);
     const QString share = MemberText::figure(Figure::FailedShare, finding.figure);
-    // A report may name no keys.
+    // The key is empty in a report that must not contain key names.
     const QString key = !finding.key.isEmpty() ? shortName(finding.key)
                         : finding.isFolder     ? tr("The folder", "begins a sentence")
                                                : tr("The key", "begins a sentence");

@@ -34,7 +34,7 @@ QString HealthText::verdict(const Health &health)
     case Health::Verdict::Degraded:
         return worst == Replaced ? tr("Replaced") : tr("Degraded");
     case Health::Verdict::Unhealthy:
-        // The cause may as well be this computer's network.
+        // Avoid the word "Unhealthy" if the cause may be this computer's network.
         return worst == NothingAnswers ? tr("Unreachable")
                : worst == TunnelDown   ? tr("Tunnel down")
                                        : tr("Unhealthy");

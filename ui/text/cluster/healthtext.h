@@ -29,7 +29,7 @@ public:
     /// What was seen, or why nothing was. May be empty.
     [[nodiscard]] static QString evidence(Health::Kind kind, const Health::MemberResult &result,
                                           const ClusterState &state);
-    /// "2 s ago", of a time as steadyNow(); empty for 0.
+    /// Formats a time from steadyNow() as "2 s ago"; empty for 0.
     [[nodiscard]] static QString age(qint64 time);
 
 private:

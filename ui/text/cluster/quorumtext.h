@@ -17,8 +17,8 @@ struct QuorumText
     Q_DECLARE_TR_FUNCTIONS(QuorumText)
 
 public:
-    /// "3 voting members, 3 up, quorum is 2. 1 member may fail." For Scenario::Kind::Now it also names the
-    /// members that must not stop.
+    /// "3 voting members, 3 up, quorum is 2. 1 member may fail." If no such number is known, the text for
+    /// Scenario::Kind::Now names the members that must not stop instead.
     [[nodiscard]] static QString summary(const ClusterState &state, const Scenario &scenario = {});
     /// "If etcd-1 stops, the cluster stops." Empty if that is not known of any member.
     [[nodiscard]] static QString criticalMembers(const ClusterState &state);
@@ -28,10 +28,10 @@ public:
     [[nodiscard]] static QString stopOutcome(Prediction prediction);
     /// "etcd-2 and etcd-3 are not connected."
     [[nodiscard]] static QString linkDown(const ClusterState &state, const ClusterGraph::Ends &ends);
-    /// Where each end of a link expects the other.
+    /// "etcd-1 must reach etcd-2 at <peer URLs>.", for both directions of a link.
     [[nodiscard]] static QString peerUrls(const ClusterState &state, const ClusterGraph::Ends &ends);
-    /// Names the voters other than `except` that do not run, or else the broken links, and says what helps.
-    /// etcd may reject a change of the members for either. Empty if there are none.
+    /// Explains why etcd may reject a membership change, and how to fix that: voters that are down, or else a
+    /// broken link. The member `except` is ignored. Empty if there is no obstacle.
     [[nodiscard]] static QString obstacles(const ClusterState &state, quint64 except);
     /// "etcd-1, etcd-2 and etcd-3"
     [[nodiscard]] static QString names(const ClusterState &state, const std::vector<quint64> &ids);

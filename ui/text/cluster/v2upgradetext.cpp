@@ -14,7 +14,8 @@ struct V2UpgradeText
 
 } // namespace
 
-/// etcd 3.6 replays the WAL from the member's last raft snapshot, and a restart alone takes none.
+/// etcd 3.6 replays the WAL from the last raft snapshot, so the steps force a snapshot after the last v2
+/// entry. A restart alone takes none.
 QStringList v2UpgradeSteps()
 {
     return {V2UpgradeText::tr("Export the v2 keys that you need, then delete all v2 keys and directories, "
