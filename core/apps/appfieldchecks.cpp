@@ -394,14 +394,14 @@ private:
     void checkRequired(const Datum &parent, const AppField &field)
     {
         for (const AppField &member : field.fields) {
-            const Datum *const found =
-                member.isRequired ? memberOf(parent, member.name, m_definition.ignoresCase) : nullptr;
+            if (!member.isRequired || member.name == "*" || !m_object.isReadable)
+                continue;
+            const Datum *const found = memberOf(parent, member.name, m_definition.ignoresCase);
+            const bool isMissing = !found || found->kind == Datum::Kind::Null;
             const auto isExplained = [&member](const AppProblem &one) {
                 return one.problem.expectedName.toUtf8() == member.name;
             };
-            if (member.isRequired && member.name != "*" && m_object.isReadable &&
-                (!found || found->kind == Datum::Kind::Null) &&
-                std::ranges::none_of(m_object.problems, isExplained))
+            if (isMissing && std::ranges::none_of(m_object.problems, isExplained))
                 add(at(parent, false), Cause::MissingField, member.effect).field =
                     QString::fromUtf8(member.name);
         }

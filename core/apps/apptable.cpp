@@ -112,6 +112,15 @@ private:
         return isNumber && !std::isnan(number) ? std::optional(number) : std::nullopt;
     }
 
+    [[nodiscard]] bool isIntroducedByStage(const AppProblem &one, const AppObject *former) const
+    {
+        const auto isSame = [&one](const AppProblem &other) {
+            return other.spot == one.spot && other.problem.kind == one.problem.kind;
+        };
+        return changeOf(m_source.staged, one.spot.key) &&
+               (!former || std::ranges::none_of(former->problems, isSame));
+    }
+
     void addProblems(AppRow &row, const AppObject *former)
     {
         for (const AppProblem &one : row.object->problems) {
@@ -119,13 +128,8 @@ private:
             ++(isUnchecked ? m_table.unchecked : m_table.problems);
             if (!isUnchecked && !row.problem)
                 row.problem = &one.problem;
-            const auto isSame = [&one](const AppProblem &other) {
-                return other.spot == one.spot && other.problem.kind == one.problem.kind;
-            };
             if (one.problem.app.cause == AppFinding::Cause::Unread ||
-                m_table.report.rows.size() >= ProblemReport::maxRows ||
-                (changeOf(m_source.staged, one.spot.key) &&
-                 (!former || std::ranges::none_of(former->problems, isSame))))
+                m_table.report.rows.size() >= ProblemReport::maxRows || isIntroducedByStage(one, former))
                 continue;
             m_table.report.rows.append({one.spot.key, one.problem});
             // A fix has offsets in the decoded text, so drop it if the value is wrapped, as in base64.

@@ -93,11 +93,7 @@ private:
         const Datum &part = *at.part;
         const QByteArray name = path.value(step);
         const auto descend = [&](const Datum &item, const QByteArray &itemName, qsizetype nextStep) {
-            collect({{},
-                     &item,
-                     {at.spot.key, at.spot.path + FieldPath{itemName}},
-                     at.isInList || part.kind == Datum::Kind::List},
-                    path, nextStep, values);
+            collect({{}, &item, {at.spot.key, at.spot.path + FieldPath{itemName}}}, path, nextStep, values);
         };
         if (part.kind == Datum::Kind::List) {
             bool isIndex = false;

@@ -11,7 +11,6 @@ struct AppValue
     QByteArray text = {};        ///< not masked
     const Datum *part = nullptr; ///< the stored field in AppObject::value; null = the text is computed
     AppSpot spot = {};           ///< where `part` is stored
-    bool isInList = false;       ///< `spot.path` leads through a list
 };
 
 /// Evaluates `expression` for `object`. A list field yields one result per element. A missing field yields no

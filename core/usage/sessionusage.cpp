@@ -99,9 +99,9 @@ public:
             checkedAt = feed.position();
         if (followsCompactions && oldest == 0)
             probeCompaction();
-        if (feed.state() == LiveFeed::State::Live && survey &&
-            survey->step() == UsageSurvey::Step::Estimating && survey->error() &&
-            survey->error()->mayPass()) {
+        const bool hasTransientEstimateError = survey && survey->step() == UsageSurvey::Step::Estimating &&
+                                               survey->error() && survey->error()->mayPass();
+        if (feed.state() == LiveFeed::State::Live && hasTransientEstimateError) {
             dropSurvey(); // the connection is back, so clear the error
             emit q.surveyChanged();
         }

@@ -122,10 +122,11 @@ public:
         , whole(separator)
     {
         const UsageGrouping &grouping = request.grouping;
-        needsValues = query.needsValues() ||
-                      (query.kind() == Query::Kind::Plain && request.filter.inValues) ||
-                      grouping.kind == Kind::Writer ||
-                      (grouping.kind == Kind::Subject && grouping.subject.needsValue());
+        const bool filtersByValue =
+            query.needsValues() || (query.kind() == Query::Kind::Plain && request.filter.inValues);
+        const bool groupsByValue = grouping.kind == Kind::Writer ||
+                                   (grouping.kind == Kind::Subject && grouping.subject.needsValue());
+        needsValues = filtersByValue || groupsByValue;
         if (grouping.kind != Kind::Folder)
             groups = std::make_unique<UsageGroups>();
         else if (isFiltered)

@@ -29,8 +29,8 @@ std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
     const qint64 history = isReportTrue ? report->total.historyBytes() : 0;
     const bool fillsFile = isReportTrue && 3 * history >= report->fileBytes;
     const bool matters = kept >= 100'000 || (fillsFile && history >= 8 * mebibyte);
-    const bool isLong = evidence.oldest == 1 || evidence.uncompactedFor >= 75 * minute ||
-                        (fillsFile && history >= 256 * mebibyte && evidence.uncompactedFor >= 15 * minute);
+    const bool isVeryLarge = fillsFile && history >= 256 * mebibyte;
+    const bool isLong = evidence.oldest == 1 || evidence.uncompactedFor >= (isVeryLarge ? 15 : 75) * minute;
     if (!matters || !isLong)
         return std::nullopt;
     return ClusterFinding{

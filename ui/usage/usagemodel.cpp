@@ -42,9 +42,9 @@ bool deservesRow(const WriteRate &rate, const WriteRate &total, double seconds)
 {
     constexpr double minShare = 0.02;
     const double changes = rate.now.writes + rate.now.deletes;
-    return !rate.name.isEmpty() && changes > 0 &&
-           (changes * seconds > 2.5 || rate.now.bytes > minShare * total.now.bytes ||
-            changes > minShare * (total.now.writes + total.now.deletes));
+    const bool hasLargeShare = rate.now.bytes > minShare * total.now.bytes ||
+                               changes > minShare * (total.now.writes + total.now.deletes);
+    return !rate.name.isEmpty() && changes > 0 && (changes * seconds > 2.5 || hasLargeShare);
 }
 
 void subtractRates(WriteRate::Rates &from, const WriteRate::Rates &part)

@@ -213,8 +213,8 @@ void UsageWorkspace::refreshAfterMaintenance()
         refreshIfQuick(); // the cluster could not be reached when the page was shown
     const MemberState *const member = m_usage->fullestMember();
     // survey() stays set after a failure or a stop, so such a survey is not restarted automatically.
-    if (!isVisible() || m_usage->survey() || !m_usage->whole() || m_usage->isMeasured() || !member ||
-        !member->status)
+    const bool hasFinishedEstimate = !m_usage->survey() && m_usage->whole() && !m_usage->isMeasured();
+    if (!isVisible() || !hasFinishedEstimate || !member || !member->status)
         return;
     const MemberStatus &status = *member->status;
     if (m_peak.memberId != status.memberId)
