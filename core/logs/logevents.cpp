@@ -40,6 +40,13 @@ bool areNear(const EventEntry &one, const EventEntry &other)
     return other.begin - one.end < eventGap && one.begin - other.end < eventGap;
 }
 
+/// After etcd has logged a panic, Go prints the message again, without the error and without a time.
+bool repeatsLoggedPanic(const EventEntry &entry, const EventEntry &logged)
+{
+    const bool startsAlike = entry.words.startsWith(logged.words) || logged.words.startsWith(entry.words);
+    return startsAlike && (entry.begin == 0 || (areNear(logged, entry) && logged.words != entry.words));
+}
+
 qint64 secondOf(const EventEntry &entry)
 {
     return entry.begin / 1000;
@@ -202,11 +209,11 @@ private:
         const EventEntry *const start = find(m_ofMembers, std::pair(member, EventKind::Started));
         const EventEntry *const event = find(m_ofCluster, key);
         auto &[latest, members] = m_loggers[key];
+        const bool isCatchingUp = start && areNear(*start, entry);
         // If the same member logs an alarm again at another time, the alarm was raised again.
-        const bool isKnown = event && (members.contains(member)
-                                           ? entry.begin == latest
-                                           : entry.kind == EventKind::Compacted || areNear(*event, entry) ||
-                                                 (start && areNear(*start, entry)));
+        const bool isKnown = event && (members.contains(member) ? entry.begin == latest
+                                                                : entry.kind == EventKind::Compacted ||
+                                                                      areNear(*event, entry) || isCatchingUp);
         if (!isKnown) {
             m_ofCluster[key] = append(entry);
             members.clear();
@@ -262,10 +269,7 @@ void LogEvents::add(Entry entry)
                                               : size_t(entry.kind));
         if (const auto found = m_latest.constFind(key); found != m_latest.cend()) {
             Entry &latest = m_entries[*found];
-            // After etcd logs a panic, Go prints the message again without error and time. Skip that repeat.
-            if (entry.kind == EventKind::Panic &&
-                (entry.begin == 0 || (areNear(latest, entry) && latest.words != entry.words)) &&
-                (entry.words.startsWith(latest.words) || latest.words.startsWith(entry.words)))
+            if (entry.kind == EventKind::Panic && repeatsLoggedPanic(entry, latest))
                 return;
             if (areNear(latest, entry) && latest.words == entry.words)
                 return extendEvent(latest, entry);

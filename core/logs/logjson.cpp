@@ -19,7 +19,8 @@ std::optional<std::string_view> takeUnquotedValue(std::string_view &text)
                 break;
             continue;
         }
-        if (depth == 0 && (c == ',' || c == '}' || c == ']' || c == ' ')) {
+        const bool isDelimiter = c == ',' || c == '}' || c == ']' || c == ' ';
+        if (depth == 0 && isDelimiter) {
             const std::string_view value = text.substr(0, text.size() - rest.size());
             text = rest;
             return value;

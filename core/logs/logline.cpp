@@ -212,10 +212,12 @@ LogLine LogLineReader::read(QByteArrayView line)
     std::string_view bytes(line.data(), size_t(line.size()));
     LogLine result = state.read(bytes);
     // A part of a wrapped line can look like a line of a stack trace.
-    if (state.wrappedLines > 0 && state.wrappedLines < maxWrappedLines && !result.isCut &&
-        !state.hasProgram &&
-        (result.kind == NotUnderstood || (result.kind == Other && !result.time && !result.warning)) &&
-        state.wrapped.size() + bytes.size() <= maxWrappedSize) {
+    const bool looksLikeStack = result.kind == Other && !result.time && !result.warning;
+    const bool mayBePart =
+        !result.isCut && !state.hasProgram && (result.kind == NotUnderstood || looksLikeStack);
+    const bool isWithinLimits =
+        state.wrappedLines < maxWrappedLines && state.wrapped.size() + bytes.size() <= maxWrappedSize;
+    if (state.wrappedLines > 0 && mayBePart && isWithinLimits) {
         state.wrapped += bytes.substr(std::min(state.indentation, bytes.find_first_not_of(' ')));
         result = bytes.find_first_of("}]") == std::string_view::npos ? LogLine() : state.read(state.wrapped);
         result.isCut = false;

@@ -155,7 +155,8 @@ bool endsWithDataWord(std::string_view text)
 bool beginsUserData(std::string_view head, std::string_view rest)
 {
     const char c = rest.front();
-    if (c == '"' || c == '`' || c == '{' || c == '<' || c == '\n' || (c == '\'' && !isLetter(head.back())))
+    const bool opensQuote = c == '"' || c == '`' || (c == '\'' && !isLetter(head.back()));
+    if (opensQuote || c == '{' || c == '<' || c == '\n')
         return true;
     if (!isLetter(c) && isLetter(head.back()) && endsWithDataWord(head))
         return true;

@@ -131,16 +131,19 @@ LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &dig
         const LogSource &source = sources[i];
         const LogFileFacts &file = digest.files[i];
         const QString name = QFileInfo(file.path).fileName();
-        if ((!filter.member.isEmpty() && !file.members.contains(filter.member) && name != filter.member) ||
-            (!filter.covers(0) && (file.begin > filter.end || file.end < filter.begin)))
+        const bool hasMember =
+            filter.member.isEmpty() || file.members.contains(filter.member) || name == filter.member;
+        const bool hasTimes = filter.covers(0) || (file.begin <= filter.end && file.end >= filter.begin);
+        if (!hasMember || !hasTimes)
             continue;
         LogLineReader reader(source.utcOffset.value_or(options.utcOffset), source.year);
         qint64 time = 0;
         const auto take = [&](std::optional<QByteArrayView> bytes) {
             const LogLine line = bytes ? reader.read(*bytes) : LogLine{.kind = LogLine::Kind::Blank};
             time = line.time.value_or(filter.end == 0 ? 0 : time);
-            if (line.kind == LogLine::Kind::Blank || !filter.covers(time) || time > latest ||
-                (wantsOnlyRequests && !isLineOfRequest(line)))
+            const bool isWantedKind =
+                wantsOnlyRequests ? isLineOfRequest(line) : line.kind != LogLine::Kind::Blank;
+            if (!isWantedKind || !filter.covers(time) || time > latest)
                 return;
             quote.lines.push_back({.time = time,
                                    .writer = line.origin.isEmpty() ? name : QString::fromUtf8(line.origin),

@@ -112,8 +112,8 @@ void readUnknownPrefix(std::string_view prefix, Frame &frame)
         if (const std::optional<Time> time = takeTime(word); time && time->hasZone && !frame.time)
             frame.time = time;
         const std::string_view name = takeWhile(word, [](char c) { return isNameByte(c) || c == '/'; });
-        if (name.empty() || (!word.empty() && !contains(":[]|,", word.substr(0, 1))) || isLevelWord(name) ||
-            isOneOf(name, {"stdout", "stderr", "F", "UTC"}))
+        const bool isWholeName = !name.empty() && (word.empty() || contains(":[]|,", word.substr(0, 1)));
+        if (!isWholeName || isLevelWord(name) || isOneOf(name, {"stdout", "stderr", "F", "UTC"}))
             continue;
         if (isDigit(name.front()) && std::ranges::count(name, '.') == 3) {
             origin = name;

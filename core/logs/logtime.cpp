@@ -35,8 +35,9 @@ std::optional<Time> takeTimeOfDay(std::string_view &text)
     const int hour = twoDigitsAt(text, 0);
     const int minute = twoDigitsAt(text, 3);
     const int second = twoDigitsAt(text, 6);
-    if (hour < 0 || hour > 23 || minute < 0 || minute > 59 || second < 0 || second > 60 || text[2] != ':' ||
-        text[5] != ':')
+    const bool hasAllDigits = hour >= 0 && minute >= 0 && second >= 0;
+    const bool isInRange = hour <= 23 && minute <= 59 && second <= 60;
+    if (!hasAllDigits || !isInRange || text[2] != ':' || text[5] != ':')
         return std::nullopt;
     text.remove_prefix(8);
     Time time{.milliseconds = ((hour * 60 + minute) * 60 + second) * 1000};
@@ -94,8 +95,8 @@ std::optional<Time> YearlessTime::inYear(int year) const
 
 std::optional<Time> takeTime(std::string_view &text)
 {
-    if (text.size() < 19 || (text[4] != '-' && text[4] != '/') || text[7] != text[4] ||
-        (text[10] != 'T' && text[10] != ' '))
+    const bool looksLikeDate = text.size() >= 19 && (text[4] == '-' || text[4] == '/') && text[7] == text[4];
+    if (!looksLikeDate || (text[10] != 'T' && text[10] != ' '))
         return std::nullopt;
     const int century = twoDigitsAt(text, 0);
     const int year = twoDigitsAt(text, 2);

@@ -58,11 +58,12 @@ QByteArray maskedMessage(std::string_view text)
         const bool continuesSentence =
             !previous.ends_with(':') && isOneOf(name, {"is", "was", "has", "does", "to", "for", "from", "in",
                                                        "on", "and", "file", "sent"});
-        isAtData = isOneOf(label, {"password", "secret"}) ||
-                   (isOneOf(label, {"key", "value", "token", "request", "user"}) && !continuesSentence) ||
-                   word.find_first_of("\"`{<\\\n") != std::string_view::npos || name.starts_with('\'') ||
-                   contains(word, "='") || contains(word, ":'") ||
-                   (contains(word, "[") && !contains(word, "]"));
+        const bool followsDataLabel =
+            isOneOf(label, {"password", "secret"}) ||
+            (isOneOf(label, {"key", "value", "token", "request", "user"}) && !continuesSentence);
+        const bool opensQuote = word.find_first_of("\"`{<\\\n") != std::string_view::npos ||
+                                name.starts_with('\'') || contains(word, "='") || contains(word, ":'");
+        isAtData = followsDataLabel || opensQuote || (contains(word, "[") && !contains(word, "]"));
         const bool isPlain = !name.empty() && rest.find_first_not_of(".,:;!?)") == std::string_view::npos;
         if (!isAtData && (isFlag || (isPlain && name.size() <= 24)))
             masked.append(isPlain ? word : name).append(isPlain ? " " : "… ");
@@ -99,6 +100,7 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
         return !phraseIn(own, phrases).empty();
     };
     std::string_view detail = error.empty() ? message : error;
+    const bool isFatalFlag = level == LogLevel::Critical && detail.starts_with("--");
     if (says("the member has been permanently removed from the cluster")) {
         warning.problem = "member-removed";
     } else if (says("cluster ID mismatch")) {
@@ -110,8 +112,7 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
     } else if (!certificateCause.empty() && says("peer|prober|cluster response")) {
         warning.problem = "peer-certificate";
     } else if (take(detail, "error verifying flags, ") || isFlagError(message) ||
-               says("failed to verify flags|couldn't find local name") ||
-               (level == LogLevel::Critical && detail.starts_with("--"))) {
+               says("failed to verify flags|couldn't find local name") || isFatalFlag) {
         warning.problem = "bad-flags";
         warning.cause = causeOfFlagError(detail);
     } else if (says("conflicting environment variable")) {

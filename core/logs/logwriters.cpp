@@ -34,9 +34,10 @@ int LogWriters::writerOf(const LogLine &line)
     const bool isStart = line.kind == LogLine::Kind::Started;
     int number = m_current.value(origin, -1);
     const auto isAnother = [&](const Writer &writer) {
-        return (isStart && (writer.hasStarted || writer.id != 0)) ||
-               (!name.isEmpty() && !writer.name.isEmpty() && name != writer.name) ||
-               (line.memberId != 0 && writer.id != 0 && line.memberId != writer.id);
+        const bool isRestart = isStart && (writer.hasStarted || writer.id != 0);
+        const bool hasOtherName = !name.isEmpty() && !writer.name.isEmpty() && name != writer.name;
+        const bool hasOtherId = line.memberId != 0 && writer.id != 0 && line.memberId != writer.id;
+        return isRestart || hasOtherName || hasOtherId;
     };
     if (number < 0 || isAnother(m_writers[number])) {
         if (m_writers.size() >= maxLogWriters) {
@@ -82,8 +83,8 @@ void LogWriters::resolve()
     for (Writer &writer : m_writers) {
         const bool isUnknown = writer.member < 0;
         const auto known = ids.find(sourceOf(writer));
-        if (!isUnknown && writer.id == 0 && known != ids.end() &&
-            (writer.name.isEmpty() || writer.name == m_names.value(known->second)))
+        const bool mayInheritId = !isUnknown && writer.id == 0 && known != ids.end();
+        if (mayInheritId && (writer.name.isEmpty() || writer.name == m_names.value(known->second)))
             writer.id = known->second;
         if (writer.name.isEmpty())
             writer.name = m_names.value(writer.id);
@@ -148,8 +149,8 @@ std::map<int, int> LogWriters::overlappingFiles() const
     const auto compare = [&overlaps](const std::map<int, Writer> &some, const std::map<int, Writer> &others) {
         for (const auto &[file, one] : some) {
             for (const auto &[otherFile, other] : others) {
-                if (file != otherFile && one.begin < other.end && other.begin < one.end &&
-                    (one.id == other.id || one.id == 0 || other.id == 0))
+                const bool mayBeSameMember = one.id == other.id || one.id == 0 || other.id == 0;
+                if (file != otherFile && mayBeSameMember && one.begin < other.end && other.begin < one.end)
                     overlaps.try_emplace(std::max(file, otherFile), std::min(file, otherFile));
             }
         }

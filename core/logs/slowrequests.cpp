@@ -151,8 +151,8 @@ void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
 {
     for (const Request &apply : m_lastApplies) {
         const auto same = std::ranges::find_if(m_firstRequests, [&](const Request &request) {
-            return request.subject == apply.subject &&
-                   (request.writer != apply.writer || request.part != apply.part) &&
+            const bool isInOtherPart = request.writer != apply.writer || request.part != apply.part;
+            return request.subject == apply.subject && isInOtherPart &&
                    writers.memberOf(request.writer) == writers.memberOf(apply.writer) &&
                    areOne(apply, request);
         });

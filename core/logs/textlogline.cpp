@@ -44,8 +44,8 @@ bool isLineOfStack(std::string_view text)
     const std::string_view word = before(text, " ");
     if (text.ends_with(')') && contains(word, "(") && contains(before(word, "("), "."))
         return true;
-    return (contains(word, ".go:") || contains(word, ".s:")) && isDigit(word.back()) &&
-           (word.size() == text.size() || text.substr(word.size()).starts_with(" +0x"));
+    const bool isSourceLocation = (contains(word, ".go:") || contains(word, ".s:")) && isDigit(word.back());
+    return isSourceLocation && (word.size() == text.size() || text.substr(word.size()).starts_with(" +0x"));
 }
 
 bool readTextApplyWarning(std::string_view message, Buffers &buffers, LogLine &line)
@@ -158,8 +158,8 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
     if (isOfGrpc && !text.starts_with("INFO: "))
         level = text.starts_with("ERROR: ") ? Level::Error : Level::Warning;
     // etcd 3.4 logs a failed TLS handshake ("rejected connection") at the level info. Count it anyway.
-    if (line.kind == LogLine::Kind::Panic ||
-        (!isRead && isOfEtcd && (level != Level::Other || message.starts_with("rejected connection"))))
+    const bool mayBeWarning = level != Level::Other || message.starts_with("rejected connection");
+    if (line.kind == LogLine::Kind::Panic || (!isRead && isOfEtcd && mayBeWarning))
         readWarning(level.value_or(frame.level), isOfGrpc ? ofGrpc : message, {}, buffers, line);
     return time;
 }

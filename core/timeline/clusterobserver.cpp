@@ -199,10 +199,11 @@ void ClusterObserver::dropLastRequest()
 void ClusterObserver::attribute(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls)
 {
     const auto isCause = [&](const Request &request) {
-        return request.kind == event.kind && request.memberId == memberId &&
-               std::ranges::is_permutation(request.peerUrls, peerUrls) &&
-               (request.alarm.isEmpty() || request.alarm == event.words) && request.sentAt <= event.latest &&
-               event.latest - request.sentAt < 60'000;
+        const bool isSameMember =
+            request.memberId == memberId && std::ranges::is_permutation(request.peerUrls, peerUrls);
+        const bool isSameAlarm = request.alarm.isEmpty() || request.alarm == event.words;
+        const bool isRecent = request.sentAt <= event.latest && event.latest - request.sentAt < 60'000;
+        return request.kind == event.kind && isSameMember && isSameAlarm && isRecent;
     };
     const auto cause = std::ranges::find_if(m_requests, isCause);
     if (cause == m_requests.end())
@@ -355,9 +356,11 @@ bool ClusterObserver::hasOtherHistory(const ClusterState &state)
             (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
         // Only a status that was requested after the previous one arrived is certain to be newer.
         const KnownMember *const known = findKnown(one.member.id);
-        if (known && status.leaderId != 0 && askedAt(one) > wallOf(m_tracks[known->id].answeredAt) &&
-            ((status.term != 0 && status.term < known->term) ||
-             (status.raftIndex != 0 && status.raftIndex < known->raftIndex)))
+        if (!known || status.leaderId == 0 || askedAt(one) <= wallOf(m_tracks[known->id].answeredAt))
+            continue;
+        const bool hasLowerTerm = status.term != 0 && status.term < known->term;
+        const bool hasLowerIndex = status.raftIndex != 0 && status.raftIndex < known->raftIndex;
+        if (hasLowerTerm || hasLowerIndex)
             return true;
     }
     if (hasSameId || hasOtherId)

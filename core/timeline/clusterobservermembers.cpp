@@ -227,13 +227,12 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
     const Metrics *const metrics = freshMetrics(one);
     const qint64 metricsAt = metrics ? one.metrics.back().first : 0;
     if (metricsAt <= std::max(track.metricsAt, one.unansweredAt)) {
-        if (track.comeback && (known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience))
+        const bool isDoneWaiting = known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience;
+        if (track.comeback && isDoneWaiting)
             track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
         doubt(track.comeback ? track.backAt : 0);
-        if (track.backAt != 0 && one.metrics.empty() && !track.comeback &&
-            (known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience)) {
+        if (track.backAt != 0 && one.metrics.empty() && !track.comeback && isDoneWaiting)
             track.backAt = known.size = 0; // it may have restarted with another database file
-        }
         return;
     }
 
@@ -296,8 +295,9 @@ void ClusterObserver::followSize(const MemberState &one, KnownMember &known)
                                       : 0;
     const qint64 asked = one.answers() ? askedAt(one) : wallOf(track.metricsAt);
     constexpr qint64 drift = 10; // milliseconds of tolerance between the wall clock and the steady clock
-    if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || asked < known.sizeAt - drift ||
-        (one.answers() && one.status->raftIndex < known.raftIndex))
+    const bool isOutdated =
+        asked < known.sizeAt - drift || (one.answers() && one.status->raftIndex < known.raftIndex);
+    if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || isOutdated)
         return;
     if (size < known.size) {
         if (metrics && wallOf(track.metricsAt) < asked - 500) // wait: newer metrics may show a restart

@@ -102,9 +102,9 @@ void ClusterObserver::followAlarms(const ClusterState &state)
     const MemberState *witness = nullptr;
     for (const MemberState &one : state.members) {
         // Before etcd 3.4 and in v2, a status has no alarms. Such a status also lacks `databaseInUse`.
-        if (isFresh(one) && one.answers() && one.status->databaseInUse > 0 &&
-            (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
-                             std::pair(witness->status->appliedIndex, witness->answeredAt)))
+        const bool reportsAlarms = isFresh(one) && one.answers() && one.status->databaseInUse > 0;
+        if (reportsAlarms && (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
+                                              std::pair(witness->status->appliedIndex, witness->answeredAt)))
             witness = &one;
     }
     if (witness || !state.isEndpointRefusing || std::ranges::any_of(state.members, &MemberState::answers)) {

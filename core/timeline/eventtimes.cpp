@@ -51,8 +51,8 @@ bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
 /// that order. Each time stays between its `earliest` and `latest`. Returns whether it moved them.
 bool putInUsualOrder(TimelineEvent &first, TimelineEvent &second)
 {
-    if (first.likely < second.likely || first.earliest >= second.latest || !first.hasCloseTime() ||
-        !second.hasCloseTime() || !usuallyPrecedes(first, second))
+    const bool canReorder = first.earliest < second.latest && first.hasCloseTime() && second.hasCloseTime();
+    if (first.likely < second.likely || !canReorder || !usuallyPrecedes(first, second))
         return false;
     first.likely = std::max(first.earliest, second.likely - 1);
     second.likely = std::max(second.likely, first.likely + 1);
@@ -81,10 +81,11 @@ void sortByLikelyTimes(std::vector<TimelineEvent> &events)
 bool tellsTheEndOf(const TimelineEvent &event, const TimelineEvent &lasting)
 {
     using enum TimelineEvent::Kind;
-    return (lasting.kind == LeaderLost && event.kind == LeaderChanged) ||
-           (lasting.kind == MemberStopped && event.kind == MemberRestarted &&
-            event.member == lasting.member) ||
-           (lasting.kind == AlarmRaised && event.kind == AlarmCleared && event.words == lasting.words);
+    if (lasting.kind == LeaderLost)
+        return event.kind == LeaderChanged;
+    if (lasting.kind == MemberStopped)
+        return event.kind == MemberRestarted && event.member == lasting.member;
+    return lasting.kind == AlarmRaised && event.kind == AlarmCleared && event.words == lasting.words;
 }
 
 void takeEndsFromLogs(std::vector<TimelineEvent> &events)

@@ -76,8 +76,9 @@ bool OwnWrites::joinSingle(const Growth &growth, const TimelineEvent &single)
     Open &open = m_open.back();
     TimelineEvent &event = open.event;
     const QByteArrayView folder = folderOfKey(single.key, m_separator);
-    if (open.singleKeys.empty() || open.singleKeys.size() >= maxSingleKeys || event.words != single.words ||
-        event.formerWords != single.formerWords || folderOfKey(event.key, m_separator) != folder)
+    const bool acceptsKeys = !open.singleKeys.empty() && open.singleKeys.size() < maxSingleKeys;
+    const bool isSameKindOfEdit = event.words == single.words && event.formerWords == single.formerWords;
+    if (!acceptsKeys || !isSameKindOfEdit || folderOfKey(event.key, m_separator) != folder)
         return false;
     open.singleKeys.insert(single.key);
     event.count = qint64(open.singleKeys.size());

@@ -184,8 +184,9 @@ std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged
         for (size_t i = place - std::min(place, maxSteps); i < std::min(place + maxSteps, logged.size());
              ++i) {
             const LogEvent &step = logged[i];
-            if (taken[i] || foreign[i] != foreign[place] || step.begin < elected.begin - maxBefore ||
-                step.begin > elected.begin + maxAfter || !isStepToLeader(step, elected))
+            const bool isNear =
+                step.begin >= elected.begin - maxBefore && step.begin <= elected.begin + maxAfter;
+            if (taken[i] || foreign[i] != foreign[place] || !isNear || !isStepToLeader(step, elected))
                 continue;
             taken[i] = true;
             if (step.kind == LogEvent::Kind::LeaderLost)

@@ -285,10 +285,10 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
         return Same;
     // The member is behind the visit. That proves a restore only if the member cannot be lagging: it is the
     // leader, and has caught up with a linearizable read. The first status may be older than that read.
-    const bool isCurrent = reached && m_answers > 1 && m_status->memberId == m_status->leaderId &&
-                           m_status->position.value >= *reached &&
-                           m_status->appliedIndex >= m_status->raftIndex;
-    return isCurrent ? Restored : Unchecked;
+    const bool isLeader = m_status->memberId == m_status->leaderId;
+    const bool hasCaughtUp = reached && m_answers > 1 && m_status->position.value >= *reached &&
+                             m_status->appliedIndex >= m_status->raftIndex;
+    return isLeader && hasCaughtUp ? Restored : Unchecked;
 }
 
 void VisitLog::judge()
