@@ -29,7 +29,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Appends the blocks of a report to a document.
 class PreviewWriter final
 {
 public:
@@ -59,7 +58,7 @@ public:
 
     void operator()(const ReportDocument::Table &table)
     {
-        constexpr qsizetype maxRows = 30; // Qt lays out a table in one piece, and slowly
+        constexpr qsizetype maxRows = 30; // Qt is slow to lay out a long table, and blocks meanwhile
         const int rows = int(std::min(table.rows.size(), maxRows));
         QTextTableFormat look;
         look.setWidth(QTextLength(QTextLength::PercentageLength, 100));
@@ -101,7 +100,7 @@ public:
 
     void operator()(const ReportDocument::Drawing &drawing)
     {
-        const int room = std::max(m_view.width() - 56, 320); // beside the margins and the scroll bar
+        const int room = std::max(m_view.width() - 56, 320); // 56 px for the margins and scroll bar
         const double zoom = std::min(1.0, double(room) / drawing.size.width());
         const double scale = zoom * m_view.devicePixelRatioF();
         QImage image(drawing.size * scale, QImage::Format_RGB32);
@@ -166,7 +165,7 @@ private:
             painter.setBrush(QBrush(colour, shape.kind == Area ? Qt::SolidPattern : Qt::BDiagPattern));
             return painter.drawPolygon(shape.points);
         }
-        // A wider pen is many times slower.
+        // The pen is 1 px wide, because Qt draws with a wider pen many times more slowly.
         QPen pen(colour, 1,
                  shape.kind == DashedLine   ? Qt::DashLine
                  : shape.kind == DottedLine ? Qt::DotLine
@@ -208,7 +207,7 @@ ReportPreview::ReportPreview(QWidget *parent)
 
 void ReportPreview::showDocument(const ReportDocument &report)
 {
-    // The user compares one place at several levels.
+    // Keep the scroll position, so that the user can compare the same passage at different key levels.
     const int place = std::exchange(m_showsSource, false) ? 0 : verticalScrollBar()->value();
     m_adding.stop();
     clear();

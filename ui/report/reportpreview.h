@@ -17,16 +17,16 @@ class ReportPreview final : public QTextEdit
 public:
     explicit ReportPreview(QWidget *parent);
 
-    /// Much as a browser shows the HTML. Of a long table it shows the first rows, and says so.
+    /// Renders the report roughly as a browser would. A long table is cut off, with a note that says so.
     void showDocument(const ReportDocument &report);
-    /// As it is in the file. A long text is added in pieces, from the event loop.
+    /// Shows the Markdown source. A long text is appended in chunks, one per event loop iteration.
     void showSource(const QString &text);
 
 private:
     void addPiece();
 
     bool m_showsSource = false;
-    QString m_rest; // of the source
+    QString m_rest; // the part of the source that is not yet appended
     QTimer m_adding;
 };
 

@@ -13,14 +13,13 @@ class OpenTabs;
 class Session;
 class SessionObservers;
 
-// "Save Report…": a dialog that previews the report and writes it. It is open when it is returned, is modal
-// for the window of `parent`, and deletes itself when it closes. `span` is what the timeline and the charts
-// show; without one they show all that is known.
+// These functions open the "Save Report" dialog and return it. It is modal for the window of `parent`, and
+// deletes itself when it closes. `span` limits the timeline and the charts; an empty span means all times.
 
-/// Of a cluster or a snapshot. The session is open, and outlives `parent`.
+/// Reports on a cluster or a snapshot. The session must be open, and must outlive `parent`.
 QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &observers, TimeSpan span,
                     QWidget *parent);
-/// Of the logs that have been read so far.
+/// Reports only on the logs that have been read so far.
 QDialog *saveReport(OpenTabs &openTabs, const LogSet &logs, TimeSpan span, QWidget *parent);
 
 } // namespace etcdscope

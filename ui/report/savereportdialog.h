@@ -20,18 +20,18 @@ class OpenTabs;
 class ReportPreview;
 class SessionUsage;
 
-/// Previews a report, and writes what it previews. The facts stay as they were given, except for the usage.
-/// It is accepted when the file is written.
+/// Previews a report and saves it. The data is fixed when the dialog opens; only the database usage is
+/// updated later. The dialog is accepted once the file is written.
 class SaveReportDialog final : public QDialog
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SaveReportDialog)
 
 public:
-    /// `usage` may be null. It outlives the dialog.
+    /// `usage` may be null. Otherwise it must outlive the dialog.
     SaveReportDialog(OpenTabs &openTabs, ReportFacts facts, SessionUsage *usage, QWidget *parent);
 
-    /// Stops a survey that was started here.
+    /// Also stops the usage analysis, if this dialog started it.
     void done(int result) override;
 
 private:
@@ -46,7 +46,7 @@ private:
     ReportFacts m_facts;
     SessionUsage *const m_usage;
     bool m_hasStartedSurvey = false;
-    QByteArray m_bytes; // of what is previewed
+    QByteArray m_bytes; // the file content of the previewed report
     QComboBox *m_format;
     QComboBox *m_level;
     MessageBar *m_usageBar;

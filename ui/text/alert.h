@@ -8,16 +8,16 @@
 
 namespace etcdscope {
 
-/// The worst finding about a cluster, as its tab, the rail and the status line show it. Plain text.
+/// The worst finding about a cluster, as plain text for the tab, the page buttons and the status line.
 struct Alert
 {
     Severity severity = Severity::Note; ///< Note = there is no alert
     QString word = {};                  ///< "Full"
     QString summary = {};               ///< "Full: writes are refused"
-    QString detail = {};                ///< what it is and what helps, in sentences
-    bool isAlarm = false;               ///< an alarm of etcd is raised, also if something else is worse
+    QString detail = {};                ///< sentences with the problem and its remedy
+    bool isAlarm = false;               ///< an etcd alarm is active, even if another finding is worse
     bool blocksSession = false;         ///< nothing can be read, and only `detail` says why
-    QByteArray workspace = {}; ///< the id of the one that explains it; empty = the one that tells of it
+    QByteArray workspace = {}; ///< ID of the page with the details; empty = the page that raised the alert
 
     explicit operator bool() const { return severity != Severity::Note; }
     friend bool operator==(const Alert &, const Alert &) = default;

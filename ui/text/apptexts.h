@@ -7,7 +7,6 @@ namespace etcdscope {
 
 struct DefinitionError;
 
-/// Says which definition file was skipped, with the line and the reason.
 [[nodiscard]] QString skippedDefinitionText(const DefinitionError &error);
 
 } // namespace etcdscope

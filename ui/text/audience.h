@@ -3,11 +3,11 @@
 
 namespace etcdscope {
 
-/// Who reads the texts of this process. Scripts may parse what a subcommand prints, so that keeps its form:
-/// "r 51" for a revision, and the raw error in brackets.
+/// Whether this process writes its texts for the GUI or for a terminal. Scripts may parse terminal output, so
+/// its format is stable: "r 51" for a revision, and the raw error in brackets.
 enum class Audience { Window, Terminal };
 
-/// It is Window unless this is called. Call it before any thread starts.
+/// The default is Window. Call this before any thread starts.
 void setAudience(Audience audience);
 [[nodiscard]] Audience audience();
 

@@ -13,14 +13,14 @@ namespace etcdscope {
 
 struct TransferRequest;
 
-// Each kind of destination names the page that shows it, as WorkspaceSpec::id does.
+// Each struct below is a navigation target. Its `page` is the WorkspaceSpec::id of the page that shows it.
 
 struct ToKey
 {
     enum class Show { Value, History, Conflicts };
 
     static constexpr const char *page = "keys";
-    QByteArray key = {}; ///< empty = the New Key form, if it has a draft
+    QByteArray key = {}; ///< empty = open the New Key form, if it has unsaved input
     Api api = Api::V3;
     Show show = Show::Value;
 };
@@ -45,7 +45,7 @@ struct ToPast
     static constexpr const char *page = "keys";
     QByteArray item = {}; ///< the key to select, or the folder to which the view is confined
     Api api = Api::V3;
-    qint64 revision = 0; ///< 0 = just before the last change
+    qint64 revision = 0; ///< 0 = the revision before the most recent change
     bool isFolder = false;
     QueryText query = {};
 };
@@ -57,7 +57,7 @@ struct ToChangesSince
     QByteArray folder = {}; ///< empty = all keys
 };
 
-/// The second half of a move: the question whether to delete the keys that were copied.
+/// Finishes a move: after the keys were copied, asks the user whether to delete the originals.
 struct ToOriginals
 {
     static constexpr const char *page = "keys";
@@ -68,7 +68,7 @@ struct ToOriginals
 struct ToWatch
 {
     static constexpr const char *page = "watch";
-    QByteArray item = {}; ///< a key or a prefix
+    QByteArray item = {};
     Api api = Api::V3;
     bool isFolder = false;
     QueryText query = {};
@@ -89,14 +89,14 @@ struct ToLock
 struct ToStage
 {
     static constexpr const char *page = "changes";
-    QByteArray key = {}; ///< whose change is selected
+    QByteArray key = {}; ///< the key whose staged change is selected
     Api api = Api::V3;
 };
 
 struct ToUndo
 {
     static constexpr const char *page = "changes";
-    quint64 run = 0; ///< of the journal
+    quint64 run = 0; ///< the journal's ID of the writes to undo
     Api api = Api::V3;
 };
 
@@ -106,7 +106,7 @@ struct ToCluster
 
     static constexpr const char *page = "cluster";
     Task task = Task::Timeline;
-    qint64 keepSince = 0; ///< the revision that a compaction proposes; 0 = the default
+    qint64 keepSince = 0; ///< the revision to prefill in the compaction form; 0 = the default
 };
 
 /// A row of the WAL of a data directory.
@@ -119,7 +119,7 @@ struct ToWalEntry
 struct ToUsage
 {
     static constexpr const char *page = "usage";
-    QByteArray item = {}; ///< a key or a prefix
+    QByteArray item = {};
     bool isFolder = false;
 };
 
@@ -130,7 +130,7 @@ struct ToTransfer
     Api api = Api::V3;
 };
 
-/// Something that a page of the same session can show. A page ignores the kinds that it does not know.
+/// A navigation target on a page of the same session. A page ignores the kinds that it does not know.
 using Destination =
     std::variant<ToKey, ToFolder, ToResults, ToPast, ToChangesSince, ToOriginals, ToWatch, ToLease, ToLock,
                  ToStage, ToUndo, ToCluster, ToWalEntry, ToUsage, ToTransfer>;

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// The words for Kubernetes' encryption at rest, in the window and on the command line.
+/// User-visible texts about Kubernetes' encryption at rest, for the window and the command line.
 class EncryptionText final
 {
     Q_DECLARE_TR_FUNCTIONS(EncryptionText)
@@ -16,11 +16,11 @@ class EncryptionText final
 public:
     /// "key2 (aesgcm)"
     [[nodiscard]] static QString name(const EncryptedBy &by);
-    /// Whole sentences that say why "this object" is not decrypted.
+    /// Explains why a value cannot be decrypted. The sentences call the value "this object".
     [[nodiscard]] static QString problem(DecryptionProblem problem, const EncryptedBy &by);
-    /// Whole sentences that name the file.
+    /// Explains why the EncryptionConfiguration at `path` cannot be used. The sentences name the file.
     [[nodiscard]] static QString fileError(const QString &path, const EncryptionFileError &error);
-    /// The words of a button or a link.
+    /// The label of the button or link that selects an EncryptionConfiguration file.
     [[nodiscard]] static QString chooseFile();
 
 private:

@@ -243,7 +243,8 @@ QString ImportFaultText::of(const TransferFailure &failure)
         return tr("The key %1 appears twice, with different values or TTLs.").arg(printable(failure.key));
     if (failure.cause == TransferFailure::Cause::Changed)
         return tr("It has changed while it was being read.");
-    if (failure.import.cause == ImportFault::Cause::UnknownFormat) // only an import offers a choice
+    // The usual text tells the user to choose a format, but only the import page has that option.
+    if (failure.import.cause == ImportFault::Cause::UnknownFormat)
         return tr("This is neither a snapshot nor a file of keys.");
     return of(failure.import);
 }

@@ -8,11 +8,11 @@ namespace etcdscope {
 struct ImportFault;
 struct TransferFailure;
 
-/// Why a file or folder gives no keys, with the line, and what to do. The sentences do not name the file.
+/// Explains why a file or folder cannot be imported, with the line and a remedy, but not the file's name.
 [[nodiscard]] QString importFaultText(const ImportFault &fault);
-/// The same for a SortedFileSource, where the file could also have been a snapshot.
+/// Like importFaultText(), for a place that accepts either a file of keys or a snapshot.
 [[nodiscard]] QString keyFileFailureText(const TransferFailure &failure);
-/// "Comma", for a separator of CSV.
+/// The display name of a CSV separator, such as "Comma".
 [[nodiscard]] QString separatorName(char separator);
 
 } // namespace etcdscope

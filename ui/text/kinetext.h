@@ -7,13 +7,12 @@ namespace etcdscope {
 
 class Session;
 
-/// Whether the session has opened kine, which has no members, no leader and no database file of etcd.
+/// Whether the server is kine, an etcd emulation without members, a leader or an etcd database file.
 [[nodiscard]] bool showsKine(const Session &session);
-/// Why the session can never write, because it shows kine or a snapshot. Empty if it can be unlocked.
+/// Explains that the session is always read-only, for kine or a snapshot. Empty for any other session.
 [[nodiscard]] QString unwritableText(const Session &session);
-/// Why a page or a subcommand is not available for kine.
 [[nodiscard]] QString kineLacksText();
-/// All that is known about the health of a kine that answers.
+/// The health summary for kine: it is reachable, and nothing more is known.
 [[nodiscard]] QString kineHealthText();
 
 } // namespace etcdscope

@@ -12,7 +12,7 @@ namespace etcdscope {
 struct ListColumn
 {
     QString title;
-    int digits = 0;        ///< its width; 0 = it shares the room that is left
+    int digits = 0;        ///< the width in digits; 0 = the column shares the remaining width
     bool mayFold = false;  ///< in a narrow list, its text moves into the second line of the first column
     bool isNumber = false; ///< right-aligned, and widened rather than cut
 };
@@ -20,8 +20,8 @@ struct ListColumn
 /// One cell of a GroupedList. All texts are plain text.
 struct ListCell
 {
-    /// A bar from `begin` to `end`. It is dashed before `solidFrom`. All are shares of the cell's width, from
-    /// 0 to 1.
+    /// A horizontal bar from `begin` to `end`, dashed before `solidFrom`. The three positions are fractions
+    /// of the cell's width, from 0 to 1.
     struct Span
     {
         double begin = 0;
@@ -31,16 +31,16 @@ struct ListCell
 
     QString text = {};
     QString second = {};  ///< a smaller line below
-    QString toolTip = {}; ///< empty = both lines
+    QString toolTip = {}; ///< empty = the tooltip shows `text` and `second`
     std::optional<Tone> tone = {};
     std::optional<Glyph> glyph = {};
     std::optional<Tone> glyphTone = {}; ///< empty = `tone`
     bool isBold = false;
-    bool isFixed = false; ///< in monospace, and cut in the middle
+    bool isFixed = false; ///< drawn in a monospace font, and elided in the middle
     bool isStruck = false;
     std::optional<double> share = {};     ///< a bar in place of the second line, filled from 0 to 1
-    double paleShare = 0;                 ///< up to where that bar goes on in a paler colour
-    std::optional<Span> span = {};        ///< in place of both lines, which then are for screen readers
+    double paleShare = 0;                 ///< the `share` bar continues in a pale colour up to here
+    std::optional<Span> span = {};        ///< replaces both lines; screen readers still get them
     std::optional<double> sortValue = {}; ///< empty or NaN = the cell is sorted by `text`
 };
 

@@ -5,8 +5,7 @@
 
 namespace etcdscope {
 
-/// The meaning of a colour. A sign, a word or a shape always says the same, so that colour is never the only
-/// sign.
+/// The meaning of a colour. A symbol, word or shape always accompanies it, so colour is never the only cue.
 enum class Tone {
     Added,
     Removed,
@@ -19,7 +18,7 @@ enum class Tone {
     Muted,  ///< less important, such as line numbers and placeholders
 };
 
-/// The program's own icons: line drawings on a grid of 16.
+/// The program's own icons: line drawings on a 16 x 16 grid.
 enum class Glyph {
     Keys,
     Log,

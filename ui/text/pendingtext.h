@@ -14,12 +14,12 @@ struct PendingText
     Q_DECLARE_TR_FUNCTIONS(PendingText)
 
 public:
-    /// Says who has made `now` of a key that was `before`; empty = it is gone.
+    /// Says who changed a key from `before` to `now`. An empty `now` means that the key was deleted.
     [[nodiscard]] static QString overtaken(Author author, const Entry &before,
                                            const std::optional<Entry> &now, const StoreFeatures &features);
-    /// For keys that PendingChanges has left out.
+    /// Says that `keys` keys were not staged, because each already has a staged change or an unsaved edit.
     [[nodiscard]] static QString skipped(qint64 keys);
-    /// For PendingChanges::Put::blockedKey.
+    /// Says that nothing was staged, because `key` has a conflicting staged change or unsaved edit.
     [[nodiscard]] static QString blocked(const QByteArray &key);
 };
 

@@ -7,26 +7,26 @@
 
 namespace etcdscope {
 
-/// The words for the validator's problems. They never quote a value.
+/// User-visible texts for the problems that the validator finds. They never quote a value.
 struct ProblemText
 {
     Q_DECLARE_TR_FUNCTIONS(ProblemText)
 
 public:
-    /// "“port” was a number and is now a string." An app's problem is followed by its effect.
+    /// "“port” was a number and is now a string." For a broken app rule, the effect on the app is appended.
     [[nodiscard]] static QString sentence(const Problem &problem);
     /// "line 218"; empty for a problem without a line.
     [[nodiscard]] static QString place(const Problem &problem);
-    /// The label of the button: "Remove Quotes". Empty without a fix.
+    /// The label of the quick-fix button, such as "Remove Quotes". Empty if the problem has no fix.
     [[nodiscard]] static QString fix(const Problem &problem);
-    /// "Duplicate keys".
+    /// The display name of a kind of check, such as "Duplicate keys".
     [[nodiscard]] static QString checkName(Problem::Kind kind);
-    /// "3 keys have new problems. 1 key was not checked." Empty for an empty report.
+    /// Counts the keys with new problems and the keys that were not checked. Empty if there are neither.
     [[nodiscard]] static QString summary(const ProblemReport &report);
-    /// Empty if there are none.
+    /// "This changes 2 secrets." Empty if no secret changes.
     [[nodiscard]] static QString changedSecrets(const ProblemReport &report);
 
-    /// A text of a definition in the UI language, if it is one of the built-in texts.
+    /// Translates a text from a built-in app definition. Any other text is returned unchanged.
     [[nodiscard]] static QString appText(const QString &text);
 
 private:

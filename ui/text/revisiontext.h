@@ -5,11 +5,11 @@
 
 namespace etcdscope {
 
-/// "revision 48,213" and "index 17", for a sentence or a fact. A column or an axis that is named already
-/// shows only formatNumber(). positionText() chooses between the two for a store.
+/// "revision 48,213" and "index 17". A column or axis whose title already says "Revision" uses formatNumber()
+/// instead. positionText() picks the right one of the two for a store.
 [[nodiscard]] QString revisionText(qint64 revision);
 [[nodiscard]] QString indexText(qint64 index);
-/// revisionText() for a text that subcommands print too, where it is "r 48,213". See Audience.
+/// Like revisionText() in the window, but "r 48,213" in the output of a subcommand. See Audience.
 [[nodiscard]] QString sharedRevisionText(qint64 revision);
 
 } // namespace etcdscope

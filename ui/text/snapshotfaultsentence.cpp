@@ -18,7 +18,7 @@ struct SnapshotFaultText
     Q_DECLARE_TR_FUNCTIONS(etcdscope::FileOpener)
 };
 
-/// Whoever made the archive chose the names. Their ends tell them apart.
+/// Lists the files in an archive. The names are untrusted: each is escaped, and a long one keeps its end.
 QString filesInside(const SnapshotFault &fault)
 {
     constexpr qsizetype longest = 60;
@@ -101,7 +101,7 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
         return SnapshotFaultText::tr("%1 cannot be unpacked into %2.", "a file; a folder and why")
             .arg(name, fault.detail);
     case SnapshotFault::Kind::Damaged:
-    case SnapshotFault::Kind::Cancelled: // nobody waits for a cancelled opening
+    case SnapshotFault::Kind::Cancelled: // never shown, because nobody waits for a cancelled open
         break;
     }
     return SnapshotFaultText::tr("%1 is damaged and cannot be opened.").arg(name);

@@ -7,7 +7,6 @@
 
 namespace etcdscope {
 
-/// Tells the user why the file with this name does not open as a snapshot.
 [[nodiscard]] QString faultSentence(const SnapshotFault &fault, const QString &name);
 
 } // namespace etcdscope

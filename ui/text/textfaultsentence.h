@@ -7,10 +7,10 @@
 
 namespace etcdscope {
 
-/// Why a file gives no text, as whole sentences that do not name the file.
+/// Explains why a file cannot be read as text, in whole sentences that do not name the file.
 [[nodiscard]] QString textFaultSentence(const TextFault &fault);
 
-/// "It has 70 MiB; the limit is 64 MiB." Every refusal for size ends so. `size` -1 = only known to be larger.
+/// Ends every "too large" message: "It has 70 MiB; the limit is 64 MiB." `size` is -1 if it is unknown.
 [[nodiscard]] QString beyondLimitSentence(qint64 size, qint64 limit);
 
 } // namespace etcdscope

@@ -16,7 +16,7 @@ struct UnifiedText
     Q_DECLARE_TR_FUNCTIONS(Diff)
 };
 
-/// `patch` ends a name at its first space, unless a tab follows it or it is in quotes.
+/// Formats a key as a file name. `patch` ends a name at a space, unless it is quoted or a tab follows it.
 QString nameForPatch(const QByteArray &key)
 {
     const QString name = printable(key);

@@ -14,7 +14,7 @@ struct UnifiedDiff;
 struct ComparedValues
 {
     std::array<std::optional<QByteArray>, 2> values = {}; ///< std::nullopt = the key does not exist
-    std::array<Encoding, 2> encodings = {};               ///< each with its key
+    std::array<Encoding, 2> encodings = {};               ///< Encoding::key is set for each side
 
     [[nodiscard]] static ComparedValues of(std::optional<QByteArray> before, std::optional<QByteArray> after,
                                            const Encoding &encoding)
@@ -24,12 +24,12 @@ struct ComparedValues
 };
 
 enum class KeyNames {
-    Printable, ///< see printable()
-    ForPatch   ///< as `git diff` writes the names of files, so that `patch` finds them
+    Printable,
+    ForPatch ///< quoted like the file names of `git diff`, so that `patch` can parse them
 };
 
-/// Returns two lines with the keys, the hunks, and notes on what the hunks do not show, in UTF-8. Pass an
-/// empty key for a side that does not exist.
+/// Returns a unified diff in UTF-8: the "---" and "+++" lines with the keys, the hunks, and notes on
+/// differences that the hunks do not show. Pass an empty key for a side that does not exist.
 [[nodiscard]] QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey,
                                      const QByteArray &newKey, KeyNames names = KeyNames::Printable);
 

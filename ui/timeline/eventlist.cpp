@@ -39,7 +39,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Puts the second text of a cell behind the first, and not below it.
+/// Draws a cell's second text on the same line, after the first text, instead of below it.
 class EventCellDelegate final : public QStyledItemDelegate
 {
 public:
@@ -191,7 +191,7 @@ void EventList::setShowsSource(bool showsSource)
     ColumnPolicy::of(*m_table)->setWanted(Source, showsSource);
 }
 
-/// The words of thousands of events take several turns of the event loop. Returns whether all are there.
+/// Fills the cache of searchable texts, m_words, for up to 8 ms. Returns whether all events are cached.
 bool EventList::makeSomeWords()
 {
     constexpr int maxMilliseconds = 8;
@@ -215,14 +215,15 @@ bool EventList::makeSomeWords()
     return true;
 }
 
-/// A key also finds what happened to a folder above it.
+/// Whether the event passes the filter. A search for a key also matches events about its parent folders.
 bool EventList::matches(const TimelineEvent &event) const
 {
     const TextFilter &filter = m_reading->filter();
     if (filter.matchesRow(m_words.value(event.id).texts))
         return true;
     const KeyPattern &pattern = filter.pattern();
-    // Otherwise the folder would make the exact reading of "/app/*" win over the pattern.
+    // "/app/*" is first tried as literal text. If a folder matched then, it would never be tried as a
+    // pattern, so match folders only if the text is a pattern already or has no wildcards.
     const bool namesKey =
         pattern.kind == KeyPattern::Kind::Wildcard || !WildcardPattern::hasWildcards(pattern.text);
     return namesKey && event.isFolder && !event.key.isEmpty() &&
@@ -247,7 +248,7 @@ void EventList::showRows()
     const QByteArray first = top > 0 ? m_model->idAt(top) : QByteArray();
     m_model->setGroups({{.rows = std::move(ids)}});
     if (const int row = m_model->rowOf(first); row >= 0 && row != top) {
-        m_table->doItemsLayout(); // the scroll bar gets its range later otherwise
+        m_table->doItemsLayout(); // updates the scroll bar's range now, for setValue()
         m_table->verticalScrollBar()->setValue(row);
     }
     m_table->viewport()->update();
@@ -272,7 +273,7 @@ void EventList::showCount()
     m_count->setText(text);
 }
 
-/// The oldest time of each form is the widest, because it is the first to have a date.
+/// Measures only the oldest event of each time format. It is the widest, as only older times include a date.
 void EventList::fitTimeColumn()
 {
     int widest = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));

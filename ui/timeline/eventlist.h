@@ -24,8 +24,8 @@ class PastKeys;
 class ReadingLine;
 class RowTable;
 
-/// "What happened": the events of an excerpt, newest first, with a field to find some. Selection and scroll
-/// position stay with their events.
+/// Lists the timeline's events, newest first, with a filter field. When the list is updated, the selection
+/// and the scroll position stay on the same events.
 class EventList final : public QWidget
 {
     Q_OBJECT
@@ -34,20 +34,20 @@ class EventList final : public QWidget
 public:
     enum Column { Time, Event, Revision, Source };
 
-    /// `past` and the actions are borrowed. `slowRequests` has a button in the head while it is enabled, and
-    /// `menu` is the context menu of a row.
+    /// `past` and the actions are borrowed. The header shows a button for `slowRequests` while that action is
+    /// enabled. `menu` is the context menu of a row.
     EventList(const PastKeys &past, QAction *slowRequests, const QList<QAction *> &menu, QWidget *parent);
 
     void setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt);
-    /// What stands in place of the rows while the excerpt has no events. Plain text.
+    /// Sets the plain text that is shown instead of the table while there are no events.
     void setEmptyText(const QString &title, const QString &explanation, const QString &button = {});
     void setShowsSource(bool showsSource);
-    /// Only a cluster gives revisions to events.
+    /// Hides the Revision column, for a timeline of logs only, whose events have no revisions.
     void hideRevisions();
 
-    /// Null if there is none. Valid until the next setExcerpt().
+    /// Null if no event is selected. The pointer is valid until the next setExcerpt().
     [[nodiscard]] const TimelineEvent *selected() const;
-    /// Empties the field if that hides the event. 0 selects nothing.
+    /// Selects the event, and clears the filter if the filter hides it. 0 clears the selection.
     void select(quint64 id);
     void focusField();
     /// False if there are no rows to take the focus.
@@ -71,7 +71,7 @@ private:
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
     [[nodiscard]] qint64 linkAt(const QModelIndex &index) const;
 
-    /// What the field is compared with, and a hash of the event from which it was made.
+    /// The texts of one event that the filter searches. `hash` detects that the event has changed.
     struct Words
     {
         size_t hash = 0;
@@ -80,9 +80,9 @@ private:
 
     const PastKeys &m_past;
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
-    QHash<quint64, size_t> m_places; // in the excerpt, by id
+    QHash<quint64, size_t> m_places; // event ID -> index in m_excerpt->events
     QHash<quint64, Words> m_words;
-    QTimer m_search; // goes on with m_words
+    QTimer m_search; // resumes filtering while m_words is still incomplete
     GroupedListModel *m_model;
     QLabel *m_count;
     FilterField *m_field;

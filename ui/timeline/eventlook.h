@@ -11,21 +11,21 @@
 
 namespace etcdscope {
 
-// What the charts, the list and the page of an event have in common.
+// Icons, colours and time texts of events, shared by the charts, the event list and the details pane.
 
-constexpr qint64 exactEventSpan = 2'000; ///< a begin that is known this well is shown as exact
+constexpr qint64 exactEventSpan = 2'000; ///< ms; a start time with at most this uncertainty counts as exact
 
 [[nodiscard]] Glyph eventGlyph(const TimelineEvent &event, Severity severity);
-/// Empty for a usual event.
+/// Empty for Severity::Note, which has no colour of its own.
 [[nodiscard]] std::optional<Tone> eventTone(Severity severity);
 
-/// From its earliest begin to its end.
+/// The span from the event's earliest possible start to its end.
 [[nodiscard]] TimeSpan extentOf(const TimelineEvent &event);
-/// When it began, with all that is uncertain: "between 12:10:00 and 13:05:00", "before 08:52:10".
+/// The event's start time with its full uncertainty: "between 12:10:00 and 13:05:00", "before 08:52:10".
 [[nodiscard]] QString eventBeginText(const TimelineEvent &event);
-/// For a column: "14:08:41", "≈ 14:08:41" unless it is exact to 2 s, or "before 13:05:00".
+/// The start time for a column: "14:08:41" if exact to 2 s, otherwise "≈ 14:08:41" or "before 13:05:00".
 [[nodiscard]] QString shortEventBeginText(const TimelineEvent &event);
-/// The end of a span, for after its beginning. It has a date if that is another day.
+/// Formats the end of a span. It includes the date only if the span began on another day.
 [[nodiscard]] QString spanEndText(TimeSpan span);
 
 } // namespace etcdscope

@@ -49,7 +49,7 @@ QToolButton *newLogButton(const QString &name, QWidget *parent)
     return button;
 }
 
-/// That of the worst.
+/// Returns the icon for the worst state among the logs: error, warning, or a plain file.
 QIcon iconOfLogs(const std::vector<LogFileFacts> &files)
 {
     return glyphIcon(!std::ranges::all_of(files, &QString::isEmpty, &LogDialog::problemOf)    ? Glyph::Error
@@ -166,7 +166,7 @@ void LogBar::refresh()
         return;
     }
     m_clock.stop();
-    // A log that is removed and added again is asked about again.
+    // Forget dismissed messages, so that they appear again when the same log is added again.
     if (m_logs.sources().empty())
         m_closedMessages.clear();
     for (const QString &path : m_logs.repeats())
@@ -181,7 +181,7 @@ void LogBar::showChips()
         if (item->widget()->isAncestorOf(window()->focusWidget()))
             m_add->setFocus();
         item->widget()->hide();
-        item->widget()->deleteLater(); // its click may be the cause
+        item->widget()->deleteLater(); // we may be inside this chip's click handler
         delete item;
     }
     const size_t count = m_logs.sources().size();
@@ -201,7 +201,7 @@ void LogBar::showChips()
         all->setIcon(iconOfLogs(m_logs.digest()->files));
         m_chips->addWidget(all);
     }
-    // New widgets would come last in the order of Tab. Each one is put just before Stop.
+    // New widgets go to the end of the tab order, so move each chip button to just before the Stop button.
     for (int i = 0; i < m_chips->count(); ++i) {
         QWidget *const chip = m_chips->itemAt(i)->widget();
         QList<QToolButton *> buttons = chip->findChildren<QToolButton *>();

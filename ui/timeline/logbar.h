@@ -18,27 +18,25 @@ class ActionRegistry;
 class LogSet;
 class MessageBar;
 
-/// The logs of a timeline, for its head row: a chip for each, the ways to add one, and the progress of
-/// reading. Its actions are "timeline.addLog" and "timeline.pasteLog".
+/// The log controls in the timeline's header: a removable chip per etcd log, an Add button, and a progress
+/// bar. It registers the actions "timeline.addLog" and "timeline.pasteLog".
 class LogBar final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LogBar)
 
 public:
-    /// Both are borrowed.
     LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
 
-    /// Tells of faults, and asks for what a log does not say. Put it into a layout below the head row. It
-    /// shows and hides itself.
+    /// The bar that reports problems with the logs and asks for missing details, such as a time zone. The
+    /// caller puts it into a layout below the header. It shows and hides itself.
     [[nodiscard]] MessageBar *messageBar() const { return m_message; }
     [[nodiscard]] QAction *addFileAction() const { return m_addFile; }
-    [[nodiscard]] QAction *pasteAction() const { return m_paste; } ///< it has no button
-    /// Warns of these; see TimelineExcerpt::foreignLogs.
+    [[nodiscard]] QAction *pasteAction() const { return m_paste; }
+    /// Shows a warning that these logs seem to come from another cluster.
     void setForeignLogs(const QStringList &paths);
 
-    /// Adds the text in the clipboard to `logs`, or the files that were copied. Returns why not, as a
-    /// sentence; empty if it did.
+    /// Adds the clipboard's text or copied files to `logs`. Returns an error message, or nothing on success.
     [[nodiscard]] static QString pasteInto(LogSet &logs);
 
 private:
@@ -60,7 +58,7 @@ private:
     QTimer m_clock;
     QStringList m_foreignLogs;
     QSet<QString> m_closedMessages;
-    QSet<QString> m_oldProblems; // from before the last reading; they do not hide its news
+    QSet<QString> m_oldProblems; // errors from before the last read; newer messages are shown first
 };
 
 } // namespace etcdscope

@@ -9,7 +9,7 @@ namespace etcdscope {
 class LogSet;
 struct LogFileFacts;
 
-/// The facts of one log, with fields for what the log does not tell: its member, its time zone and its year.
+/// Shows the details of one log, and lets the user enter what the log lacks: its member, time zone or year.
 /// It deletes itself when it is closed.
 class LogDialog final : public QDialog
 {
@@ -17,16 +17,16 @@ class LogDialog final : public QDialog
     Q_DISABLE_COPY_MOVE(LogDialog)
 
 public:
-    /// `logs` is borrowed. `index` is that of one of its sources().
+    /// `logs` is borrowed. `index` selects the log in logs.sources().
     LogDialog(LogSet &logs, size_t index, QWidget *parent);
 
     /// The name of a file, or of pasted text, in printable form.
     [[nodiscard]] static QString nameOf(const QString &path);
-    /// One fact a line.
+    /// Describes the log on several lines: its path, line counts, members, time range and problems.
     [[nodiscard]] static QString factsOf(const LogFileFacts &file);
-    /// Why the log gives nothing, or less than it has; empty if nothing is wrong.
+    /// Says why the log could not be read, or only in part. Empty if nothing is wrong.
     [[nodiscard]] static QString problemOf(const LogFileFacts &file);
-    /// What the user should say about the log; empty if it tells everything.
+    /// Says what is unclear about the log, such as its member, year or time zone. Empty if nothing is.
     [[nodiscard]] static QString questionOf(const LogFileFacts &file);
 };
 

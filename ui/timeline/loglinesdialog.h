@@ -16,15 +16,15 @@ namespace etcdscope {
 class LogSet;
 class SecretButton;
 
-/// Reads some lines of the logs again on a worker, and shows them. What may be a value or a secret is covered
-/// until the user asks for it. Closing it stops the reading, and deletes it.
+/// Rereads the matching log lines on a worker thread, and shows them. Possible values and secrets are masked
+/// until the user reveals them. Closing the dialog stops the reading and deletes the dialog.
 class LogLinesDialog final : public QDialog
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LogLinesDialog)
 
 public:
-    /// `logs` must have a digest, and is not used later. See quoteOfLogs().
+    /// logs.digest() must not be null. The dialog keeps no reference to `logs`. See quoteOfLogs().
     LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool wantsOnlyRequests, QWidget *parent);
     ~LogLinesDialog() override;
 

@@ -66,7 +66,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     QVBoxLayout *const column = newColumn(body);
     column->addWidget(m_text);
     column->addWidget(m_whyNot);
-    // The ranking scrolls by itself. With its preferred height, the page would scroll too.
+    // The ranking has its own scroll bar. Ignore its preferred height, or the whole page would scroll too.
     m_ranking->addWidget(m_requests);
     m_ranking->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_ranking->setMinimumHeight(10 * fontMetrics().height());
@@ -114,7 +114,7 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
 
     const EventText text = EventText::of(event);
     QStringList lines;
-    // A key, a name and the words of a log stay as they are.
+    // Capitalize the detail, unless it may begin with a key, a member's name or text from a log.
     const bool isVerbatim = event.kind == TimelineEvent::Kind::Panic ||
                             event.kind == TimelineEvent::Kind::LoggedProblem ||
                             (!event.key.isEmpty() && !event.isFolder) ||
@@ -123,7 +123,7 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
         lines += isVerbatim ? text.detail : text.detail.left(1).toUpper() + text.detail.mid(1);
     if (!text.sentence.isEmpty())
         lines += text.sentence;
-    // Only where it is certain which came first.
+    // Mention the next event only if it certainly began after this one, and within five minutes.
     constexpr qint64 soon = 5 * 60'000;
     if (next && event.hasCloseTime() && next->hasCloseTime() && next->earliest >= event.latest &&
         next->time() - event.time() <= soon) {

@@ -20,26 +20,26 @@ class PageStack;
 class PastKeys;
 class SlowRequestView;
 
-/// The page beside the list of a timeline: the selected event, a chosen time, or the slow requests of the
-/// span.
+/// The details pane beside the timeline's event list. It shows the selected event, a time chosen in the
+/// charts, or the slow requests of the visible time range.
 class MomentPage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MomentPage)
 
 public:
-    /// All are borrowed. `keys` is the action of the main button; it is null without a cluster.
+    /// All arguments are borrowed. `keys` is the action of the main button; it is null without a cluster.
     MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidget *parent);
 
-    /// `next` is the first event after it, or null.
+    /// `next` is the event that follows `event` in time, or null.
     void presentEvent(const TimelineEvent &event, const TimelineEvent *next);
-    /// The store was at a revision from `lowest` to `highest` then; 0 = not known.
+    /// At `time`, the cluster's revision was between `lowest` and `highest`; 0 = not known.
     void presentTime(qint64 time, qint64 lowest, qint64 highest);
-    /// `requests` is the span whose slow requests are ranked; 0 = there are no logs for it.
+    /// Ranks the slow requests in the span `requests`. An empty span means that no log covers the range.
     void presentSpan(TimeSpan requests, bool hasCharts);
-    /// Says why the main button is off. Empty = it is on, or the reason is obvious.
+    /// Shows why the "Keys at This Time" button is disabled. An empty `reason` hides the note.
     void setWhyNoKeys(const QString &reason);
-    /// Where the page stands in the place of the list, it has a way back.
+    /// Pass true if this pane replaces the event list, as in a narrow window. It then has a Back button.
     void setCoversList(bool coversList);
 
 signals:

@@ -43,7 +43,7 @@ void PastKeys::check()
     m_askedAt = now;
     m_asking = readHistorySpan(m_keys->store(), m_keys->feed().ranges().front(), m_oldest);
     m_asking.then(this, [this](const Result<HistorySpan> &span) {
-        // After an error the links stay, and time travel says what is wrong.
+        // Ignore an error: the revision links stay enabled, and the Time Travel page reports any failure.
         if (span && std::exchange(m_oldest, span->oldest) != span->oldest)
             emit changed();
     });

@@ -12,21 +12,21 @@ namespace etcdscope {
 class KeySpace;
 class Timeline;
 
-/// Knows whether the keys of a past moment can still be read.
+/// Tracks the oldest revision that is not compacted, to tell whether the keys of a past time can be shown.
 class PastKeys final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(PastKeys)
 
 public:
-    /// Both are borrowed, and null without a cluster.
+    /// `keys` and `timeline` are borrowed. Both are null without a cluster.
     PastKeys(KeySpace *keys, const Timeline *timeline, QObject *parent);
 
-    /// Asks where the history begins, which takes two small reads while that stays the same. Does nothing if
-    /// it has asked lately, unless the timeline has a new compaction or restore.
+    /// Requests the oldest available revision, which takes two small reads if it has not changed. Does so at
+    /// most every 30 s, unless the timeline has a new compaction or restore.
     void check();
-    /// Why the keys at `revision` cannot be shown; empty if they can. `revision` is that of `time`, or 0 if
-    /// it is not known.
+    /// Says why the keys at `revision` cannot be shown; empty if they can. `revision` is the cluster's
+    /// revision at `time`, or 0 if that is not known.
     [[nodiscard]] QString whyNot(qint64 revision, qint64 time) const;
 
 signals:

@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The lines around an event often explain it.
+/// Log lines within this many milliseconds of an event are shown too, because they often explain it.
 constexpr qint64 timeAroundLogEvent = 2'000;
 
 QString requestTimeText(double seconds)
@@ -40,7 +40,7 @@ QString requestText(const SlowRequestGroup &group)
     return group.folder.isEmpty() ? call : call + u' ' + shortName(group.folder);
 }
 
-/// Whether no request lies in one span and not in the other.
+/// Whether the time ranges of both filters contain the same slow requests.
 bool hasSameRequests(const LogDigest &digest, const LogFilter &one, const LogFilter &other)
 {
     const auto [earliestBegin, latestBegin] = std::minmax(one.begin, other.begin);
@@ -116,7 +116,7 @@ void SlowRequestView::setEvent(const TimelineEvent &event)
     LogFilter filter{.begin = event.earliest, .end = std::max(event.latest, event.end)};
     const bool isOfRequests = event.kind == TimelineEvent::Kind::SlowRequests;
     if (isOfRequests) {
-        // The timeline may know a member by its name where the log has only its id.
+        // The event may have the member's name while the log has only its ID. Filter by what the log has.
         filter.member = event.member;
         const std::shared_ptr<const LogDigest> digest = m_logs.digest();
         if (digest && !digest->kept.members.contains(event.member)) {
@@ -142,7 +142,7 @@ void SlowRequestView::choose(const LogFilter &filter, bool isOfRequests)
 {
     if (m_filter == filter && m_isOfRequests == isOfRequests)
         return;
-    // A span that follows the present moves all the time. Its rows stay until the new ones are there.
+    // A live time range moves constantly. To avoid flicker, keep the old rows until the new ranking arrives.
     const bool isMoved =
         m_filter && m_isOfRequests && isOfRequests && m_filter->member.isEmpty() && filter.member.isEmpty();
     const bool isSame = isMoved && m_digest && hasSameRequests(*m_digest, *m_filter, filter);
@@ -168,7 +168,7 @@ void SlowRequestView::rank()
     if (!hasTable)
         return present({});
     if (m_count == 0)
-        m_summary->clear(); // not "none" before that is known
+        m_summary->clear(); // do not say "No slow requests" before the ranking is ready
     m_call = onWorker(
         this, [digest = m_digest, filter = *m_filter] { return rankSlowRequests(*digest, filter); },
         [this](SlowRequestRanking ranking) { present(std::move(ranking)); });
@@ -216,7 +216,7 @@ void SlowRequestView::present(SlowRequestRanking ranking)
         m_count += group.count;
         m_seconds += group.seconds;
     }
-    std::vector<ListGroup> parts(2); // "All others" stays last in any order
+    std::vector<ListGroup> parts(2); // "All others" has its own group, so it always sorts last
     for (size_t row = 0; row < m_ranking.groups.size(); ++row)
         parts.front().rows.push_back(QByteArray::number(row));
     if (m_ranking.others.count > 0)
@@ -255,7 +255,7 @@ ListCell SlowRequestView::cellOf(const QByteArray &id, int column) const
         return {.text = requestTimeText(group.seconds),
                 .share = m_seconds > 0 ? group.seconds / m_seconds : 0,
                 .sortValue = group.seconds};
-    // A blank second line keeps these level with the figure above the bar.
+    // A blank second line aligns these numbers with the Total column, whose second line is a bar.
     if (column > 0)
         return {.text = column == 1 ? formatNumber(group.count) : requestTimeText(group.slowestSeconds),
                 .second = u" "_s,

@@ -22,21 +22,20 @@ class GroupedList;
 class LogSet;
 class NoteLine;
 
-/// The slow requests of one event or span, by client, call and folder, and the way to their lines in the
-/// logs. It follows the logs by itself. It has no title and no margins around its table.
+/// Ranks the slow requests of one event or time range by client, method and folder, and has a button that
+/// shows their log lines. It updates itself when the logs change. It has no title and no table margins.
 class SlowRequestView final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SlowRequestView)
 
 public:
-    /// `logs` is borrowed.
     explicit SlowRequestView(LogSet &logs, QWidget *parent = nullptr);
     ~SlowRequestView() override;
 
-    /// For any event that has a `file`. Of other kinds than SlowRequests it offers only the lines.
+    /// The event must come from a log. Unless its kind is SlowRequests, only the log lines button is shown.
     void setEvent(const TimelineEvent &event);
-    /// The requests of all members. The same event or span again costs nothing.
+    /// Shows the slow requests of all members. Setting the same span again does nothing.
     void setSpan(TimeSpan span);
 
 private:
@@ -49,14 +48,14 @@ private:
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
 
     LogSet &m_logs;
-    std::shared_ptr<const LogDigest> m_digest; // that is ranked
+    std::shared_ptr<const LogDigest> m_digest; // the digest from which m_ranking is computed
     std::optional<LogFilter> m_filter;
     bool m_isOfRequests = true;
     SlowRequestRanking m_ranking;
-    qint64 m_count = 0; // of all requests in the ranking
+    qint64 m_count = 0; // the number of requests in m_ranking
     double m_seconds = 0;
     Call<void> m_call;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; // only while the logs are read again
+    std::shared_ptr<std::atomic<bool>> m_isCancelled; // null unless rereadAndRank() is running
     QLabel *m_summary;
     NoteLine *m_incomplete;
     GroupedList *m_list;

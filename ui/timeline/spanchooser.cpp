@@ -17,7 +17,7 @@ namespace {
 constexpr std::array spanMinutes{15, 90, 6 * 60, 24 * 60, 7 * 24 * 60, 0};
 constexpr qint64 spanMinute = 60'000;
 
-/// Events at the very ends would have half a mark.
+/// Widens the span by 1 % at each end, so that the marks of the first and last events are not cut in half.
 TimeSpan withSpanMargins(TimeSpan span)
 {
     const qint64 margin = std::max<qint64>((span.end - span.begin) / 100, 1'000);
@@ -56,7 +56,7 @@ TimeSpan SpanChooser::spanOf(const TimelineSources &sources) const
     const TimeSpan whole = wholeSpanOf(sources);
     if (!m_isLive)
         return withSpanMargins(whole);
-    // The seconds since the last answer are no time in which nobody looked.
+    // End at the last status poll if it is recent, or the seconds since then would be drawn as a gap.
     constexpr qint64 betweenAnswers = 15'000;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const bool isCurrent = whole.end > now - betweenAnswers && (whole.end <= now || m_minutes == 0);

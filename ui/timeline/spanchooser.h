@@ -15,8 +15,8 @@ namespace etcdscope {
 
 class MenuButton;
 
-/// Which span a timeline shows: the last minutes or hours, everything, or that of the logs. Spans that the
-/// user has dragged lie on top of that choice, and are left one by one.
+/// Chooses the timeline's time range: the last minutes or hours, all time, or the range of the logs. Dragging
+/// in the charts pushes a zoomed range onto a stack, and zoomOut() pops it.
 class SpanChooser final : public QObject
 {
     Q_OBJECT
@@ -27,26 +27,27 @@ public:
     SpanChooser(bool isLive, QWidget *parent);
 
     [[nodiscard]] QWidget *button() const;
-    /// No earlier than what is known, so that the first minutes fill the axis. Both 0 if there is nothing.
+    /// The range to show; empty without a cluster and logs. A live range does not start before the oldest
+    /// data, so that a short recording fills the axis.
     [[nodiscard]] TimeSpan spanOf(const TimelineSources &sources) const;
     [[nodiscard]] bool endsNow() const;
     [[nodiscard]] bool isDragged() const { return !m_dragged.empty(); }
 
     void choose(TimeSpan span);
-    /// Leaves the span of the last choose().
+    /// Returns to the range before the last zoomTo().
     void goBack();
-    /// Chooses the shortest span that reaches from `time` to now, unless the present one does.
+    /// Keeps the chosen duration if it includes `time`, or else picks the shortest that does. Ends any zoom.
     void reachBackTo(qint64 time);
-    /// Call this when other logs have been read. Widens or moves the span so that they can be seen.
+    /// Widens or moves the range so that the logs are visible. Call it after the set of logs has changed.
     void followLogs(const TimelineSources &sources);
 
-    /// The length of the choice in minutes; 0 = everything.
+    /// The chosen duration in minutes; 0 = all time.
     [[nodiscard]] int minutes() const { return m_minutes; }
-    /// A length that is not on offer is ignored.
+    /// Ignores a duration that the menu does not offer.
     void setMinutes(int minutes);
 
 signals:
-    /// Not emitted by followLogs().
+    /// Not emitted by adjustToLogs().
     void changed();
 
 private:

@@ -42,7 +42,7 @@ std::vector<TimeAxis::Tick> TimeAxis::ticks(double distance) const
     const qint64 step =
         roundSecondsFrom(double(span.end - span.begin) / 1'000 * distance / std::max(right - left, 1.0));
     const QDateTime begin = QDateTime::fromMSecsSinceEpoch(span.begin);
-    // Counted on the wall clock, so that ticks stay round over a change of summer time.
+    // Step in wall-clock time, so that the ticks stay on round times across a DST change.
     QDateTime wall(begin.date(), QTime(0, 0), QTimeZone::utc());
     wall = wall.addSecs(begin.time().msecsSinceStartOfDay() / 1'000 / step * step);
     std::vector<Tick> ticks;

@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-/// Lays a span of time over the pixels from `left` to `right`.
+/// Maps a time span linearly to the pixels from `left` to `right`.
 struct TimeAxis
 {
     struct Tick
@@ -22,7 +22,7 @@ struct TimeAxis
     double left = 0;
     double right = 1;
 
-    /// Both stay within the axis.
+    /// Both conversions clamp their result to the axis.
     [[nodiscard]] double xOf(qint64 time) const;
     [[nodiscard]] qint64 timeAt(double x) const;
     /// Round local times that are at least about `distance` pixels apart. Midnight is labelled with its date.

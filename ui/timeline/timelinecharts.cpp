@@ -29,10 +29,10 @@ namespace {
 struct ChartKindFacts
 {
     TimelineChart::Kind kind;
-    const char *name; ///< as it is stored
+    const char *name; ///< the name in the saved page state
 };
 
-/// In the order in which they are shown until the user chooses.
+/// The default order of the charts, until the user chooses another.
 constexpr std::array chartKindFacts{ChartKindFacts{TimelineChart::Kind::DatabaseSize, "database"},
                                     ChartKindFacts{TimelineChart::Kind::WrittenBytes, "written"},
                                     ChartKindFacts{TimelineChart::Kind::SlowestRequest, "slowest"},
@@ -48,7 +48,7 @@ const ChartKindFacts &factsOfChart(TimelineChart::Kind kind)
     return *std::ranges::find(chartKindFacts, kind, &ChartKindFacts::kind);
 }
 
-/// The point that covers `time`, or else one that misses it by at most `reach`.
+/// The point whose span contains `time`, or else a point at most `reach` milliseconds away, or else null.
 const TimelineChart::Point *chartPointAt(const TimelineChart::Line &line, qint64 time, qint64 reach)
 {
     const auto after = std::ranges::partition_point(
@@ -135,8 +135,6 @@ int TimelineCharts::points() const
     return std::max(int(axis().right - axis().left) / pixelsInStep, 50);
 }
 
-// --- what is drawn ---
-
 void TimelineCharts::rebuild()
 {
     m_rows.clear();
@@ -157,7 +155,7 @@ void TimelineCharts::rebuild()
         if (row.highest)
             m_rows.push_back(row);
     }
-    for (size_t row = 0; row < m_rows.size(); ++row) // first, because namesWidth() depends on all
+    for (size_t row = 0; row < m_rows.size(); ++row) // set all titles first: namesWidth() reads them
         m_names[row]->setWords(EventText::titleOf(m_rows[row].chart->kind));
     for (size_t row = 0; row < m_names.size(); ++row) {
         MenuButton &name = *m_names[row];
@@ -176,7 +174,7 @@ void TimelineCharts::rebuild()
 
 void TimelineCharts::placeMarks()
 {
-    // Making the words of thousands of events would take too long.
+    // Cache the severity per kind of event, because EventText::of() is too slow for thousands of events.
     std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, Severity> severities;
     const std::vector<TimelineEvent> &events = m_excerpt->events;
     const TimeAxis line = axis();
@@ -190,7 +188,7 @@ void TimelineCharts::placeMarks()
         if (isNew)
             known->second = EventText::of(event).severity;
         const double x = line.xOf(event.time());
-        // A count needs more room than a glyph.
+        // Start a new mark if the last one is far enough away. A mark with a count is wider than an icon.
         if (m_marks.empty() ||
             x - m_marks.back().x >= distance * (m_marks.back().last > m_marks.back().first ? 1.6 : 1.2))
             m_marks.push_back({x, i, i, known->second});
@@ -218,8 +216,6 @@ void TimelineCharts::resizeEvent(QResizeEvent *)
     rebuild();
 }
 
-// --- the cursor ---
-
 qint64 TimelineCharts::cursorTime() const
 {
     const qint64 time = m_drag ? m_drag->end : m_hoverTime != 0 ? m_hoverTime : m_chosenTime;
@@ -234,7 +230,7 @@ const TimelineEvent *TimelineCharts::selectedEvent() const
     return found == m_excerpt->events.end() ? nullptr : &*found;
 }
 
-/// Of the member of the selected event, or else of the member with the highest peak.
+/// Prefers the line of the selected event's member, and otherwise the line with the highest peak.
 TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
 {
     constexpr qint64 fresh = 7'000;
@@ -274,7 +270,7 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
         readout.note = member.isEmpty() ? tr("highest") : tr("highest, of %1").arg(member);
     else if (!member.isEmpty())
         readout.note = tr("of %1", "a member").arg(member);
-    // While no member answers, the last reading must not pass for the present.
+    // If the newest sample is old, as when no member answers, add its time so it does not look current.
     if (!showsPeak && time == 0 && readout.point && m_excerpt->span.end - readout.point->span.end > fresh)
         readout.note =
             (readout.note + u' ' + tr("at %1", "a time").arg(momentText(readout.point->span.end))).trimmed();
@@ -310,8 +306,6 @@ void TimelineCharts::describe()
     setAccessibleDescription(lines.join(u'\n'));
     update();
 }
-
-// --- the mouse ---
 
 const TimelineCharts::Mark *TimelineCharts::markAt(const QPointF &place) const
 {
@@ -370,7 +364,7 @@ void TimelineCharts::mousePressEvent(QMouseEvent *event)
     m_drag.reset();
     if (event->button() == Qt::LeftButton)
         m_pressX = x;
-    else if (event->button() == Qt::RightButton) // for the context menu
+    else if (event->button() == Qt::RightButton) // the context menu acts on the clicked time
         emit timeChosen(axis().timeAt(x));
 }
 
@@ -391,7 +385,7 @@ void TimelineCharts::mouseReleaseEvent(QMouseEvent *event)
     if (const std::optional<TimeSpan> drag = std::exchange(m_drag, {})) {
         emit spanChosen({std::min(drag->begin, drag->end), std::max(drag->begin, drag->end)});
     } else if (const Mark *const mark = markAt(event->position())) {
-        // Each further click on a count goes to its next event.
+        // Repeated clicks on a mark of several events cycle through these events.
         size_t next = mark->first;
         for (size_t i = mark->first; i < mark->last; ++i)
             next = m_excerpt->events[i].id == m_selected ? i + 1 : next;
@@ -406,8 +400,6 @@ void TimelineCharts::leaveEvent(QEvent *)
     m_hoverTime = 0;
     describe();
 }
-
-// --- the keyboard ---
 
 void TimelineCharts::moveCursor(qint64 time, bool extends)
 {

@@ -21,9 +21,9 @@ namespace etcdscope {
 
 class MenuButton;
 
-/// A few charts and the marks of events on one time axis, with one cursor. The cursor follows the mouse, and
-/// otherwise rests at the chosen time or at the selected event. The owner decides what is selected and
-/// chosen.
+/// Draws a few charts and the marks of events on one time axis, with one cursor. The cursor follows the
+/// mouse, and otherwise stays at the chosen time or the selected event. The owner sets both with
+/// setSelection().
 ///
 /// Left, Right, Home and End choose a time, and with Shift a span, which Enter confirms. Page Up and Page
 /// Down go from event to event.
@@ -37,14 +37,14 @@ public:
 
     /// `isLive`: the span ends now.
     void setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt, bool isLive);
-    /// `event` is an id and `time` the place of the cursor; 0 = none.
+    /// `event` is the selected event's ID, and `time` is the cursor's position; 0 = none.
     void setSelection(quint64 event, qint64 time);
-    /// At most four.
+    /// `count` is limited to four.
     void setMaxCharts(int count);
-    /// The names of all kinds of chart. The first that have data are shown.
+    /// The names of all chart kinds, by priority. The first charts in this order that have data are shown.
     [[nodiscard]] QStringList order() const;
     void setOrder(const QStringList &names);
-    /// How many points of a line are worth drawing.
+    /// How many points per line the current width can usefully show.
     [[nodiscard]] int points() const;
     [[nodiscard]] TimeAxis axis() const;
 
@@ -52,7 +52,7 @@ signals:
     void eventChosen(quint64 id);
     void timeChosen(qint64 time);
     void spanChosen(etcdscope::TimeSpan span);
-    /// Enter was pressed without a span.
+    /// Enter was pressed while no time range was being selected.
     void activated();
 
 protected:
@@ -72,7 +72,7 @@ private:
         ChartScale scale = {};
         const TimelineChart::Line *highest = nullptr;
     };
-    /// What stands at the left of a chart.
+    /// The value and the caption that are shown to the left of a chart.
     struct Readout
     {
         const TimelineChart::Line *line = nullptr;
@@ -80,7 +80,7 @@ private:
         QString value = {};
         QString note = {};
     };
-    /// The events from `first` to `last` of the excerpt, which are too close for marks of their own.
+    /// One mark for the excerpt's events `first` to `last`. Events that are close together share a mark.
     struct Mark
     {
         double x = 0;
@@ -114,7 +114,7 @@ private:
 
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
     std::vector<TimelineChart::Kind> m_order;
-    std::vector<Row> m_rows; // point into m_excerpt
+    std::vector<Row> m_rows; // the rows hold pointers into m_excerpt
     std::vector<Mark> m_marks;
     std::vector<MenuButton *> m_names;
     size_t m_maxCharts = 4;
@@ -123,7 +123,7 @@ private:
     qint64 m_chosenTime = 0;
     qint64 m_hoverTime = 0;
     std::optional<double> m_pressX;
-    std::optional<TimeSpan> m_drag; // from where it began, so it may run backwards
+    std::optional<TimeSpan> m_drag; // `begin` is where the drag started, so it may exceed `end`
 };
 
 } // namespace etcdscope

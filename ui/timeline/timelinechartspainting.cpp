@@ -28,7 +28,7 @@ double middleOfPoint(const TimeAxis &axis, const TimelineChart::Point &point)
     return (axis.xOf(point.span.begin) + axis.xOf(point.span.end)) / 2;
 }
 
-/// The line is interrupted where nothing is known.
+/// Draws one line of a chart, with gaps where there are no samples.
 void drawTimelineLine(QPainter &painter, const TimelineChart::Line &line, const TimeAxis &axis,
                       const QRectF &plot, const ChartScale &scale, int strokes)
 {
@@ -82,7 +82,7 @@ TimeAxis TimelineCharts::axis() const
 void TimelineCharts::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.setLayoutDirection(Qt::LeftToRight); // as time goes
+    painter.setLayoutDirection(Qt::LeftToRight); // time always runs from left to right
     painter.fillRect(rect(), palette().base());
     paintBands(painter);
     if (cursorTime() != 0)
@@ -110,7 +110,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
         colour.setAlpha(alpha);
         return colour;
     };
-    // Opaque, because each member raises the same alarm.
+    // The alarm bands are opaque: several members raise the same alarm, and translucent bands would add up.
     for (const TimelineEvent &event : m_excerpt->events) {
         if (event.kind == TimelineEvent::Kind::AlarmRaised && event.latest != 0)
             painter.fillRect(band({event.time(), extentOf(event).end}, 2),
@@ -122,7 +122,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
         const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
         const QRectF place = band(span, 1);
         painter.fillRect(place.adjusted(0, marksArea().top(), 0, 0), brush);
-        // The words go into the first hatched chart that has no words for its quota.
+        // Put the label into the topmost hatched chart without a quota label, or else among the marks.
         double wordsY = marksArea().center().y();
         for (size_t row = m_rows.size(); row-- > 0;) {
             if (isLogged && m_rows[row].chart->kind == TimelineChart::Kind::SlowestRequest)

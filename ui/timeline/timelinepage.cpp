@@ -80,7 +80,7 @@ TimelinePage::TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &reg
 
 TimelinePage::~TimelinePage()
 {
-    // These borrow from the recorder, which would go first.
+    // These children borrow the logs and the timeline, so disconnect and delete them before anything else.
     m_logs.disconnect(this);
     m_list->disconnect(this);
     delete m_parts;
@@ -218,8 +218,6 @@ void TimelinePage::restoreState(const QJsonObject &state)
     m_span->setMinutes(state[u"minutes"].toInt(-1));
 }
 
-// --- showing ---
-
 TimelineSources TimelinePage::sources() const
 {
     return m_recorder ? m_recorder->sources() : TimelineSources{.logs = m_digest.get()};
@@ -243,7 +241,7 @@ void TimelinePage::refresh()
         m_digest = m_logs.digest();
         m_span->followLogs(sources());
         if (m_list->selected() && m_list->selected()->source == TimelineEvent::Source::Log)
-            m_list->select(0); // its id may now be that of another event
+            m_list->select(0); // event IDs can change when the logs are read again
     }
     m_past->check();
     const TimelineSources from = sources();
@@ -264,7 +262,7 @@ void TimelinePage::refresh()
     showSelection();
 }
 
-/// Says how much is known. "Nothing has happened" is only said of a time in which somebody looked.
+/// Updates "recorded since" and the empty list's text, which says "No events since" only for observed time.
 void TimelinePage::showRecording()
 {
     const std::vector<TimeSpan> none;
@@ -292,8 +290,8 @@ void TimelinePage::showRecording()
         m_list->setEmptyText(tr("No logs added"), aboutLogs, addLog);
 }
 
-/// The part of the span that logs cover. Each other span has the logs read again, so one that moves with the
-/// time moves by whole minutes.
+/// The part of the visible range that the logs cover. A live range is rounded to whole minutes, because each
+/// change of the range makes the slow requests be ranked again.
 TimeSpan TimelinePage::spanOfRequests() const
 {
     const TimeSpan logs = wholeSpanOf({.logs = m_digest.get()});
@@ -317,11 +315,11 @@ void TimelinePage::showSelection()
     m_revision = event && event->firstRevision != 0 ? event->firstRevision
                  : !event || event->hasCloseTime()  ? then.lowest
                                                     : 0;
-    // The first revision of such an event has changed keys already, and they may be wanted back.
+    // Such an event's first revision already changed keys, so offer the revision before it for recovery.
     const bool isBefore = event && isChangeOfKeys(*event);
     if (isBefore)
         m_revision = std::max<qint64>(event->firstRevision - 1, 0);
-    // The restore page also helps after a compaction: it offers to open a snapshot.
+    // Restore Namespace stays enabled after a compaction, because its page then offers to open a snapshot.
     const bool offersRestore = event && event->kind == TimelineEvent::Kind::NamespaceDeleted;
     if (m_keys)
         m_keys->setText(offersRestore ? tr("Restore &Namespace…")
@@ -347,8 +345,6 @@ void TimelinePage::showSelection()
         m_page->presentSpan(spanOfRequests(), !m_excerpt->charts.empty());
     }
 }
-
-// --- acting ---
 
 void TimelinePage::chooseTime(qint64 time)
 {
@@ -412,7 +408,7 @@ void TimelinePage::resizeEvent(QResizeEvent *)
     m_reportButton->setToolButtonStyle(width() < digitsForWords * fontMetrics().horizontalAdvance(u'0')
                                            ? Qt::ToolButtonIconOnly
                                            : Qt::ToolButtonTextBesideIcon);
-    // The first time, the parts get their size after this page.
+    // Queued, because on the first resize the child widgets get their size only after this event.
     QMetaObject::invokeMethod(
         this,
         [this] {

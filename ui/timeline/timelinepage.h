@@ -32,35 +32,35 @@ class SpanChooser;
 class TimelineCharts;
 class TimelineRecorder;
 
-/// Events below a few charts, on one time axis and with one cursor. It does nothing while it is hidden.
-/// setFocus() goes to the events. Esc goes one step back: to the list, to the span before, to no selection.
+/// The timeline: charts above a list of events, with a shared cursor. It is not updated while it is hidden.
+/// setFocus() focuses the list. Each Esc undoes one step: it closes the details, zooms out, or deselects.
 class TimelinePage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TimelinePage)
 
 public:
-    /// The timeline of a cluster. All arguments are borrowed. `parent` owns reportAction(),
-    /// so that choosing it does not bring this page to the front.
+    /// The timeline of a cluster. All arguments are borrowed. `parent` owns reportAction(), because
+    /// triggering an action from a menu brings the action's owner to the front.
     TimelinePage(OpenTabs &openTabs, Session &session, SessionObservers &observers, ActionRegistry &registry,
                  QWidget *parent = nullptr);
-    /// Logs alone. Both are borrowed.
+    /// A timeline of logs only, without a cluster. All arguments are borrowed.
     TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
     ~TimelinePage() override;
 
-    /// What the charts and the list show now.
+    /// The time range that the charts and the list show now.
     [[nodiscard]] TimeSpan span() const { return m_excerpt->span; }
-    /// Makes the span reach from `time` to now.
+    /// Widens the time range if necessary, so that it covers `time` to now.
     void reachBackTo(qint64 time);
-    /// "Save Report…": of span(), or of all times while the page is hidden.
+    /// "Save Report…". The report covers span(), or all time if the page is hidden.
     [[nodiscard]] QAction *reportAction() const { return m_report; }
 
-    /// Takes a control, and puts it first in the head row.
+    /// Takes ownership of `control`, and inserts it at the start of the header row.
     void addToHead(QWidget *control);
-    /// For the owner's use.
+    /// A message bar below the header, which only the page's owner fills.
     [[nodiscard]] MessageBar &notice() const { return *m_notice; }
 
-    /// The span and the charts that the user has chosen; empty if they are the usual ones.
+    /// The time range and the chart order that the user has chosen; empty if both are the defaults.
     [[nodiscard]] QJsonObject saveState() const;
     void restoreState(const QJsonObject &state);
 
@@ -92,10 +92,10 @@ private:
     SessionObservers *const m_observers = nullptr;
     TimelineRecorder *const m_recorder = nullptr;
     LogSet &m_logs;
-    std::shared_ptr<const LogDigest> m_digest; // that is shown
+    std::shared_ptr<const LogDigest> m_digest; // the parsed logs that the page shows
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
-    qint64 m_chosenTime = 0; // in place of a selected event
-    qint64 m_revision = 0;   // of either
+    qint64 m_chosenTime = 0; // the time chosen in the charts; 0 if an event is selected
+    qint64 m_revision = 0;   // the revision to open for the selected event or the chosen time
     QJsonObject m_usualState;
     QTimer m_timer;
 

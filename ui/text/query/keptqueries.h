@@ -13,10 +13,10 @@ class Preferences;
 struct KeptQuery
 {
     QString name = {};
-    QueryText text = {}; ///< with its numbers in English
+    QueryText text = {}; ///< numbers are in English notation, whatever the UI language
 };
 
-/// The queries that the user has kept for a connection, in the order of their names.
+/// The saved queries of a connection, sorted by name.
 [[nodiscard]] QList<KeptQuery> keptQueries(const Preferences &preferences);
 
 } // namespace etcdscope

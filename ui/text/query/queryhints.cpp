@@ -49,7 +49,7 @@ QString withOtherSubject(const Query &query, const QuerySubject &field, const QS
     return text;
 }
 
-/// Proposes `text` unless it has a mistake of its own.
+/// Returns a hint with `sentence`. It also suggests `text` as a new query, if `text` is a valid condition.
 QueryHint hintWithQuery(const QString &sentence, const Query &query, const QString &text)
 {
     const Query proposed(QueryText{.pattern = {text}, .numbers = query.text().numbers});
@@ -58,7 +58,7 @@ QueryHint hintWithQuery(const QString &sentence, const Query &query, const QStri
     return {sentence, {shownQueryText(text)}, {text}};
 }
 
-/// The fact that a column with this title shows, in English or in the language of the window.
+/// Maps a column title, English or translated, to its metadata field: "Size" gives @size. Empty if unknown.
 QList<QuerySubject> factsTitled(const QString &title)
 {
     using enum QuerySubject::Kind;
@@ -90,7 +90,7 @@ QueryHint missingFieldHint(const Query &query, const QueryTally &tally, const Qu
     return hint;
 }
 
-/// A table shows names without their prefix, so `@key = n1` is a likely try.
+/// Suggests `@key ~ n1` for `@key = n1`. Tables hide a key's prefix, so users tend to leave it out.
 QList<QueryHint> wholeNameHints(const Query &query)
 {
     const std::vector<QueryToken> &tokens = query.tokens();
@@ -105,7 +105,7 @@ QList<QueryHint> wholeNameHints(const Query &query)
     return {};
 }
 
-/// Folders and kubectl have the plural, so `@kind = pods` is a likely try.
+/// Suggests "Pod" for `@kind = pods`. Users tend to type the plural, as in kubectl and in the key names.
 QList<QueryHint> unknownKindHints(const Query &query, const QueryNode &node, const FieldCatalog &seen)
 {
     QList<QueryHint> hints;
@@ -113,7 +113,7 @@ QList<QueryHint> unknownKindHints(const Query &query, const QueryNode &node, con
         hints += unknownKindHints(query, child, seen);
     if (node.kind != QueryNode::Kind::Equal || node.subject.kind != QuerySubject::Kind::ObjectKind)
         return hints;
-    // The span of a list with one value includes its bracket.
+    // Find the literal's own token, because the node of a one-item list also spans the closing bracket.
     QuerySpan literal;
     for (const QueryToken &token : query.tokens()) {
         if (token.kind == QueryToken::Kind::Literal && token.span.end <= node.span.end)
@@ -135,12 +135,12 @@ bool comparesSecretData(const QueryNode &node, const FieldCatalog &seen)
             node.children, [&seen](const QueryNode &child) { return comparesSecretData(child, seen); });
     if (node.kind == QueryNode::Kind::Has || node.subject.path.value(0).toLower() != "data")
         return false;
-    // The catalog has the contents of every field but those that are masked.
+    // The catalog omits the contents of masked fields, so a field without any contents is a Secret's data.
     const FieldCatalog::Field field = seen.find(node.subject.path);
     return field.count > 0 && field.values.isEmpty() && !field.hasMoreValues && !field.hasFields;
 }
 
-/// For plain text that nearly is a condition, such as `status: active`.
+/// Returns a hint if a plain-text search looks like a mistyped condition, such as `status: active`.
 QList<QueryHint> plainTextHints(const Query &query)
 {
     static const QRegularExpression sign(QStringLiteral(": |=|\\s[<>~]"));

@@ -52,7 +52,7 @@ QString textAt(const Query &query, QuerySpan span)
     return query.text().pattern.text.mid(span.begin, span.end - span.begin);
 }
 
-/// Works on the digits, because a double would round them.
+/// Inserts the locale's thousands separators. It edits the string, because a double would lose digits.
 QString groupedNumber(const std::string &number)
 {
     const QLocale locale;
@@ -62,7 +62,7 @@ QString groupedNumber(const std::string &number)
     while (end < text.size() && text[end].isDigit())
         ++end;
     text.replace(u'.', locale.decimalPoint());
-    // Values are shown as they are stored, so a German 3.142 would look like a fraction.
+    // Do not turn 3142 into the German "3.142". Next to raw stored values, that would look like a decimal.
     if (end - first <= 6 && locale.groupSeparator() == u".")
         return shortened(text);
     for (end -= 3; end > first; end -= 3)
@@ -420,7 +420,7 @@ QString querySkippedSentence(const QueryTally &tally)
                            nullptr, pluralCount(tally.appsUnread));
     if (tally.lackingFacts > 0)
         sentences += unknownFactsSentence(tally);
-    // A long query could fill the page with them.
+    // Limit the remarks, because a long query could produce enough of them to fill the page.
     constexpr qsizetype maxRemarks = 3;
     QStringList remarks;
     for (const QueryRemark &remark : tally.remarks)

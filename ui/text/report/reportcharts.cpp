@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Lays the drawing out from the top down.
+/// Builds the drawing of a report's charts, from top to bottom: legend, charts, event marks, time axis.
 class ChartLayout final
 {
     Q_DECLARE_TR_FUNCTIONS(ReportCharts)
@@ -54,7 +54,7 @@ private:
     using Ink = ReportDocument::Ink;
     using Kind = ReportDocument::Shape::Kind;
 
-    /// Events that are too near for marks of their own share one. They are counted from 1.
+    /// One mark for the events `first` to `last`, counted from 1. Events that are close together share it.
     struct Mark
     {
         double x = 0;
@@ -216,7 +216,7 @@ private:
         const TimelineChart::Point *former = nullptr;
         for (const TimelineChart::Point &point : line.points) {
             const double y = yOf(point.value, scale);
-            // A line begins a little early, so that a single reading is visible.
+            // Start a new line after a gap. It begins 2 px early, so that even a single sample is visible.
             if (!former || point.span.begin > former->span.end + 1)
                 add(Kind::Line, lineInk(line.member), QList{QPointF(xOf(point.span.begin) - 2, y)});
             m_drawing.shapes.back().points << QPointF(xOf(point.span.begin), y)
@@ -232,7 +232,7 @@ private:
         addText(Kind::BoldText, Ink::Text, {left, top - 7}, tr("Events, by their numbers"));
         addBackground(top, m_y);
         for (const Mark &mark : m_marks) {
-            // The shape tells the severity too, for print in black and white.
+            // Each severity also has its own shape, for black-and-white printing.
             QList<QPointF> shape =
                 mark.ink == Ink::Critical  ? QList<QPointF>{{-6, -6}, {6, -6}, {6, 6}, {-6, 6}, {-6, -6}}
                 : mark.ink == Ink::Warning ? QList<QPointF>{{0, -7}, {7, 6}, {-7, 6}}

@@ -12,8 +12,8 @@ struct TimelineEvent;
 
 [[nodiscard]] ReportDocument::Ink inkOf(const TimelineEvent &event);
 
-/// The charts of the timeline on one time axis, with hatching where nobody looked. Below them each event has
-/// a mark, with its number in the list of events. Requires a span that is not empty.
+/// Draws the timeline's charts on one time axis, with unobserved periods hatched. Below them, each event has
+/// a mark with its number in the event list. The timeline's span must not be empty.
 [[nodiscard]] ReportDocument::Drawing chartsOf(const ReportFacts &facts);
 
 } // namespace etcdscope

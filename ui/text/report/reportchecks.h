@@ -8,7 +8,6 @@
 
 namespace etcdscope {
 
-/// Adds the verdict and a table of its checks.
 void addCheckSection(ReportDocument &document, const Health &health, const ClusterState &state);
 
 /// Adds the fields "health" and "checks", whose names and values scripts rely on.

@@ -12,11 +12,11 @@
 
 namespace etcdscope {
 
-/// What a report says, in no format. Every text is plain and may have any character, so a writer passes each
-/// through publishedText() and then escapes it.
+/// The content of a report, independent of the output format. Its texts are unescaped and may contain any
+/// character, so each format's writer must pass them through publishedText() and then escape them.
 struct ReportDocument
 {
-    /// What a colour means. A writer chooses the colour.
+    /// The role of a colour. Each output format chooses the actual colour.
     enum class Ink { Text, Muted, Grid, Ground, Good, Warning, Critical, Line1, Line2, Line3, Line4, Line5 };
 
     struct Heading
@@ -33,15 +33,15 @@ struct ReportDocument
     {
         QString title = {};
         bool isNumber = false;
-        bool isProse = false; ///< takes the room that the others leave
+        bool isProse = false; ///< the column gets the width that the other columns leave
     };
     struct Table
     {
         std::vector<Column> columns = {};
         QList<QStringList> rows = {}; ///< each has a cell for every column
-        QList<Ink> inks = {};         ///< one for each row, or none
+        QList<Ink> inks = {};         ///< the colour of each row; may be empty
     };
-    /// In pixels from the top left.
+    /// One element of a drawing. Its points are in pixels from the top left corner.
     struct Shape
     {
         enum class Kind {
@@ -50,7 +50,7 @@ struct ReportDocument
             DottedLine,
             Area,
             Hatching,
-            // The one point is on the baseline.
+            // The text kinds below have a single point: the anchor on the text's baseline.
             Text,
             BoldText,
             CentredText,
@@ -60,7 +60,7 @@ struct ReportDocument
         Kind kind = Kind::Line;
         Ink ink = Ink::Text;
         QList<QPointF> points = {};
-        QString text = {}; ///< of a line or an Area: its tooltip
+        QString text = {}; ///< the text to draw; for a line or an Area, the tooltip
     };
     struct Drawing
     {
@@ -69,9 +69,9 @@ struct ReportDocument
         QString title = {};
         QSize size = {};
         std::vector<Shape> shapes = {};
-        Table inWords = {};       ///< for a format without pictures
-        QString description = {}; ///< in sentences, in place of both `title` and `inWords`
-        bool keepsSize = false;   ///< otherwise it is stretched to the width of the page
+        Table inWords = {};       ///< replaces the drawing in a format without pictures
+        QString description = {}; ///< text alternative; overrides `title` and `inWords`
+        bool keepsSize = false;   ///< false = stretch the drawing to the page width
     };
 
     void addHeading(int level, const QString &text, Ink ink = Ink::Text)

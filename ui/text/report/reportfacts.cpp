@@ -36,8 +36,8 @@ struct ReportTimeText
     Q_DECLARE_TR_FUNCTIONS(ReportTimeText)
 };
 
-/// A member may advertise an address with a password. With a tunnel, the detail of an error may be the words
-/// of its command.
+/// Removes logins from all addresses, because a member may advertise a URL with a password. With a tunnel, it
+/// also clears error details, which may contain output of the tunnel command.
 void removeSecrets(ClusterState &state, bool hasTunnel)
 {
     state.endpoint = withoutLogins(state.endpoint);
@@ -50,7 +50,7 @@ void removeSecrets(ClusterState &state, bool hasTunnel)
         one.member.name = withoutLogins(one.member.name);
         for (QStringList *urls : {&one.member.clientUrls, &one.member.peerUrls, &one.unreachableUrls}) {
             for (QString &url : *urls)
-                url = withoutLogins(url).remove(u"…@"_s); // it stays an address
+                url = withoutLogins(url).remove(u"…@"_s); // also drop the placeholder, to keep a valid URL
         }
         if (hasTunnel && one.error)
             one.error->detail.clear();
@@ -167,7 +167,7 @@ TimelineEvent ReportFacts::shown(TimelineEvent event) const
     event.isFolder = event.isFolder || !keyLevel.allows(event.key);
     event.key = keyLevel.cut(event.key);
     using enum TimelineEvent::Kind;
-    // The name of an app's leader is a value, and a report has none.
+    // An app stores its leader's name in a key's value, and a report must not contain values.
     if (event.kind == AppLeaderElected || event.kind == AppLeaderChanged || event.kind == AppLeaderLost)
         event.member = event.formerWords = QString();
     if (event.kind == Panic)

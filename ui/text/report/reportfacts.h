@@ -29,8 +29,8 @@ class Session;
 class SessionUsage;
 struct MemberFiles;
 
-/// What a report is made of. A plain value, which a worker may read. It has whole names of keys; `keyLevel`
-/// says how much of them is published.
+/// All input data of a report. It is a plain value, so a worker thread may read a copy. It holds full key
+/// names; `keyLevel` says how much of each name the report shows.
 struct ReportFacts
 {
     struct Snapshot
@@ -39,48 +39,48 @@ struct ReportFacts
         SnapshotInfo::Checksum checksum = SnapshotInfo::Checksum::Absent;
         std::shared_ptr<const MemberFiles> member = {}; ///< null unless it is a data directory
         bool isChecksumCut = false;
-        qint64 extraBytes = 0; ///< after the checksum
+        qint64 extraBytes = 0; ///< unexpected bytes that follow the checksum
         qint64 keys = 0;
     };
 
-    /// The name of the connection, and its cluster or snapshot as it is now. Requires an open session.
+    /// Copies the connection's name and the current state of its cluster or snapshot. `session` must be open.
     void takeSession(Session &session);
     void takeLogs(const LogSet &set);
-    /// The part of `sources` in `span`; all that they know if `span` is empty.
+    /// Copies the events and charts of `sources` that lie in `span`, or all of them if `span` is empty.
     void takeTimeline(const TimelineSources &sources, TimeSpan span);
-    /// The newest survey, or why there is none.
+    /// Copies the newest analysis of database usage, and the error text if the last analysis failed.
     void takeUsage(const SessionUsage &of);
 
-    /// "2026-03-01 14:02:07" of milliseconds since 1970; "unknown" for 0.
+    /// Formats milliseconds since 1970 as "2026-03-01 14:02:07". Returns "unknown" for 0.
     [[nodiscard]] QString timeText(qint64 moment) const;
-    /// The same, or "between 2026-03-01 14:02:07 and 14:02:12".
+    /// "between 2026-03-01 14:02:07 and 14:02:12", or just one time if both fall into the same second.
     [[nodiscard]] QString timesText(qint64 earliest, qint64 latest) const;
-    /// The name of a member that a log knows only by its ID, if the cluster has it; otherwise `logged`.
+    /// Maps a member ID from a log to the member's name. Returns `logged` if the cluster has no such member.
     [[nodiscard]] QString memberName(const QString &logged) const;
-    /// The event with as much of its key as `keyLevel` allows.
+    /// Makes an event safe to publish: cuts its key to `keyLevel`, and removes values and logins.
     [[nodiscard]] TimelineEvent shown(TimelineEvent event) const;
 
     QDateTime time = QDateTime::currentDateTimeUtc();
-    int utcOffset = 0; ///< seconds. One offset for all times keeps their order when the clocks are changed.
+    int utcOffset = 0; ///< in seconds; one offset keeps all times in order across a DST change
     KeyLevel keyLevel = {};
-    bool isOfVerb = false; ///< the cluster was read once, and advice names options
+    bool isOfVerb = false; ///< made by the subcommand: one short reading, and advice names CLI options
     QString name = {};
 
     std::optional<Snapshot> snapshot = {};
-    std::optional<ClusterState> cluster = {}; ///< empty = none was asked
+    std::optional<ClusterState> cluster = {}; ///< empty = the report is not about a live cluster
     QString endpoint = {};
     QUrl endpointUrl = {}; ///< `endpoint`, in the form of MemberState::endpoint
     bool hasTunnel = false;
     TunnelSettings::Kind tunnel = TunnelSettings::Kind::None;
-    bool isV3 = true;                ///< the v2 API tells neither alarms nor usage
-    bool isKine = false;             ///< it has answered a read; there is no `cluster`
+    bool isV3 = true;                ///< the v2 API reports neither alarms nor database usage
+    bool isKine = false;             ///< the server is a reachable kine; `cluster` is then empty
     QSet<quint64> withoutLogin = {}; ///< the members to which the session's login was not sent
     std::optional<DifferingKeys> differingKeys = {};
 
     TimelineExcerpt timeline = {};
     std::shared_ptr<const LogDigest> logs = {}; ///< may be null
-    QHash<QString, int> logZones = {};          ///< by path: the offset that was taken for times without one
-    QStringList logCopies = {};                 ///< as LogSet::copies()
+    QHash<QString, int> logZones = {};          ///< by path: the UTC offset assumed for times without one
+    QStringList logCopies = {};                 ///< paths of logs skipped as duplicates of another log
     bool isReadingLogs = false;
 
     std::shared_ptr<const UsageReport> usage = {}; ///< may be null
@@ -89,7 +89,7 @@ struct ReportFacts
     std::vector<ClusterFinding> usageNotes = {};
 };
 
-/// "UTC", "UTC+01:00", of an offset in seconds.
+/// Formats an offset in seconds as "UTC" or "UTC+01:00".
 [[nodiscard]] QString zoneText(int utcOffset);
 
 } // namespace etcdscope

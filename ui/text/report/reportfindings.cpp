@@ -27,7 +27,7 @@ struct ReportFindingText
     Q_DECLARE_TR_FUNCTIONS(ReportFindingText)
 };
 
-/// The newest event of each member and problem, or the newest panic of each member.
+/// Returns each member's newest logged panic if `arePanics`, or else its newest logged problem of each type.
 std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportFacts &facts, bool arePanics)
 {
     constexpr size_t maxFailures = 50;
@@ -90,7 +90,7 @@ std::vector<ReportFinding> logFindings(const ReportFacts &facts)
         for (ReportFinding &finding : findings)
             finding.text += u' ' + ReportFindingText::tr("Some may count twice, because logs overlap.");
     }
-    auto place = findings.begin(); // before the panics, which they may explain
+    auto place = findings.begin(); // logged problems go before the panics, which they may explain
     for (const auto &[event, text] : newestFailures(facts, false)) {
         QStringList sentences{failureSentence(text), text.sentence};
         if (event->end != 0)
@@ -119,7 +119,8 @@ Health reportHealth(const ReportFacts &facts)
     if (!facts.cluster)
         return {};
     std::vector<ClusterFinding> found = findingsOf(*facts.cluster, facts.time);
-    // The verb waits for the peers' next measurement only if a member answers late.
+    // The subcommand runs too briefly for findings that need samples over time, so drop them. SlowPeers of a
+    // late member stays, because the subcommand waits for that measurement.
     std::erase_if(found, [&facts](const ClusterFinding &one) {
         const MemberState *const member = facts.cluster->find(one.memberId);
         const bool isAwaited = one.kind == ClusterFinding::Kind::SlowPeers && member && member->lateAt != 0;
@@ -132,7 +133,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
 {
     const ClusterState none;
     const ClusterState &state = facts.cluster ? *facts.cluster : none;
-    // Scripts look for the IDs of findings, so these are not grouped. Only mere symptoms are left out.
+    // Scripts look for finding IDs, so list each finding. Drop only symptoms that another finding explains.
     std::vector<ClusterFinding> found = reportHealth(facts).findings;
     std::erase_if(found, [causes = groupByCause(found)](const ClusterFinding &one) {
         using enum ClusterFinding::Kind;

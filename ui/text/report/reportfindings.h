@@ -14,22 +14,22 @@ struct ReportFacts;
 
 struct ReportFinding
 {
-    QString id = {}; ///< scripts rely on it
+    QString id = {}; ///< stable, because scripts rely on it
     Severity severity = Severity::Note;
     QString text = {};
 };
 
-/// The findings of the cluster or the files, its usage and the logs, worst first. The verb leaves out those
-/// that need two readings.
+/// All findings about the cluster or its files, the database usage and the logs, worst first. A report of the
+/// subcommand omits the findings that need samples over a longer time.
 [[nodiscard]] std::vector<ReportFinding> reportFindings(const ReportFacts &facts);
 
-/// The verdict on the cluster, from the same findings. It has no checks if no cluster was asked.
+/// The cluster's health, derived from the same findings as the report. Empty if there is no cluster.
 [[nodiscard]] Health reportHealth(const ReportFacts &facts);
 
 /// The part of reportFindings() that is about a snapshot or a data directory.
 [[nodiscard]] std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts);
 
-/// How many findings are more than notes.
+/// Counts the findings that are warnings or critical.
 [[nodiscard]] int seriousCount(const std::vector<ReportFinding> &findings);
 
 } // namespace etcdscope

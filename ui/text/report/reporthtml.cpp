@@ -98,7 +98,7 @@ QString blockHtml(const ReportDocument::Paragraph &paragraph)
 
 QString cellHtml(const QString &text, const ReportDocument::Column &column)
 {
-    constexpr qsizetype maxUnbroken = 24; // a time with its date
+    constexpr qsizetype maxUnbroken = 24; // shorter cells, such as a date and time, do not wrap
     const QString style = column.isNumber              ? u" class=\"number\""_s
                           : column.isProse             ? u" class=\"prose\""_s
                           : text.size() <= maxUnbroken ? u" class=\"short\""_s

@@ -7,8 +7,8 @@ namespace etcdscope {
 
 struct ReportDocument;
 
-/// Writes one page with inline SVG. No text becomes markup or a link. The page has no script and refers to
-/// nothing, and its Content-Security-Policy allows only its own style sheet.
+/// Returns one self-contained HTML page with inline SVG. All text is escaped, and none becomes a link. The
+/// page has no script or external resource, and its Content-Security-Policy allows only its own style sheet.
 [[nodiscard]] QString htmlOf(const ReportDocument &document);
 
 } // namespace etcdscope

@@ -49,7 +49,7 @@ std::vector<SlowRequestGroup> groupsDownTo(const std::vector<SlowRequestGroup> &
     return merged;
 }
 
-/// The level as etcd names it, the message, the cause and the member.
+/// Returns four texts for a logged warning: its level, message, cause and member.
 std::array<QString, 4> textsOfWarning(const LogWarningGroup &group, const ReportFacts &facts)
 {
     constexpr std::array levels{"", "warn", "error", "fatal"};
@@ -68,7 +68,7 @@ public:
 
     static QString duration(double seconds)
     {
-        constexpr double maxSeconds = 1e12; // a log can claim any number
+        constexpr double maxSeconds = 1e12; // a corrupt log can contain any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
         const qint64 milliseconds = qRound64(bounded * 1'000);
         if (milliseconds == 0)
@@ -86,7 +86,7 @@ public:
                                      {tr("From")},
                                      {tr("To")}}};
         QStringList remarks;
-        // The window has whole paths, which name the user's home.
+        // In the window, show only file names, because a full path would reveal the user's home folder.
         const auto shown = [&facts](const QString &path) {
             return printable((facts.isOfVerb ? path : QFileInfo(path).fileName()).toUtf8());
         };
@@ -130,7 +130,7 @@ public:
                                  "log does not tell whether an alarm is on now."));
     }
 
-    /// A log without its start may know its writer only by the id.
+    /// Names the members that wrote a log. A log that lacks the startup lines may have only their IDs.
     static QStringList membersOf(const ReportFacts &facts, const LogFileFacts &file)
     {
         QStringList members = file.members;
@@ -173,7 +173,7 @@ public:
             document.addParagraph(tr("Lines with other messages: %1.").arg(formatNumber(rest)));
     }
 
-    /// Single requests are kept only up to a limit, but the sums of the whole logs are complete.
+    /// Uses the exact totals if the report covers the whole logs. Only some single requests are stored.
     static SlowRequestRanking ranking(const ReportFacts &facts)
     {
         const LogDigest &logs = *facts.logs;

@@ -63,7 +63,7 @@ private:
 
     static std::pair<Kind, Ink> lookOf(const ClusterMap::Link &link)
     {
-        // In the order of ClusterMap::Link::State.
+        // Indexed by ClusterMap::Link::State.
         constexpr std::array looks{std::pair{Kind::Line, Ink::Muted}, std::pair{Kind::DottedLine, Ink::Muted},
                                    std::pair{Kind::DashedLine, Ink::Warning},
                                    std::pair{Kind::DashedLine, Ink::Critical}};
@@ -95,7 +95,7 @@ private:
 ReportDocument::Drawing mapDrawing(ClusterMap map)
 {
     constexpr double width = 520;
-    constexpr double columnWidth = 7.2; // the reader's font is not known, so this is generous
+    constexpr double columnWidth = 7.2; // pixels per character; generous, as the reader's font is unknown
     map.arrange(width, {MapShapeWriter::lineHeight,
                         [](const QString &text) { return double(columnsOf(text)) * columnWidth; }});
     ReportDocument::Drawing drawing{

@@ -7,7 +7,7 @@ namespace etcdscope {
 
 struct ClusterMap;
 
-/// Arranges the map for a report, and returns its shapes and its description.
+/// Lays out the diagram of the cluster's members for a report, and returns it as a drawing.
 [[nodiscard]] ReportDocument::Drawing mapDrawing(ClusterMap map);
 
 } // namespace etcdscope

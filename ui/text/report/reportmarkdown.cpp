@@ -30,8 +30,8 @@ QString withEscapedMarkup(const QString &text)
     return escaped + text.mid(done);
 }
 
-/// Renderers make links of bare addresses, and of mail addresses even if they are escaped. They leave code
-/// alone.
+/// Escapes Markdown, and puts URLs and mail addresses in backticks. Renderers would otherwise turn them into
+/// links; they do that to mail addresses even after escaping.
 QString inlineMarkdown(const QString &plain)
 {
     static const QRegularExpression word(uR"([\w.+:/@%-]*[\w/@])"_s);
@@ -64,7 +64,7 @@ QString blockMarkdown(const ReportDocument::Paragraph &paragraph)
     return text + u'\n';
 }
 
-/// The cells are padded, because a report is often read as it is printed.
+/// Pads the cells so that the columns line up, because a report is often read as raw text in a terminal.
 QString blockMarkdown(const ReportDocument::Table &table)
 {
     constexpr qsizetype minWidth = 3;

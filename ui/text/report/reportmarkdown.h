@@ -7,8 +7,8 @@ namespace etcdscope {
 
 struct ReportDocument;
 
-/// Writes CommonMark with the tables of GitHub. No text becomes markup or a link. Control characters are
-/// written as `\xNN`, so the result is also safe on a terminal.
+/// Returns CommonMark with GitHub-style tables. All text is escaped, and none becomes a link. Control
+/// characters are written as `\xNN`, so the result is also safe on a terminal.
 [[nodiscard]] QString markdownOf(const ReportDocument &document);
 
 } // namespace etcdscope

@@ -63,7 +63,7 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
     if (file.loss) {
         QStringList sentences{LossText::headline(*file.loss, member.get()), LossText::shownKeys(*file.loss),
                               LossText::meaning(*file.loss)};
-        if (!member) // or its fault has said that
+        if (!member) // for a data directory, one of the findings above already has these details
             sentences << LossText::details(*file.loss)
                       << ReportFilesText::tr("Details: %1.").arg(file.loss->detail);
         findings.push_back({u"db-loss"_s, member ? Warning : Critical, joinedSentences(sentences)});

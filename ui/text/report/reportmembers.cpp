@@ -69,7 +69,7 @@ public:
     {
         using enum Figure;
         ReportDocument::Table table{{{tr("Member")}, {tr("ID")}, {tr("Role")}, {tr("Version")}}};
-        // Scripts read these titles, so they do not follow those of the window.
+        // Scripts parse these column titles, so they stay fixed even where the window uses other terms.
         for (const QString &title : {tr("Database file"), tr("In use"), tr("Quota")})
             table.columns.push_back({title, true});
         table.columns.insert(table.columns.end(), {{tr("Address")}, {tr("Reach")}, {tr("If it stops")}});
@@ -88,7 +88,7 @@ public:
         document.addTable(table);
     }
 
-    /// Keys that are the same down to the level, and differ in the same way, share a row.
+    /// Keys share a row if their names are equal when cut to `level`, and they differ in the same way.
     static void addDifferingKeys(ReportDocument &document, const DifferingKeys &result, KeyLevel level)
     {
         constexpr qsizetype maxRows = 100;
@@ -151,7 +151,7 @@ public:
                 add(MemberText::name(*facts.cluster, member.member.id), one, true);
         }
         for (const CertificateDate &one : facts.cluster->clientCertificates)
-            add(tr("The connection"), one, one.role != Holder); // that subject is a login
+            add(tr("The connection"), one, one.role != Holder); // a client's subject is a user name
         if (table.rows.isEmpty())
             return;
         document.addHeading(3, tr("Certificates"));

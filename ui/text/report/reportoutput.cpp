@@ -30,7 +30,7 @@ struct ReportText
     Q_DECLARE_TR_FUNCTIONS(ReportText)
 
 public:
-    /// Sentences about what could not be asked.
+    /// Returns one sentence for each thing that the report could not determine.
     static QStringList unknowns(const ReportFacts &facts)
     {
         if (facts.snapshot && facts.snapshot->member)

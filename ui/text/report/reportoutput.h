@@ -10,11 +10,11 @@
 
 namespace etcdscope {
 
-// `findings` are reportFindings() of `facts`. Both may be called on any thread.
+// `findings` must be reportFindings(facts). Both functions may be called on any thread.
 
 [[nodiscard]] ReportDocument reportAsDocument(const ReportFacts &facts,
                                               const std::vector<ReportFinding> &findings);
-/// The object that docs/command-line/report.md promises.
+/// Returns the JSON object that docs/command-line/report.md specifies.
 [[nodiscard]] QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFinding> &findings);
 
 } // namespace etcdscope

@@ -17,13 +17,13 @@ qsizetype namedSize(const QByteArray &key, KeyLevel level)
 {
     if (level.levels == 0)
         return 0;
-    qsizetype end = 0; // a separator at the start ends no level
+    qsizetype end = 0; // the search skips byte 0, so a leading separator does not count as a level
     for (int done = 0; done < level.levels && end >= 0; ++done)
         end = key.indexOf(level.separator, end + 1);
     return end < 0 ? key.size() : end + 1;
 }
 
-/// Services register their addresses as keys.
+/// Removes "user:password" from a key name, because some services use their URL as a key.
 QByteArray nameWithoutLogins(const QByteArray &key)
 {
     return key.contains('@') ? fromPrintable(withoutLogins(printable(key))) : key;
@@ -59,7 +59,8 @@ QString KeyLevel::elidedMessage(const QString &message) const
 
 QString withoutLogins(QString text)
 {
-    static const QRegularExpression login(uR"(://\S*@)"_s); // a careless password has "/" and "@" too
+    // Match up to the last "@", because an unescaped password may contain "/" and "@".
+    static const QRegularExpression login(uR"(://\S*@)"_s);
     return text.replace(login, u"://…@"_s);
 }
 

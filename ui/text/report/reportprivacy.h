@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// How much of the name of a key a report may have.
+/// How many leading path segments of a key name a report may show.
 struct KeyLevel
 {
     static constexpr int all = std::numeric_limits<int>::max();
@@ -16,21 +16,21 @@ struct KeyLevel
     int levels = 2;
     char separator = '/';
 
-    /// The first parts of a name, with the separator after them: "/a/b/" of "/a/b/c" for 2. Empty for 0.
+    /// Keeps the first `levels` segments: 2 turns "/a/b/c" into "/a/b/". Returns nothing if `levels` is 0.
     [[nodiscard]] QByteArray cut(const QByteArray &key) const;
     [[nodiscard]] bool allows(const QByteArray &key) const;
     /// cut(), with "…" in place of the rest: "/a/b/…".
     [[nodiscard]] QByteArray elided(const QByteArray &key) const;
-    /// For a message that may have a key anywhere. It counts as one name from the first word with a separator
-    /// on. Only "…" is left for 0, because any word may be a key.
+    /// Applies elided() to a log message that may contain a key, from the first word with a separator to the
+    /// end. If `levels` is 0, the whole message becomes "…", because any word could be a key.
     [[nodiscard]] QString elidedMessage(const QString &message) const;
 };
 
-/// Replaces the user and the password of each URL with "…". Call it before a text is shortened, which may
-/// take away the "@" that tells of them.
+/// Replaces the user and the password of each URL with "…". Call it before shortening a text, because
+/// shortening may cut off the "@" by which a login is recognized.
 [[nodiscard]] QString withoutLogins(QString text);
 
-/// withoutLogins(), and with `\xNN` for control characters and for those that turn the direction of text.
+/// Applies withoutLogins(), and escapes control and invisible characters, such as bidi overrides, as `\xNN`.
 [[nodiscard]] QString publishedText(const QString &text);
 
 } // namespace etcdscope

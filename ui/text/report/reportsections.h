@@ -8,14 +8,14 @@ namespace etcdscope {
 struct ReportDocument;
 struct ReportFacts;
 
-// Each adds nothing where its subject does not apply. Where it applies and is not known, it says so.
+// Each function adds one section, or nothing if it does not apply. A section says so if its data is unknown.
 
 void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts);
 void addSnapshotSection(ReportDocument &document, const ReportFacts &facts);
-/// With their versions, the comparison of their data, and their certificates.
+/// Adds the members with their versions, the comparison of their data, and their certificates.
 void addMemberSection(ReportDocument &document, const ReportFacts &facts);
 void addTimelineSection(ReportDocument &document, const ReportFacts &facts);
-/// The files, their warnings, and the slow requests in the span of the timeline.
+/// Adds the log files, their warnings, and the slow requests within the timeline's span.
 void addLogSection(ReportDocument &document, const ReportFacts &facts);
 void addUsageSection(ReportDocument &document, const ReportFacts &facts);
 

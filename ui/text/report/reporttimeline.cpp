@@ -59,7 +59,7 @@ public:
                 event.isForeign ? tr("%1 (may be of another cluster)").arg(text.source) : text.source};
     }
 
-    /// The times when nobody looked stand among the events, where the reader would miss an event.
+    /// Adds the table of events. Unobserved periods get rows too, to show where events may be missing.
     static void addEvents(ReportDocument &document, const ReportFacts &facts)
     {
         ReportDocument::Table table{{{tr("No."), true},
@@ -68,7 +68,7 @@ public:
                                      {.title = tr("Event"), .isProse = true},
                                      {tr("Revision"), true},
                                      {tr("Source")}}};
-        std::map<qint64, std::pair<qint64, QString>> gaps; // by their beginnings
+        std::map<qint64, std::pair<qint64, QString>> gaps; // begin -> (end, explanation)
         for (const TimeSpan &span : facts.timeline.unseen)
             gaps[span.begin] = {span.end, tr("Not observed. Events of this time may be missing.")};
         for (const TimeSpan &span : facts.timeline.onlyLogged)

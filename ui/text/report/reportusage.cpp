@@ -29,7 +29,8 @@ struct ReportUsageText
     Q_DECLARE_TR_FUNCTIONS(ReportUsageText)
 
 public:
-    /// Cutting the name of the culprit would give its figures to the folder above it.
+    /// Finds the main consumer of space among the names that `level` allows. Shortening a deeper name
+    /// afterwards would attribute its figures to the parent folder.
     static UsageCulprit culpritDownTo(UsageReport report, KeyLevel level)
     {
         UsageRow *row = &report.root;
@@ -79,7 +80,7 @@ public:
         document.addTable(table);
     }
 
-    /// A folder that may not be named is in the figures of one that may.
+    /// Skips folders deeper than `level`, because the figures of their parent folders already include them.
     static void addLargest(ReportDocument &document, const QString &title, const std::vector<UsageRow> &rows,
                            KeyLevel level)
     {

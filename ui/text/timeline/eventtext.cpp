@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The words for one event, without its source.
+/// Builds the EventText of one event, except for its `source` field.
 class EventWords final
 {
     Q_DECLARE_TR_FUNCTIONS(EventWords)
@@ -45,7 +45,7 @@ public:
 
     static QString duration(double seconds)
     {
-        constexpr double maxSeconds = 1e12; // a log can claim any number
+        constexpr double maxSeconds = 1e12; // a corrupt log can contain any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
         return bounded >= 1 && bounded < 9.95
                    ? tr("%1 s").arg(QLocale().toString(bounded, 'f', 1))
@@ -128,7 +128,7 @@ public:
         case LargeDeletion:
             return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
                     withNote(tr("They were deleted by a client, or have expired."))};
-        case NamespaceDeleted: // a report may have cut the key down to a folder
+        case NamespaceDeleted: // in a report, the key may have been shortened to a parent folder
             return {tr("Namespace deleted"),
                     m_event.isFolder ? place() : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
                     tr("Its objects can be restored from the history until that is compacted, by default "
@@ -196,7 +196,7 @@ private:
         return parts.join(tr(", "));
     }
 
-    /// The message may have been cut before its cause.
+    /// Returns a panic's message, and appends the cause unless the (maybe truncated) message contains it.
     [[nodiscard]] QString messageWithCause() const
     {
         if (m_event.words.contains(m_event.formerWords))
@@ -204,7 +204,7 @@ private:
         return m_event.words + (m_event.words.endsWith(u'…') ? u" "_s : u" … "_s) + m_event.formerWords;
     }
 
-    /// The title, with %1 for the member, and the remedy.
+    /// Returns the title of a logged problem, with %1 for the member, and the advice on how to fix it.
     [[nodiscard]] std::pair<QString, QString> problem() const
     {
         if (m_event.words == u"member-removed")
@@ -291,7 +291,7 @@ private:
         const QString former = m_event.member.isEmpty() ? QString() : tr("it was %1").arg(m_member);
         if (m_isLogged) {
             return {.title = tr("A member lost its leader"),
-                    .detail = former, // the term is that of the writer, not of that leader
+                    .detail = former, // no term: the logged term is the logging member's, not the leader's
                     .sentence = tr("Other members may still have had a leader."),
                     .severity = Warning};
         }

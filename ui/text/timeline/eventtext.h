@@ -10,26 +10,26 @@
 
 namespace etcdscope {
 
-/// The words for an event, in the window and in a report. All are plain text. They say what came after what,
-/// and why only where a log says so.
+/// The plain-text description of a timeline event, for the window and for reports. It never guesses at a
+/// cause: it names one only if a log states it.
 struct EventText
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::EventText)
 
 public:
-    /// Names the event's key as it is. A report cuts the key first; an empty one is left out.
+    /// The texts contain the event's full key, if it has one. A report must shorten the key before this call.
     [[nodiscard]] static EventText of(const TimelineEvent &event);
 
     /// Says how many lines of the log `name` a terminal has cut off or wrapped; empty if none.
     [[nodiscard]] static QString damagedLinesOf(const QString &name, qint64 cut, qint64 wrapped);
 
     [[nodiscard]] static QString titleOf(TimelineChart::Kind kind);
-    /// With its unit.
+    /// Formats a value of this kind of chart with its unit, such as "46 MiB".
     [[nodiscard]] static QString figureOf(TimelineChart::Kind kind, double value);
 
     QString title = {};    ///< "Leader changed"
     QString detail = {};   ///< "from etcd-2 to etcd-1, term 15"
-    QString sentence = {}; ///< more, for the page of the event; may be empty
+    QString sentence = {}; ///< a longer explanation for the details pane; may be empty
     QString source = {};   ///< "Cluster", "You", or the name of the log
     Severity severity = Severity::Note;
 };

@@ -70,7 +70,7 @@ QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
     const QString percent = percentText(culprit.share);
     if (report.fileBytes == 0)
         return CulpritText::tr("about %1 of what was counted").arg(percent);
-    // The bar and the table show the values alone.
+    // The share includes overhead, unlike the page's bar and table. Say so if overhead is over a tenth.
     using enum UsageCulprit::Kind;
     const qint64 values = culprit.kind == CurrentValues  ? culprit.figures.currentBytes
                           : culprit.kind == OldRevisions ? culprit.figures.oldBytes
@@ -88,7 +88,7 @@ QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
 CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &culprit, qint64 quota)
 {
     if (culprit.kind == UsageCulprit::Kind::Nothing) {
-        if (report.isDamaged) // something may stand out among the keys that are missing
+        if (report.isDamaged) // do not say "Nothing stands out": the unreadable keys may be large
             return {.before = CulpritText::tr(
                         "The database is damaged. Only the keys that could be read are counted.")};
         if (quota <= 0 || report.fileBytes == 0)
@@ -106,7 +106,7 @@ CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &c
                              : culprit.isFolder     ? CulpritName::Folder
                              : object               ? CulpritName::Object
                                                     : CulpritName::Key;
-    // The name never passes through arg(), since it may contain placeholders.
+    // Split at %2 instead of passing the name to arg(), because a key name may contain "%1".
     QString text = culpritPattern(culprit.kind, name, report.leases).arg(culpritShare(report, culprit));
     if (object)
         text.replace(QStringLiteral("%3"), QString::fromLatin1(object->kind));

@@ -35,8 +35,8 @@ QString overheadExplanation(const UsageReport &report)
     return text;
 }
 
-/// What an estimate cannot explain, if that matters. It may be history, which a compaction frees, or unfilled
-/// pages, which a defragmentation frees.
+/// The bytes that an estimate cannot explain, or 0 if they are at most a tenth of the file. They may be old
+/// revisions, which a compaction frees, or unfilled pages, which a defragmentation frees.
 qint64 bytesInDoubt(const UsageReport &report)
 {
     if (report.isExact || report.isPartial || report.defragmentedBytes > 0 || report.at <= report.oldest)
@@ -82,7 +82,7 @@ std::optional<qint64> usagePartBytes(const UsageReport &report, UsagePart part)
         return report.total.currentBytes;
     case UsagePart::Old:
         return report.total.oldBytes;
-    case UsagePart::Deleted: // that an estimate has seen none does not mean that there are none
+    case UsagePart::Deleted: // an estimate can miss deleted keys, so its 0 means "unknown"
         if (!report.isExact && report.total.deletedKeys == 0 && report.total.deletedBytes == 0 &&
             report.oldest.value != report.at.value)
             return std::nullopt;
@@ -148,7 +148,7 @@ QString usageRowName(const UsageRow &row, const QByteArray &parent)
     }
     if (row.name.isEmpty())
         return UsageSentences::tr("(empty)");
-    // A key may have the very name of its folder.
+    // A key can have exactly the name of its folder. Show it in full then, rather than an empty name.
     const bool isInside = row.name.size() > parent.size() && row.name.startsWith(parent);
     return printable(isInside ? row.name.sliced(parent.size()) : row.name);
 }
