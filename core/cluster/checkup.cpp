@@ -126,8 +126,9 @@ void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &s
         return one.severity != Severity::Note && one.kind != FindingKind::KnownFault;
     });
     const QStringList versions = reportedVersions(state);
-    if (hasTrouble || !state.isListed || state.listError || state.leaderId == 0 || versions.size() != 1 ||
-        !std::ranges::all_of(state.members, &MemberState::answers))
+    const bool areAllUp =
+        state.isListed && !state.listError && std::ranges::all_of(state.members, &MemberState::answers);
+    if (hasTrouble || !areAllUp || state.leaderId == 0 || versions.size() != 1)
         return;
     const Releases &releases = Releases::known();
     if (!releases.nextStep(releases.identify(versions.front())).isNull())
@@ -142,7 +143,8 @@ void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::ve
     for (const CertificateDate &one : chain) {
         const qint64 left = now.secsTo(one.end);
         const bool isHolder = one.role == CertificateDate::Role::Holder;
-        if (!one.end.isValid() || left >= 30 * day || one.role == CertificateDate::Role::Unused ||
+        const bool expiresSoon = one.end.isValid() && left < 30 * day;
+        if (!expiresSoon || one.role == CertificateDate::Role::Unused ||
             (!isHolder && std::ranges::count(findings, one, &ClusterFinding::certificate) > 0))
             continue;
         findings.push_back({.kind = FindingKind::CertificateEnds,

@@ -108,8 +108,8 @@ bool followsLeader(const ClusterState &state, const MemberState &one)
     if (!one.metrics.empty() && one.metrics.back().second.hasLeader == 0)
         return false;
     const MemberState *const leader = state.find(state.leaderId);
-    return !leader || leader == &one || !leader->isKnownToRun() || leader->metrics.empty() ||
-           leader->metrics.back().second.peer(one.member.id).active > 0;
+    const bool canLeaderTell = leader && leader != &one && leader->isKnownToRun() && !leader->metrics.empty();
+    return !canLeaderTell || leader->metrics.back().second.peer(one.member.id).active > 0;
 }
 
 } // namespace

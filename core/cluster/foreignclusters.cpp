@@ -64,8 +64,8 @@ QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers, co
     };
     const auto hasOwnId = [&](const auto &entry) {
         const EndpointProbe &probe = entry.second;
-        return probe.answers() && !splitOff.contains(entry.first) &&
-               (ownId == 0 || probe.status->clusterId == 0 || probe.status->clusterId == ownId);
+        const auto mayBeOwn = [ownId](quint64 id) { return ownId == 0 || id == 0 || id == ownId; };
+        return probe.answers() && !splitOff.contains(entry.first) && mayBeOwn(probe.status->clusterId);
     };
     const bool doesOwnAnswer = std::ranges::any_of(answers.probes, hasOwnId);
 
@@ -152,13 +152,14 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
                             .time = std::max(probe.answeredAt, probe.unansweredAt)};
         // If the status has failed, wait for the metrics to show which member is at this address.
         const auto scrape = answers.scrapes.find(address);
-        const bool awaitsMetrics = probe.error && probe.memberId == 0 && !probe.isLate &&
-                                   scraped.contains(address) &&
-                                   (scrape == answers.scrapes.end() || scrape->second.sentAt == 0 ||
-                                    (scrape->second.isAsking && scrape->second.failures == 0));
+        const bool isUnidentified = probe.error && probe.memberId == 0 && !probe.isLate;
+        const bool isScrapePending = scrape == answers.scrapes.end() || scrape->second.sentAt == 0 ||
+                                     (scrape->second.isAsking && scrape->second.failures == 0);
+        const bool awaitsMetrics = isUnidentified && scraped.contains(address) && isScrapePending;
         const bool isAskedAgain = probe.isIdle && !state.find(probe.memberId);
-        state.isCheckingEndpoints |= isConfigured && (stray.time == 0 || awaitsMetrics || isAskedAgain ||
-                                                      (probe.unlisted.isSuspected() && !probe.isForeign));
+        const bool mayBeUnlisted = probe.unlisted.isSuspected() && !probe.isForeign;
+        const bool isUndecided = stray.time == 0 || awaitsMetrics || isAskedAgain || mayBeUnlisted;
+        state.isCheckingEndpoints |= isConfigured && isUndecided;
         const auto owner = std::ranges::find(state.members, address, &MemberState::endpoint);
         // A failed handshake is blamed on the address, unless that is known to be a member's own address.
         const bool isOfMember = std::ranges::count(state.members, address, &MemberState::ownEndpoint) > 0;
@@ -168,10 +169,10 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
             continue;
         }
         if (owner == state.members.end()) {
-            const bool isDead = probe.isSilent() && !state.members.empty() && !state.find(probe.memberId) &&
-                                !isAnyMissing && !awaitsMetrics;
-            if (isConfigured &&
-                (probe.isForeign || probe.unlisted.isConfirmed || isDead || isCertificateFault(probe.error)))
+            const bool isOfNoMember = !state.members.empty() && !state.find(probe.memberId) && !isAnyMissing;
+            const bool isDead = probe.isSilent() && isOfNoMember && !awaitsMetrics;
+            const bool leadsElsewhere = probe.isForeign || probe.unlisted.isConfirmed;
+            if (isConfigured && (leadsElsewhere || isDead || isCertificateFault(probe.error)))
                 state.strays.push_back(stray);
             continue;
         }

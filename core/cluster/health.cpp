@@ -28,9 +28,12 @@ bool makesUnhealthy(const ClusterFinding &finding)
 bool isGap(Health::Kind kind, const MemberState &one)
 {
     using enum Health::Kind;
-    return one.answers() && (((kind == Space || kind == Disk) && one.lacksMetrics) ||
-                             (kind == Alarms && one.status->databaseInUse == 0) ||
-                             (kind == Reads && one.evidence.areReadsRefused));
+    if (!one.answers())
+        return false;
+    if (kind == Space || kind == Disk)
+        return one.lacksMetrics;
+    return (kind == Alarms && one.status->databaseInUse == 0) ||
+           (kind == Reads && one.evidence.areReadsRefused);
 }
 
 void countCoverage(Health &health, const ClusterState &state)
@@ -109,9 +112,10 @@ qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState 
                    : one.metrics.back().first;
     case Hashes:
         const HashCheck &check = state.hashes;
-        const bool isJudged = check.open == 0 && check.isComparable() &&
-                              (!check.differs() || check.oddMember() != 0) &&
-                              std::ssize(check.hashes) >= std::min(state.voterCount(), 2);
+        const bool hasEnoughHashes =
+            check.open == 0 && std::ssize(check.hashes) >= std::min(state.voterCount(), 2);
+        const bool isJudged =
+            hasEnoughHashes && check.isComparable() && (!check.differs() || check.oddMember() != 0);
         return isJudged && check.hashes.contains(one.member.id) ? check.time : 0;
     }
     return 0;

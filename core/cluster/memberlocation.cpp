@@ -25,9 +25,9 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
         // Blame the member only if the certificate is surely its own: an address that has never worked from
         // here may lead to an unrelated server. The causes below are reported only after the CA was accepted.
         const TlsCause cause = one.error->tlsCause;
-        if (cause == TlsCause::Expired || cause == TlsCause::NotYetValid ||
-            (cause == TlsCause::WrongName && !routes.pinsServer) || probe->memberId == one.member.id ||
-            routes.configured.contains(one.endpoint)) {
+        const bool isSignedByOwnCa = cause == TlsCause::Expired || cause == TlsCause::NotYetValid ||
+                                     (cause == TlsCause::WrongName && !routes.pinsServer);
+        if (isSignedByOwnCa || probe->memberId == one.member.id || routes.configured.contains(one.endpoint)) {
             one.tlsError = one.error;
             one.reach = Unknown; // not Down, because its process runs
         }
@@ -102,10 +102,11 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
         const QUrl address = routes.addressOf(url);
         const MemberState::Reach reach = consider(address, isOwnUrl(url));
         const bool isUntried = !address.isEmpty() && !answers.probes.contains(address);
-        if ((reach == Unknown || reach == Down) && !isUntried && (isOwnUrl(url) || firstOwn == urls.end()))
+        const bool hasFailed = (reach == Unknown || reach == Down) && !isUntried;
+        const bool responds = reach == Answers || reach == Refuses;
+        if (hasFailed && (isOwnUrl(url) || firstOwn == urls.end()))
             one.unreachableUrls += url;
-        if ((reach == Answers || reach == Refuses) && isOwnUrl(url) &&
-            (one.ownEndpoint.isEmpty() || address == one.endpoint))
+        if (responds && isOwnUrl(url) && (one.ownEndpoint.isEmpty() || address == one.endpoint))
             one.ownEndpoint = address;
     }
     copyProbe(one, state, answers, routes, now);

@@ -47,9 +47,11 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
     if (one->metrics.size() < 2 || isStarting)
         return 0;
     const Metrics &last = one->metrics.back().second;
-    if (one->disk.isLatestSlow || (one->restartedAt != 0 && steadyNow() - one->restartedAt < busy) ||
-        one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
-        last.failedCalls > one->metrics.front().second.failedCalls || hasSeveralRejectedWrites(*one))
+    const bool hasJustRestarted = one->restartedAt != 0 && steadyNow() - one->restartedAt < busy;
+    const bool doCallsFail = one->evidence.failingReads.isConfirmed ||
+                             last.failedCalls > one->metrics.front().second.failedCalls ||
+                             hasSeveralRejectedWrites(*one);
+    if (one->disk.isLatestSlow || hasJustRestarted || last.hasLeader == 0 || doCallsFail)
         return pollTimes::reading;
     // The first running member is read more often, because its metrics show its links to the missing members.
     if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&

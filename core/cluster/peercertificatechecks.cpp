@@ -22,8 +22,8 @@ QUrl peerUrlToCheck(const Member &member, const ClusterState &state)
     for (const QString &text : member.peerUrls.mid(0, maxMemberUrls)) {
         QUrl url(text, QUrl::StrictMode);
         const bool hasHost = !url.host().isEmpty() && url.host() != u"0.0.0.0" && url.host() != u"::";
-        if (url.scheme() == u"https" && url.port() > 0 && hasHost &&
-            (isClusterLocal || isNetworkAddress(text)))
+        const bool isTlsAddress = url.scheme() == u"https" && url.port() > 0 && hasHost;
+        if (isTlsAddress && (isClusterLocal || isNetworkAddress(text)))
             return url;
     }
     return {};

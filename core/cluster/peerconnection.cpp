@@ -153,7 +153,8 @@ PeerConnection bySentBytes(const MemberState &witness, quint64 peerId)
     if (std::ranges::any_of(witness.metrics, wasHigher))
         return Disconnected;
     const std::optional<PeerCounters> recent = trafficWith(witness, peerId, aboutOneHeartbeat);
-    if (now.losses == 0 || now.active > 1 || now.sentBytes == 0 || (recent && recent->sentBytes > 0))
+    const bool isStillSending = recent && recent->sentBytes > 0;
+    if (now.losses == 0 || now.active > 1 || now.sentBytes == 0 || isStillSending)
         return Connected;
     const std::optional<PeerCounters> longer = trafficWith(witness, peerId, twoHeartbeats);
     return longer && longer->sentBytes == 0 ? Disconnected : NeedsAnotherReading;

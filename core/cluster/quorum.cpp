@@ -248,7 +248,8 @@ std::vector<quint64> votersWithUnknownLinks(const ClusterGraph &graph)
         const auto isUnknownLink = [&](const ClusterGraph::Node &other) {
             const ClusterGraph::State state = graph.link(node.id, other.id).state;
             const bool hasUnknownEnd = node.state == Unknown || other.state == Unknown;
-            return other.votes && other.id != node.id && (state == Unknown || (state == Up && hasUnknownEnd));
+            const bool isUncertain = state == Unknown || (state == Up && hasUnknownEnd);
+            return other.votes && other.id != node.id && isUncertain;
         };
         if (node.votes && std::ranges::any_of(graph.nodes(), isUnknownLink))
             ids.push_back(node.id);

@@ -10,6 +10,20 @@
 
 namespace etcdscope {
 
+namespace {
+
+bool mayChangeVerdict(const EndpointProbe &probe, const Result<MemberStatus> &status)
+{
+    if (!status)
+        return !probe.error || probe.error->kind != status.error().kind;
+    if (probe.error || !probe.status)
+        return true;
+    return probe.status->leaderId != status->leaderId || probe.status->alarms != status->alarms ||
+           probe.status->databaseSize > status->databaseSize;
+}
+
+} // namespace
+
 StatusPoller::StatusPoller(const ClusterSources &sources, const ClusterState &state, ClusterAnswers &answers)
     : m_sources(sources)
     , m_state(state)
@@ -86,11 +100,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
     EndpointProbe &probe = m_answers.probes[address];
     probe.isAsking = false;
     const bool wasIdle = std::exchange(probe.isIdle, false);
-    const bool isNews = status ? wasIdle || probe.error || !probe.status ||
-                                     probe.status->leaderId != status->leaderId ||
-                                     probe.status->alarms != status->alarms ||
-                                     probe.status->databaseSize > status->databaseSize
-                               : wasIdle || !probe.error || probe.error->kind != status.error().kind;
+    const bool isNews = wasIdle || mayChangeVerdict(probe, status);
     probe.error = status ? std::nullopt : std::optional(status.error());
     if (status || probe.isRefused()) {
         probe.askedAt = probe.sentAt;
@@ -133,7 +143,8 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
     const MemberState *const one = m_state.find(probe.memberId);
     // Send no read without a leader. It would only make other clients' reads wait longer for their error.
     const bool lacksLeader = probe.status && !probe.error && probe.status->leaderId == 0;
-    if (probe.isSilent() || probe.isForeign || lacksLeader || (one && one->member.isLearner)) {
+    const bool isLearner = one && one->member.isLearner;
+    if (probe.isSilent() || probe.isForeign || lacksLeader || isLearner) {
         m_calls[address].read.cancel();
         probe.failingReads = {};
         probe.readAt = 0;
@@ -173,10 +184,10 @@ void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
     }
     const auto compare = [this, &probe] {
         const auto idOf = [](const MemberState &one) { return one.member.id; };
-        const bool isSame =
-            probe.members &&
-            (probe.members->empty() || !m_state.isListed || m_state.listError ||
-             std::ranges::is_permutation(*probe.members, m_state.members, {}, &Member::id, idOf));
+        const bool lacksClusterList = !m_state.isListed || m_state.listError;
+        const bool isSame = probe.members && (probe.members->empty() || lacksClusterList ||
+                                              std::ranges::is_permutation(*probe.members, m_state.members, {},
+                                                                          &Member::id, idOf));
         probe.otherList.note(!isSame, probe.answeredAt);
         probe.otherList.isConfirmed &= probe.members.has_value();
         return isSame;
