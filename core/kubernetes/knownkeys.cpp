@@ -28,7 +28,7 @@ bool isInGuessedFolder(QByteArrayView key, QByteArrayView folder)
 
 QByteArray namespacesOf(QByteArrayView prefix)
 {
-    // OpenShift's own API servers keep objects in the namespaces of Kubernetes.
+    // Objects below OpenShift's "/openshift.io/" belong to the Namespaces below "/kubernetes.io/".
     const QByteArrayView home = prefix == QByteArrayView("/openshift.io/") ? "/kubernetes.io/" : prefix;
     return home.toByteArray().append(namespaceObjectFolder);
 }
@@ -53,14 +53,14 @@ bool isFolderOfEveryApiServer(QByteArrayView name)
 
 bool mayHoldLeaseObjects(QByteArrayView folder)
 {
-    // With another separator than the slash, the rest of a key may have the whole path.
+    // If the tree's separator is not the slash, the last part of a key may contain "/leases/".
     return folder.isEmpty() ||
            (folder.startsWith('/') && (!folder.endsWith('/') || folder.contains("/leases/")));
 }
 
 bool mayBeLeaseObject(QByteArrayView key)
 {
-    // Keys have many slashes, so a search that begins with the letter stops less often.
+    // Searching for "leases/" is faster than for "/leases/", because keys have many slashes.
     return std::string_view(key.data(), size_t(key.size())).find("leases/") != std::string_view::npos &&
            (isInUsualFolder(key, "leases") || isInGuessedFolder(key, "leases"));
 }

@@ -6,36 +6,36 @@
 
 namespace etcdscope {
 
-// Particular keys and folders of a Kubernetes API server, below any --etcd-prefix. Below one of the
-// usualApiServerPrefixes(), the name of the folder is enough. Elsewhere a key needs a second sign, because
+// These recognise particular keys and folders of a Kubernetes API server, below any --etcd-prefix. Below one
+// of the usualApiServerPrefixes(), the folder's name is enough. Other prefixes need more evidence, because
 // other programs also have folders such as "events" and "leases".
 
 inline constexpr QByteArrayView defaultApiServerPrefix("/registry/");
 inline constexpr QByteArrayView defaultLeaseObjectFolder("/registry/leases/");
-inline constexpr char namespaceObjectFolder[] = "namespaces/"; ///< below a prefix
+inline constexpr char namespaceObjectFolder[] = "namespaces/"; ///< relative to an API server's prefix
 
 /// The folder of the Namespaces that objects below `prefix` belong to: "/registry/namespaces/".
 [[nodiscard]] QByteArray namespacesOf(QByteArrayView prefix);
-/// The folder of the CustomResourceDefinitions below `prefix`.
 [[nodiscard]] QByteArray definitionsOf(QByteArrayView prefix);
-/// Returns the same for all prefixes of one cluster. OpenShift has two.
+/// Identifies the cluster of a prefix: OpenShift's "/openshift.io/" becomes "/kubernetes.io/", and other
+/// prefixes are returned unchanged.
 [[nodiscard]] QByteArray clusterOfPrefix(QByteArray prefix);
-/// True for "namespaces/", which each cluster has, and for "events/", which may have an etcd of its own.
+/// True for "namespaces/", which every cluster has, and for "events/", the only folder of an etcd for Events.
 [[nodiscard]] bool isFolderOfEveryApiServer(QByteArrayView name);
 
-/// Whether keys that begin with `folder` may be Lease objects, if they have no further separator.
+/// Whether the keys directly in `folder` of the key tree may be Kubernetes Lease objects.
 [[nodiscard]] bool mayHoldLeaseObjects(QByteArrayView folder);
 /// Whether a Lease object could have this key. It is fast enough to be asked for every key.
 [[nodiscard]] bool mayBeLeaseObject(QByteArrayView key);
-/// The second sign is the API group in the value. Its first 64 bytes are enough.
+/// Below an unusual prefix, `value` must also contain the API group. Its first 64 bytes are enough.
 [[nodiscard]] bool isLeaseObject(QByteArrayView key, QByteArrayView value);
 
-/// The second sign is the time at the end of an Event's name: "web.17a8b3c2d4e5f607".
+/// Below an unusual prefix, the name must also end in a hexadecimal timestamp: "web.17a8b3c2d4e5f607".
 [[nodiscard]] bool isKubernetesEventKey(QByteArrayView key);
-/// Whether an API server announces its address with this key. The folder's name is rare enough by itself.
+/// Whether the key is in "masterleases", where API servers announce their addresses, below any prefix.
 [[nodiscard]] bool isApiServerAddressKey(QByteArrayView key);
-/// Whether the key is the folder of a resource without the last slash: "/registry/pods". The second sign is a
-/// built-in resource whose name is not common in other programs.
+/// Whether the key is a resource's folder without the last slash: "/registry/pods". Below an unusual prefix,
+/// it must name a built-in resource that other programs rarely have: "pods", but not "jobs".
 [[nodiscard]] bool namesResourceFolder(QByteArrayView key);
 
 } // namespace etcdscope

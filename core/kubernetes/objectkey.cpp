@@ -19,12 +19,12 @@ bool belongsAt(const StoredObject &object, const ResourcePath &path)
         return object.name.isEmpty();
     if (path.name != QByteArrayView(object.name) || path.nameSpace != QByteArrayView(object.nameSpace))
         return false;
-    if (path.builtIn) // without the group, since some kinds have changed theirs
+    if (path.builtIn) // ignore the API group, because some kinds have changed groups
         return path.kind() == QByteArrayView(object.kind);
     const QByteArray group = object.apiVersion.left(std::max<qsizetype>(object.apiVersion.indexOf('/'), 0));
     if (!path.group().isEmpty())
         return path.group() == QByteArrayView(group);
-    // An API server of its own, such as OpenShift's, or a newer Kubernetes.
+    // The folder is unknown. Accept a kind that is not built in, as from OpenShift or a newer Kubernetes.
     const BuiltInResource *const known = BuiltInResource::ofKind(object.kind);
     return group.contains('.') && !(known && known->group == QByteArrayView(group));
 }
@@ -62,7 +62,7 @@ std::optional<ResourcePath> pathOfObject(QByteArrayView key, const QByteArray &v
         return std::nullopt;
     if (isOpaqueObject(*object))
         return ResourcePath::guessed(key);
-    // A folder has one part or two, and the longer path wins.
+    // The path below the prefix has two to four parts. Try each length; the longest match wins.
     std::optional<ResourcePath> best;
     qsizetype slash = key.lastIndexOf('/');
     for (int parts = 2; parts <= 4 && slash > 0; ++parts) {

@@ -11,15 +11,15 @@
 
 namespace etcdscope {
 
-/// The kind, namespace and name that a key like "/registry/configmaps/shop/web" tells, below any prefix. See
-/// ResourcePath::guessed(). A custom resource has no kind here.
+/// The kind, namespace and name in a key like "/registry/configmaps/shop/web", below any prefix. See
+/// ResourcePath::guessed(). The kind of a custom resource stays empty.
 [[nodiscard]] std::optional<StoredObject> objectNamedBy(QByteArrayView key);
 
-/// The storedObject() in `value`. If it is encrypted or damaged, its key tells what the value does not.
+/// Like storedObject(), but an encrypted or damaged object gets its kind, namespace and name from `key`.
 [[nodiscard]] std::optional<StoredObject> identifiedObject(QByteArrayView key, const QByteArray &value);
 
-/// The path of `key` if `value` is a stored object that an API server would keep there, and so the prefix of
-/// that server. An encrypted or damaged object is believed if its key is ResourcePath::guessed().
+/// Splits `key` into prefix and path, if `value` is an object that an API server would store at this key. An
+/// encrypted or damaged object cannot be compared with its key, so it gets ResourcePath::guessed().
 [[nodiscard]] std::optional<ResourcePath> pathOfObject(QByteArrayView key, const QByteArray &value);
 
 } // namespace etcdscope

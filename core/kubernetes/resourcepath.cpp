@@ -22,7 +22,7 @@ constexpr BuiltInResource namespacedKind(QByteArrayView kind, QByteArrayView gro
     return {kind, group, resource, folder.isEmpty() ? resource : folder, true};
 }
 
-/// `kubectl api-resources` lists these. A folder is given where it is not named after its resource.
+/// The kinds that `kubectl api-resources` lists. The optional fourth argument is the folder in etcd.
 constexpr std::array builtInResources{
     namespacedKind("ConfigMap", "", "configmaps"),
     namespacedKind("Endpoints", "", "endpoints", "services/endpoints"),
@@ -111,7 +111,7 @@ ResourcesByName resourcesBy(QByteArrayView BuiltInResource::*name)
     return resources;
 }
 
-/// The name of an API group has a dot. Those of resources and namespaces have none.
+/// Whether the folder begins with an API group, as "example.com/widgets" does. Only a group's name has a dot.
 bool hasGroupInFolder(QByteArrayView folder)
 {
     const qsizetype slash = folder.indexOf('/');
@@ -189,9 +189,9 @@ std::optional<ResourcePath> ResourcePath::guessed(QByteArrayView key)
     if (usual && (usual->builtIn || usual->isRecord() || hasGroupInFolder(usual->folder)))
         return usual;
 
-    // A path has two to four parts. The longest that fits wins: the resource "roles" of a custom group is no
-    // Role, and neither is a Pod in the namespace "clusterroles" a ClusterRole. But a dot in the first part
-    // of the key is more likely in the prefix.
+    // The path below the prefix has two to four parts, and the longest match wins. So
+    // "example.com/roles/shop/a" is not a Role, and "pods/clusterroles/a" is not a ClusterRole. Exception: a
+    // dotted first part of the whole key is more likely a prefix than an API group.
     std::optional<ResourcePath> best = usual;
     qsizetype slash = key.lastIndexOf('/');
     for (int parts = 2; parts <= 4 && slash > 0; ++parts) {

@@ -25,7 +25,7 @@ struct BuiltInResource
     [[nodiscard]] static const BuiltInResource *inFolder(QByteArrayView folder);
 };
 
-/// What the name of a key says below the prefix of a Kubernetes API server. It borrows the key.
+/// A key below the prefix of a Kubernetes API server, split into its parts. The views point into the key.
 ///
 /// "/registry/example.com/widgets/shop/a" has the prefix "/registry/", the folder "example.com/widgets", the
 /// namespace "shop" and the name "a".
@@ -33,7 +33,7 @@ struct ResourcePath
 {
     QByteArrayView prefix = {};               ///< it ends with a slash
     QByteArrayView folder = {};               ///< "pods", "services/specs" or "example.com/widgets"
-    QByteArrayView nameSpace = {};            ///< empty for an object of the whole cluster
+    QByteArrayView nameSpace = {};            ///< empty for a cluster-scoped object
     QByteArrayView name = {};                 ///< the rest of the key
     const BuiltInResource *builtIn = nullptr; ///< null for a custom resource, and for an unknown folder
 
@@ -42,9 +42,8 @@ struct ResourcePath
     /// The same for the first of `prefixes` that the key begins with.
     [[nodiscard]] static std::optional<ResourcePath> belowAny(const QByteArrayList &prefixes,
                                                               QByteArrayView key);
-    /// For the key of an object whose prefix is not known. The key must be well formed, and lie below a usual
-    /// prefix, in a built-in folder, or in that of an API group. That proves nothing: "/app/jobs/mail/7"
-    /// reads as a Job.
+    /// Parses a key whose prefix is unknown. The key must be well formed, and be below a usual prefix or in a
+    /// built-in or API group folder. The guess can be wrong: "/app/jobs/mail/7" parses as a Job.
     [[nodiscard]] static std::optional<ResourcePath> guessed(QByteArrayView key);
 
     /// "Pod"; empty unless it is built in. The key of a custom resource has only its plural, in lower case.
@@ -60,16 +59,16 @@ struct ResourcePath
     /// Whether an API server could have made this key: it has a name without a slash, and for a built-in kind
     /// it has a namespace exactly if the kind needs one.
     [[nodiscard]] bool isWellFormed() const;
-    /// Whether the folder has an API server's own records, which are stored like objects but are none:
-    /// masterleases, peerserverleases and ranges.
+    /// Whether the folder is masterleases, peerserverleases or ranges. These hold an API server's internal
+    /// records, which are stored like API objects but are not served.
     [[nodiscard]] bool isRecord() const;
 };
 
 /// "/registry/", and OpenShift's "/kubernetes.io/" and "/openshift.io/", in byte order.
 [[nodiscard]] const QByteArrayList &usualApiServerPrefixes();
 
-/// Whether the key is an API server's own and no API object: a ResourcePath::isRecord() or "health" below
-/// `prefix`, or anywhere "compact_rev_key" or the bootstrap data of k3s and RKE2.
+/// Whether the key is internal data of an API server, not an API object. That is a ResourcePath::isRecord()
+/// or "health" below `prefix`, "compact_rev_key", or the bootstrap data of k3s and RKE2.
 [[nodiscard]] bool isApiServerRecord(QByteArrayView prefix, QByteArrayView key);
 
 } // namespace etcdscope

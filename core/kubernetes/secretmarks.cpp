@@ -22,7 +22,7 @@ bool namesKindSecret(std::string_view bytes)
     constexpr std::string_view word = "Secret";
     for (size_t at = bytes.find(word); at != std::string_view::npos; at = bytes.find(word, at + 1)) {
         std::string_view before = bytes.substr(0, at);
-        if (before.ends_with("kindF") || before.ends_with("kindf")) // CBOR: 6 bytes, 6 characters
+        if (before.ends_with("kindF") || before.ends_with("kindf")) // F and f: CBOR headers for length 6
             return true;
         before = before.substr(0, before.find_last_not_of("\"': \t\r\n") + 1);
         const size_t end = at + word.size();
@@ -51,7 +51,8 @@ bool endsBeforeKind(std::string_view bytes)
     return kind == std::string_view::npos || std::string_view("Secret").starts_with(bytes.substr(kind));
 }
 
-/// The second test finds the usual type of Secret where the name of the kind is damaged.
+/// Looks for the kind "Secret" near the start. In case the kind is damaged, also looks for the usual Secret
+/// type "Opaque" near the end.
 bool isProtobufSecret(std::string_view bytes)
 {
     constexpr size_t edge = 32;
@@ -76,7 +77,7 @@ bool isClearSecret(const QByteArray &key, const QByteArray &value)
         return true;
     if (!looksLikeSecret(value))
         return false;
-    // A Gateway refers to a Secret by its kind, and some custom resources hold a whole one.
+    // Intact JSON of another kind counts only if it embeds data. A Gateway, say, only refers to a Secret.
     const std::optional<StoredObject> object = storedObject(value);
     return !object || object->isDamaged || object->kind == "Secret" || !value.startsWith('{') ||
            value.contains("\"data\":") || value.contains("\"stringData\":");

@@ -9,21 +9,21 @@
 
 namespace etcdscope {
 
-// These recognise a Kubernetes Secret without decoding it, also one that is damaged or half typed. They do
-// not see through a compression or Base64. They run on any thread.
+// These recognise a Kubernetes Secret without decoding it, even if it is damaged or half typed. They do not
+// look inside compressed or Base64 data. They run on any thread.
 
-/// Whether the bytes themselves have the marks of a Secret, also of one that is cut short. It is also true
-/// for some objects that only refer to a Secret.
+/// Whether the raw bytes look like a Secret, even a truncated one. Also true for some objects that only refer
+/// to a Secret.
 [[nodiscard]] bool looksLikeSecret(QByteArrayView bytes);
 [[nodiscard]] bool isProtobufSecret(std::string_view bytes);
-/// With sorted members, `data` comes before `kind`. A value that ends before its kind is known may have been
-/// a Secret.
+/// Whether the bytes are an object with `data` that is truncated before its kind is complete. Such a value
+/// may be a Secret, because `data` comes before `kind` when the members are sorted.
 [[nodiscard]] bool endsBeforeKind(std::string_view bytes);
 
-/// Whether the values of a Secret can be read in `value`. Anything that is not encrypted counts if `key` lies
-/// where an API server usually keeps its Secrets.
+/// Whether `value` exposes the data of a Secret. In a folder like "/registry/secrets/", every unencrypted
+/// value counts.
 [[nodiscard]] bool isClearSecret(const QByteArray &key, const QByteArray &value);
-/// The same, but also true for an encrypted value, unless its key names another kind.
+/// Like isClearSecret(), but also true for an encrypted value, unless `key` names a kind other than Secret.
 [[nodiscard]] bool isAnySecret(const QByteArray &key, const QByteArray &value);
 /// Whether the text of a transaction writes or compares a Secret, in whatever quotes and escapes.
 [[nodiscard]] bool quotesSecret(const QString &transaction);

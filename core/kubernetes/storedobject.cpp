@@ -28,7 +28,7 @@ StoredObject protobufObject(QByteArrayView message)
     return object;
 }
 
-/// "k8s:enc:aesgcm:v1:key2:" and the cipher text.
+/// Parses the header of an encrypted value, such as "k8s:enc:aesgcm:v1:key2:".
 StoredObject encryptedObject(const QByteArray &value)
 {
     constexpr qsizetype longestHeader = 64;
@@ -36,7 +36,7 @@ StoredObject encryptedObject(const QByteArray &value)
     return {.provider = parts.value(2), .isDamaged = parts.size() < 4 || parts[2].isEmpty()};
 }
 
-/// Kubernetes writes the names and strings of CBOR as byte strings.
+/// Also looks `name` up as a byte string, because Kubernetes writes CBOR names and strings that way.
 QCborValue memberOf(const QCborValue &map, const char *name)
 {
     const QCborValue member = map[QLatin1String(name)];
@@ -49,7 +49,8 @@ QByteArray stringOf(const QCborValue &map, const char *name)
     return member.isString() ? member.toString().toUtf8() : member.toByteArray();
 }
 
-/// A manifest has no uid. What clients get has a resourceVersion, which the API server never stores.
+/// Accepts JSON or CBOR only as an API server stores it: with a uid, which a manifest lacks, and without a
+/// resourceVersion, which the output of kubectl has.
 std::optional<StoredObject> documentObject(const QCborValue &document)
 {
     const QCborValue metadata = memberOf(document, "metadata");

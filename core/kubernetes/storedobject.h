@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// A value that a Kubernetes API server has stored. What the value does not tell is empty: an encrypted
-/// object tells only its provider, and some internal objects have no name.
+/// The identity of an object that a Kubernetes API server has stored. Fields that the value does not reveal
+/// are empty: an encrypted object has only `provider`, and some internal objects have no name.
 struct StoredObject
 {
     QByteArray kind = {};
@@ -17,19 +17,19 @@ struct StoredObject
     QByteArray name = {};
     QByteArray apiVersion = {};
     QByteArray provider = {}; ///< of the encryption, such as "aesgcm"; empty = not encrypted
-    bool isDamaged = false;   ///< certainly unreadable; false does not prove the opposite
+    bool isDamaged = false;   ///< true = certainly unreadable; false = no damage was noticed
 
     /// "Service shop/web"; empty if the kind is not known.
     [[nodiscard]] QByteArray subject() const;
-    /// Whether the object names itself otherwise than `key` does.
+    /// Whether `key` does not end with the namespace and name inside the object. False if there is no name.
     [[nodiscard]] bool contradicts(QByteArrayView key) const;
-    /// Whether the encryption authenticates the name of the key, so that a copy cannot be decrypted.
+    /// Whether the encryption authenticates the etcd key. A copy under another key is then unreadable.
     [[nodiscard]] bool isBoundToKey() const { return provider == "aesgcm" || provider == "kms"; }
 };
 
-/// Judges by the content alone whether an API server has stored this value: as protobuf, encrypted, or as the
-/// JSON or CBOR of a custom resource. A manifest is no stored object, and neither is the output of kubectl.
-/// Other values cost a look at their first bytes.
+/// Recognises by content alone a value that an API server has stored: protobuf, an encrypted value, or the
+/// JSON or CBOR of a custom resource. Returns std::nullopt for anything else, including manifests and kubectl
+/// output. Most other values are rejected after a few bytes.
 [[nodiscard]] std::optional<StoredObject> storedObject(const QByteArray &value);
 
 /// Returns "/registry/pods/" for "/registry/pods/shop/web"; empty for a key that is not below one of the

@@ -6,9 +6,9 @@
 
 namespace etcdscope {
 
-// The outer marks of a value that a Kubernetes API server has stored. storedObject() also looks inside.
+// Cheap tests for a value that a Kubernetes API server has stored. Unlike storedObject(), they parse nothing.
 
-/// What an object in protobuf begins with. A runtime.Unknown follows: 1 is the type, 2 the object.
+/// The start of an object in protobuf. A runtime.Unknown follows: field 1 is the type, field 2 the object.
 inline constexpr QByteArrayView kubernetesProtobufMagic("k8s\0", 4);
 /// The self-describing tag of CBOR (RFC 8949, section 3.4.6), with which an API server begins an object.
 inline constexpr QByteArrayView kubernetesCborMagic("\xd9\xd9\xf7", 3);
@@ -33,7 +33,7 @@ inline constexpr QByteArrayView kubernetesEncryptionMagic("k8s:enc:");
            value.startsWith(kubernetesCborMagic);
 }
 
-/// The same, or JSON in any layout with an API version. This is also true for a damaged object.
+/// Like hasObjectMagic(), but also true for any JSON object with "apiVersion". The object may be damaged.
 [[nodiscard]] inline bool beginsLikeObject(QByteArrayView value)
 {
     return hasObjectMagic(value) || (value.startsWith('{') && value.contains("\"apiVersion\""));
@@ -45,8 +45,8 @@ inline constexpr QByteArrayView kubernetesEncryptionMagic("k8s:enc:");
     return value.startsWith("{\"apiVersion\":\"") || value.startsWith("{\"kind\":\"");
 }
 
-/// The API server writes one line with its line feed. Calico, for one, keeps objects of the same shape in
-/// etcd by itself, without the line feed. The members of a custom resource are sorted, so any may come first.
+/// Whether the value is JSON as an API server stores it: one line that ends with a line feed. Calico stores
+/// similar objects without the line feed. Any member may come first, because custom resources are sorted.
 [[nodiscard]] inline bool hasStoredJsonShape(QByteArrayView value)
 {
     return value.endsWith("}\n") && value.startsWith("{\"") && value.indexOf('\n') == value.size() - 1 &&

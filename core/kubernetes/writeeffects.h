@@ -11,21 +11,21 @@
 
 namespace etcdscope {
 
-/// What a Kubernetes API server makes of a write that goes past it. The most harmful comes first.
+/// How a write directly to etcd affects a Kubernetes API server. The most harmful effect comes first.
 enum class ApiServerEffect {
-    Unreadable,     ///< the value is no stored object, but takes the place of one or stands among them
-    BoundToKey,     ///< the value can be decrypted only under the key that it was stored with
-    Misnamed,       ///< the object names itself otherwise than its key does
-    Encrypted,      ///< the name inside cannot be checked
-    Unencrypted,    ///< an object in the clear takes the place of an encrypted one
-    MisnamedGone,   ///< deleting it announces the object that it names as deleted
-    EncryptedGone,  ///< the same, if it is a copy that can be decrypted
-    Deleted,        ///< without finalizers and without a grace period
-    RejectedGone,   ///< it is deleted, and the encryption key of its name does not decrypt it
-    Expires,        ///< it gets a lease or a time to live
-    Changed,        ///< without validation
-    Created,        ///< without validation
-    NoLongerExpires ///< it loses its lease or its time to live
+    Unreadable,     ///< the new value is not a readable object, but an API server expects one there
+    BoundToKey,     ///< the new value is encrypted, and decrypts only under its original etcd key
+    Misnamed,       ///< the name inside the object differs from its key
+    Encrypted,      ///< the new value is encrypted, so its name cannot be compared with the key
+    Unencrypted,    ///< an unencrypted object replaces an encrypted one
+    MisnamedGone,   ///< a misnamed copy is deleted, so the API server reports the original as deleted
+    EncryptedGone,  ///< an encrypted object is deleted; if it is a copy, this may act like MisnamedGone
+    Deleted,        ///< the object is deleted without finalizers and without a grace period
+    RejectedGone,   ///< an encrypted object is deleted, and the loaded encryption key fails to decrypt it
+    Expires,        ///< the object gets a lease or a TTL
+    Changed,        ///< the object is changed without the API server's validation
+    Created,        ///< the object is created without the API server's validation
+    NoLongerExpires ///< the object loses its lease or its TTL
 };
 
 /// What decrypting and decoding have found in a stored object.
@@ -33,57 +33,55 @@ struct ObjectReading
 {
     QByteArray value = {}; ///< decrypted, if it is encrypted and that is possible
     QString defect = {};   ///< why an API server cannot read it, in words for the user; empty = none is known
-    bool isRejected = false; ///< the encryption key that it names is at hand, and does not decrypt it
+    bool isRejected = false; ///< the encryption key that the value names is loaded, but fails to decrypt it
 };
-/// Comes from above, since this room knows neither formats nor encryption keys.
+/// Decrypts and decodes a value. The caller supplies it, because this module knows no formats or ciphers.
 using ObjectReader = std::function<ObjectReading(const QByteArray &key, const QByteArray &value)>;
 
-/// Sums up what an API server will make of some writes.
+/// Collects the effects that a set of writes will have on a Kubernetes API server.
 class WriteEffects final
 {
 public:
     /// How a write changes the lease or the time to live of its key.
     enum class Expiry { Same, Set, Removed };
 
-    /// All keys with one effect. `key` and `object` are those of the first, or of the first in a
-    /// usualResourceFolder().
+    /// Counts the keys with one effect. `key` and `object` are an example: the first key below an API
+    /// server's prefix, or else the first key.
     struct Finding
     {
         QByteArray key;
         StoredObject object;
         qint64 count = 0;
-        bool isInUsualPlace = false; ///< otherwise it is not known whether an API server sees the keys
-        QString defect = {};         ///< of Unreadable, see ObjectReading
+        bool isInUsualPlace = false; ///< `key` is below an API server's prefix, so that server sees it
+        QString defect = {};         ///< only for Unreadable, see ObjectReading::defect
     };
 
-    /// Notes that `key` gets the value `after`. `before` is empty if the key is new. Returns whether one of
-    /// the two values is a stored object. Without `read`, only the outside of an object is judged.
+    /// Records that `key` gets the value `after`. `before` is empty if the key is new. Returns whether either
+    /// value is a stored object. Without `read`, the new value is not decrypted or fully decoded.
     bool addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after, Expiry expiry,
                 const ObjectReader &read = {});
-    /// Notes that `key` keeps its value.
+    /// Records a write that changes only the lease or TTL of `key`.
     void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
-    /// Deleting a damaged object has no effect here: it is the way to mend a cluster.
+    /// Deleting a damaged object is not recorded as an effect, because that is how a cluster is repaired.
     void addDeletion(const QByteArray &key, const QByteArray &value, const ObjectReader &read = {});
-    /// Notes a write of an undo; `after` is empty if it deletes the key. What puts an object back under its
-    /// own name has no effect here. Deleting a copy has, unless it is half of a renaming.
+    /// Records a write of an undo; `after` is empty if it deletes the key. Only two cases count: writing a
+    /// misnamed object, and deleting a possible copy of an object, unless that deletion is part of a rename.
     void addUndo(const QByteArray &key, const QByteArray &before, const std::optional<QByteArray> &after,
                  bool isRenaming);
-    /// Notes `count` keys that get other values in a folder of stored objects. `key` is the first.
+    /// Records that `count` keys in a folder of objects get values that are not objects. `key` is the first.
     void addStrangers(const QByteArray &key, qint64 count);
 
     [[nodiscard]] const std::map<ApiServerEffect, Finding> &findings() const { return m_findings; }
     [[nodiscard]] bool isEmpty() const { return m_findings.empty(); }
-    /// Orders effects by their worst finding; 0 = none. Any finding in a usual place is worse than all
-    /// others.
+    /// Ranks the worst finding: higher is worse, 0 = none. Findings with isInUsualPlace rank highest.
     [[nodiscard]] int harm() const;
-    /// Whether there is no effect but Changed and Created.
     [[nodiscard]] bool onlySkipsValidation() const;
-    /// Whether every effect is that of a deletion.
     [[nodiscard]] bool onlyDeletes() const;
 
-    QByteArrayList foundPrefixes; ///< they are usual places too; set them before the first write
-    bool revokesLease = false;    ///< the keys are deleted by revoking their lease
-    bool isPartial = false;       ///< not all keys were looked at, so the counts may be too low
+    /// Detected prefixes, treated like the usual ones; set before adding writes.
+    QByteArrayList foundPrefixes;
+    bool revokesLease = false; ///< the keys are deleted by revoking their lease
+    bool isPartial = false;    ///< not all keys were looked at, so the counts may be too low
 
 private:
     void add(ApiServerEffect effect, const QByteArray &key, const StoredObject &object, qint64 count = 1,

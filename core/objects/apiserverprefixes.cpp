@@ -22,10 +22,11 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int lookingPause = 500; // milliseconds
+constexpr int lookingPause = 500; // milliseconds between two scans
 constexpr int pauseAfterError = 5'000;
 
-/// For an index that lacks keys: the folders whose own name, or that of a folder in them, is an API server's.
+/// The ranges worth scanning when the index is incomplete: the usual prefixes that it has, and every folder
+/// named "namespaces/" or "events/".
 KeyRanges foldersNamedLikeApiServers(const KeyIndex &index)
 {
     std::vector<KeyRange> ranges;
@@ -88,7 +89,7 @@ void ApiServerPrefixes::noteChanges(const WatchedChanges &changes)
 {
     for (qsizetype i = changes.begin; i < changes.end && !m_isWanted; ++i) {
         const QByteArrayView key = changes.batch->key(i);
-        const QByteArrayView start = changes.batch->value(i); // a watch has only the first bytes
+        const QByteArrayView start = changes.batch->value(i); // the feed keeps only the first bytes
         if ((hasObjectMagic(start) || beginsWithObjectType(start)) &&
             !ResourcePath::belowAny(m_prefixes, key) && ResourcePath::guessed(key))
             lookSoon();
@@ -128,7 +129,7 @@ void ApiServerPrefixes::take(const Result<QByteArrayList> &found, bool isFinal)
         emit changed();
         return;
     }
-    // While the keys are loading, the first rows may lack a prefix.
+    // A scan of a half-loaded index may miss prefixes. Accept it only as a first, non-empty result.
     if (!isFinal && (m_isKnown || found->isEmpty())) {
         m_keySet.reset();
         m_pause.start(0);

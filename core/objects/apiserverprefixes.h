@@ -18,35 +18,33 @@ class KeySpace;
 class KeyStore;
 struct WatchedChanges;
 
-/// Finds the prefixes below which API servers keep their objects, such as "/registry/", by what is stored
-/// there. They are in byte order, and none begins with another. It costs a bounded number of small reads, and
-/// needs no index. So among very many other folders it may miss a prefix that is no usual one. It fails if a
-/// read does; if the user may not read a range, only if nothing else is found. `store` is borrowed until the
-/// call ends.
+/// Finds the prefixes below which API servers store objects, such as "/registry/", by reading some values.
+/// The result is in byte order, and no prefix contains another. The number of reads is bounded, so an unusual
+/// prefix among very many folders may be missed. A failed read fails the call, but a denied read does so only
+/// if no prefix is found. `store` is borrowed until the call ends.
 [[nodiscard]] Call<QByteArrayList> findApiServerPrefixes(KeyStore &store,
                                                          const KeyRanges &readable = KeyRange::all());
-/// The same within the ranges that this user may read. A live index with all keys saves most reads, and is
-/// searched further.
+/// The same, within the ranges that the user may read. If the index is complete and live, the names come from
+/// it, which saves most reads and allows a longer search.
 [[nodiscard]] Call<QByteArrayList> findApiServerPrefixes(KeySpace &keys);
 
-/// Knows the prefixes of one key space, and notices when the first objects arrive there. It sends nothing
-/// unless a name in the index looks like an API server's. So where keys are loaded on demand, it finds a
-/// prefix that is no usual one only when that folder is opened; findApiServerPrefixes() does not wait for
-/// that.
+/// Tracks the API server prefixes of one key space, and scans again when objects appear outside of them. It
+/// sends no request unless a name in the index looks like an API server's. So if keys are loaded on demand,
+/// it finds an unusual prefix only after that folder is opened. findApiServerPrefixes() has no such limit.
 class ApiServerPrefixes final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ApiServerPrefixes)
 
 public:
-    /// `keys` outlives this object. It looks as soon as the keys can be read.
+    /// `keys` must outlive this object. The first scan starts as soon as the index has keys.
     explicit ApiServerPrefixes(KeySpace &keys);
 
     /// Empty while none is known.
     [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
-    /// Whether it has looked at least once with success.
+    /// Whether a scan has succeeded at least once.
     [[nodiscard]] bool isKnown() const { return m_isKnown; }
-    /// Why the last look has failed. The prefixes stay as they were, and it tries again.
+    /// Why the last scan failed. prefixes() is then unchanged. A temporary error is retried.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 
 signals:
@@ -61,11 +59,11 @@ private:
     KeySpace &m_keys;
     QByteArrayList m_prefixes;
     std::optional<Error> m_error;
-    std::optional<quint64> m_keySet; // of the index at the last look that has settled the matter
-    QTimer m_pause;                  // before the next look
+    std::optional<quint64> m_keySet; // KeyIndex::keySet() at the last scan; empty = scan again
+    QTimer m_pause;                  // delays the next scan
     Call<QByteArrayList> m_looking;
     bool m_isKnown = false;
-    bool m_isWanted = false; // another look
+    bool m_isWanted = false; // another scan is requested
 };
 
 } // namespace etcdscope

@@ -23,14 +23,14 @@ namespace etcdscope {
 
 namespace {
 
-/// When a field is dropped. The managedFields list what clients have sent, and not what the API server or its
-/// admission has filled in. So a field without a manager was assigned.
+/// The condition for dropping a field. managedFields lists only the fields that clients have sent. So a field
+/// that it does not list was assigned by the API server or an admission controller.
 enum class Dropping {
     Always,
-    UnlessChosen,      ///< also if the object has no managedFields
-    IfSurelyAssigned,  ///< the same, but it stays if the object has no managedFields
-    IfSubresource,     ///< see isStatusAssigned()
-    UnlessVolumeIsKept ///< see BoundVolume
+    UnlessChosen,      ///< unless managedFields lists the field
+    IfSurelyAssigned,  ///< like UnlessChosen, but kept if the object has no managedFields at all
+    IfSubresource,     ///< if isStatusAssigned()
+    UnlessVolumeIsKept ///< unless the caller passes BoundVolume::Kept
 };
 
 struct AssignedField
@@ -51,7 +51,8 @@ bool hasGeneratedSelector(const Datum &job, const Datum &)
     return memberAt(job, {"spec", "manualSelector"}).text != "true";
 }
 
-/// Of a volume or of its mount. Before Kubernetes 1.21, the volume was named after the account's Secret.
+/// Whether `item` is the volume or mount that Kubernetes adds for the service account token. Before 1.21, it
+/// was named after the account's Secret.
 bool isTokenVolume(const Datum &pod, const Datum &item)
 {
     const std::string &name = memberAt(item, {"name"}).text;
@@ -82,7 +83,7 @@ bool isAggregated(const Datum &role, const Datum &)
     return memberAt(role, {"aggregationRule"}).kind == Datum::Kind::Map;
 }
 
-/// A rule that asks for another field stands before the rule that drops it.
+/// Rules run in order. A rule whose test reads another field must come before the rule that drops that field.
 constexpr AssignedField assignedFields[] = {
     {"", "metadata uid"},
     {"", "metadata resourceVersion"},
@@ -103,7 +104,7 @@ constexpr AssignedField assignedFields[] = {
     {"Service", "spec clusterIP", Dropping::UnlessChosen, isClusterAddress},
     {"Service", "spec clusterIPs", Dropping::UnlessChosen, isClusterAddress},
     {"Service", "spec ipFamilies", Dropping::IfSurelyAssigned},
-    // A port that is taken fails aloud. Another port than the chosen one would cut off its clients silently.
+    // Keep a node port if in doubt: a conflict gives an error, but a changed port silently cuts off clients.
     {"Service", "spec ports * nodePort", Dropping::IfSurelyAssigned},
     {"Service", "spec healthCheckNodePort", Dropping::IfSurelyAssigned},
     {"Endpoints", "metadata annotations endpoints.kubernetes.io/last-change-trigger-time"},
@@ -111,7 +112,7 @@ constexpr AssignedField assignedFields[] = {
      "metadata annotations endpoints.kubernetes.io/last-change-trigger-time"},
 
     {"Pod", "spec nodeName", Dropping::UnlessChosen},
-    // Admission refuses these if they are not what the Pod's classes say by now.
+    // Admission rejects these fields if they differ from the Pod's current PriorityClass or RuntimeClass.
     {"Pod", "spec priority"},
     {"Pod", "spec preemptionPolicy"},
     {"Pod", "spec overhead"},
@@ -141,7 +142,7 @@ constexpr AssignedField assignedFields[] = {
     {"ReplicaSet.apps", "metadata annotations deployment.kubernetes.io/max-replicas"},
     {"DaemonSet.apps", "metadata annotations deprecated.daemonset.template.generation"},
     {"StatefulSet.apps", "spec volumeClaimTemplates * status"},
-    // Version 1 keeps a part of its status here.
+    // autoscaling/v1 stores part of the status in these annotations.
     {"HorizontalPodAutoscaler.autoscaling",
      "metadata annotations autoscaling.alpha.kubernetes.io/conditions"},
     {"HorizontalPodAutoscaler.autoscaling",
@@ -162,8 +163,7 @@ constexpr AssignedField assignedFields[] = {
     {"ServiceAccount", "secrets *", Dropping::Always, isGeneratedSecret},
     {"ServiceAccount", "imagePullSecrets *", Dropping::Always, isGeneratedSecret},
     {"ServiceAccount", "metadata annotations openshift.io/internal-registry-pull-secret-ref"},
-    // Kubernetes deletes a token Secret that has the uid of a former account, and fills one that has no
-    // token.
+    // Kubernetes deletes a token Secret with an old account's uid, and fills in a missing token itself.
     {"Secret", "metadata annotations kubernetes.io/service-account.uid", Dropping::Always, isAccountToken},
     {"Secret", "metadata labels kubernetes.io/legacy-token-last-used", Dropping::Always, isAccountToken},
     {"Secret", "metadata labels kubernetes.io/legacy-token-invalid-since", Dropping::Always, isAccountToken},
@@ -178,7 +178,7 @@ constexpr AssignedField assignedFields[] = {
     {"CertificateSigningRequest.certificates.k8s.io", "spec extra"},
 };
 
-/// The parts of the managers' fieldsV1 that stand for one place of the object. Empty = nobody has set it.
+/// The nodes for one field in the fieldsV1 trees of managedFields. Empty = no client has set the field.
 using FieldSets = std::vector<const Datum *>;
 
 FieldSets setsOfMember(const FieldSets &sets, std::string_view name)
@@ -191,7 +191,7 @@ FieldSets setsOfMember(const FieldSets &sets, std::string_view name)
     return inner;
 }
 
-/// An item is named by some of its members: k:{"port":80,"protocol":"TCP"}.
+/// Whether the fieldsV1 key `name`, such as k:{"port":80,"protocol":"TCP"}, identifies the list item `item`.
 bool namesListItem(const Datum &name, const Datum &item)
 {
     if (!name.text.starts_with("k:"))
@@ -214,7 +214,6 @@ FieldSets setsOfItem(const FieldSets &sets, const Datum &item)
     return inner;
 }
 
-/// Applies one rule to one object.
 struct FieldDropper
 {
     const AssignedField &field;
@@ -233,7 +232,7 @@ struct FieldDropper
         return true;
     }
 
-    /// Returns whether `parent` has lost its last member or item.
+    /// Drops the fields at `path` below `parent`. Returns whether that has made `parent` empty.
     bool visit(Datum &parent, std::string_view path, const FieldSets &sets)
     {
         const size_t space = path.find(' ');
@@ -265,8 +264,8 @@ QByteArray droppedName(std::string_view path)
     return QByteArray(path.data(), qsizetype(path.size())).replace(" *", "").replace(' ', '.');
 }
 
-/// Without a status subresource, the status is data that clients write. In doubt it stays, because an API
-/// server ignores a status that it does not accept.
+/// Whether the cluster owns the object's status. In a custom resource without a status subresource, clients
+/// write it. If in doubt, returns false: an API server just ignores a status that it does not accept.
 bool isStatusAssigned(const Datum &object, const Datum &managers, const Datum *definition)
 {
     if (definition != nullptr)
@@ -280,8 +279,8 @@ bool isStatusAssigned(const Datum &object, const Datum &managers, const Datum *d
     });
 }
 
-/// An API server merges the label keys of a new Pod into the selector beside them, and refuses a Pod that has
-/// both. The merged selector stays: it is what the Pod ran with, and it can be applied twice.
+/// Removes the keys in `list`, such as matchLabelKeys, that an API server has already merged into the Pod's
+/// labelSelector. A Pod with both is rejected. The selector is kept, because it can be applied twice.
 bool dropMergedLabelKeys(Datum &part, std::string_view list, std::string_view operation)
 {
     Datum *const keys = writableMember(part, list);

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// Removes from an object what the cluster has assigned to it, and returns the names for Manifest::dropped.
+/// Removes the fields that the cluster has assigned to an object. Returns their names, for Manifest::dropped.
 [[nodiscard]] QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume, const Datum *definition);
 
 } // namespace etcdscope

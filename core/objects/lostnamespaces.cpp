@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-/// OpenShift keeps them below "/kubernetes.io/", which is the first of its prefixes.
+/// Uses the first prefix. On OpenShift that is "/kubernetes.io/", which has the Namespace objects.
 QByteArray folderOfNamespaceObjects(const QByteArrayList &prefixes)
 {
     return prefixes.value(0) + namespaceObjectFolder;
@@ -41,7 +41,8 @@ Call<QByteArray> readNamespaceUid(KeyStore &store, const ObjectSource &source, c
         });
 }
 
-/// The namespace `known` exists at `before`, and is being deleted or gone at `after`.
+/// Bisects for the last revision at which the Namespace `known` is intact. It is intact at `before`, and
+/// terminating or gone at `after`.
 Call<Position> bisectDeletion(KeyStore &store, const ObjectSource &source, const Entry &known, qint64 before,
                               qint64 after)
 {

@@ -17,8 +17,8 @@ namespace etcdscope {
 
 // The calls below borrow `store` until they end. They read only Namespace objects.
 
-/// What tells one Kubernetes cluster from another, also in a snapshot: the uid of the Namespace kube-system,
-/// or else of default. Empty if neither can be read. It waits only a few seconds for a server.
+/// Identifies a Kubernetes cluster, also in a snapshot, by the uid of the Namespace kube-system, or else of
+/// default. Empty if neither has a readable uid. Each read times out after three seconds.
 [[nodiscard]] Call<QByteArray> readClusterUid(KeyStore &store, const ObjectSource &source);
 
 struct NamespacePhases
@@ -36,13 +36,13 @@ struct RevisionRange
     qint64 newest = 0;
 };
 
-/// The namespaces that are gone at the newest revision, each with a revision at which it existed. It looks at
-/// the oldest revision, and 1, 2, 4 and so on revisions later. So it may miss a namespace with a short life.
+/// The namespaces that are gone at the newest revision, each with a revision at which it existed. It samples
+/// the oldest revision, and 1, 2, 4 and so on revisions later. So it may miss a short-lived namespace.
 [[nodiscard]] Call<QMap<QByteArray, Position>>
 findDeletedNamespaces(KeyStore &store, const QByteArrayList &prefixes, RevisionRange history);
 
-/// The last revision before the deletion of a namespace began, which existed at `source.at`. If that revision
-/// is compacted, it is the oldest one. Fails with Compacted if the namespace is gone there too.
+/// The last revision before the deletion of the namespace `name` began. The namespace must exist at
+/// `source.at`, or at `history.oldest` if that is later. Otherwise the call fails with Compacted.
 [[nodiscard]] Call<Position> findRevisionBeforeDeletion(KeyStore &store, const ObjectSource &source,
                                                         const QByteArray &name, RevisionRange history);
 

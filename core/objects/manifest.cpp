@@ -28,7 +28,7 @@ bool isInvalidText(const Datum &datum)
     return firstInvalidUtf8(QByteArrayView(datum.text.data(), qsizetype(datum.text.size()))) >= 0;
 }
 
-/// A client that speaks protobuf can put any bytes into `data`, but YAML cannot say them.
+/// Moves a ConfigMap's non-UTF-8 values to `binaryData`. Protobuf allows them in `data`, but YAML does not.
 void moveBytesToBinaryData(Datum &configMap)
 {
     Datum *const data = writableMember(configMap, "data");
@@ -43,7 +43,7 @@ void moveBytesToBinaryData(Datum &configMap)
         setMember(configMap, "binaryData", std::move(binary));
 }
 
-/// Leaves only what JSON can say, and notes the places where that loses something.
+/// Converts `datum` to what JSON can express, and adds the paths of fields that lose data to `lost`.
 void keepWritable(Datum &datum, std::string &place, QByteArrayList &lost)
 {
     const auto note = [&place, &lost] {
@@ -89,7 +89,7 @@ void putMembersFirst(Datum &map, std::initializer_list<std::string_view> names)
     }
 }
 
-/// A template can have a Secret inside.
+/// Whether `datum` is a Secret or contains one at any depth, as a template can.
 bool hasSecretInside(const Datum &datum)
 {
     const bool isSecret = memberAt(datum, {"kind"}).text == "Secret" &&
@@ -97,7 +97,7 @@ bool hasSecretInside(const Datum &datum)
     return isSecret || std::ranges::any_of(datum.items, hasSecretInside);
 }
 
-/// Not less than the bytes of the JSON that kubectl writes.
+/// An upper bound for the size in bytes of `datum` as kubectl's JSON.
 qsizetype kubectlJsonSize(const Datum &datum)
 {
     qsizetype size = datum.isScalar() && datum.kind != Datum::Kind::Null ? 3 : 5;
@@ -115,7 +115,7 @@ qsizetype kubectlJsonSize(const Datum &datum)
 
 Manifest manifestOf(Datum object, BoundVolume volume, const Datum *definition)
 {
-    constexpr qsizetype maxAnnotationBytes = 255 * 1024; // an API server takes 256 KiB
+    constexpr qsizetype maxAnnotationBytes = 255 * 1024; // the API server's limit is 256 KiB
     Manifest manifest;
     if (definition != nullptr)
         convertToServedVersion(object, *definition);

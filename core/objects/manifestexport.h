@@ -12,28 +12,28 @@
 
 namespace etcdscope {
 
-/// What an export of manifests has made of its keys.
+/// Counts the manifests that an export has written, and the keys that it has left out.
 struct ManifestTally
 {
     struct Keys
     {
         qint64 count = 0;
-        QByteArrayList first = {}; ///< at most SourceFacts::maxNames
+        QByteArrayList first = {}; ///< the first keys, at most SourceFacts::maxNames
 
         void add(const QByteArray &key);
     };
 
     qint64 manifests = 0;
     qint64 secrets = 0;
-    Keys encrypted = {};          ///< left out, because they cannot be decrypted
-    Keys unreadable = {};         ///< left out: no objects, damaged ones, or those of an unknown type
+    Keys encrypted = {};          ///< left out: cannot be decrypted
+    Keys unreadable = {};         ///< left out: not an object, damaged, or of an unknown kind
     Keys incomplete = {};         ///< see Manifest::lost
-    bool hasDefinitions = false;  ///< or Namespaces. Objects that need them may stand before them.
+    bool hasDefinitions = false;  ///< has CRDs or Namespaces, which may come after objects that need them
     bool needsServerSide = false; ///< see Manifest
     bool hasHelmObjects = false;
 };
 
-/// Writes the manifest of each key, in the order of the keys. A comment stands for a key that has none.
+/// Writes the manifest of each key, in key order. A key without a manifest gets a YAML comment instead.
 class ManifestExport final : public ExportFormat
 {
 public:
@@ -43,7 +43,7 @@ public:
     [[nodiscard]] QByteArray head(const SourceFacts &facts, const ExportCounts &counts) const override;
     void append(QByteArray &text, const SourcePart &part, qsizetype i) override;
 
-    /// Read it only when the export has finished, because a worker counts.
+    /// Read this only after the export has finished, because a worker thread updates it.
     [[nodiscard]] const ManifestTally &tally() const { return m_tally; }
 
 private:

@@ -31,7 +31,7 @@ bool isYamlWord(std::string_view text)
            });
 }
 
-/// "100m", "1Gi" and "25%" are no numbers to any reader.
+/// "100m", "1Gi" and "25%" need no quotes, because no YAML parser reads them as numbers.
 bool isNumberWithUnit(std::string_view text)
 {
     constexpr std::array<std::string_view, 11> units{"m",  "k",  "M", "G", "Ki", "Mi",
@@ -52,7 +52,7 @@ bool needsNoQuotes(std::string_view text)
            text.find(": ") == std::string_view::npos && !isYamlWord(text);
 }
 
-/// Controls, the other line ends of YAML 1.1, the byte order mark, and what is no character.
+/// True for control characters, YAML 1.1's extra line breaks, the byte order mark, U+FFFE and U+FFFF.
 bool needsYamlEscape(char32_t c)
 {
     return c < ' ' || (c >= 0x7f && c <= 0x9f) || c == 0x2028 || c == 0x2029 || c == 0xfeff || c == 0xfffe ||
@@ -74,7 +74,8 @@ template<class Take> void forEachYamlCharacter(std::string_view text, Take take)
     }
 }
 
-/// White space at the start would pass for indentation, and an editor may take it from the end of a line.
+/// Whether `text` can be written as a literal block (|). Leading white space would be read as indentation,
+/// and an editor may strip trailing spaces.
 bool fitsYamlBlock(std::string_view text)
 {
     if (text.find('\n') == std::string_view::npos || text.find_first_not_of(" \t\n") != 0 ||
@@ -92,7 +93,7 @@ class ManifestWriter final
 public:
     QByteArray text;
 
-    /// The line is open, and the datum begins at the column `indent` or belongs below it.
+    /// Writes `datum`, starting on the current line. Further lines are indented by `indent` spaces.
     void write(const Datum &datum, int indent)
     {
         if (datum.kind == Datum::Kind::Map && !datum.items.empty()) {
@@ -116,7 +117,7 @@ public:
 private:
     void writeMember(std::string_view name, const Datum &value, int indent)
     {
-        constexpr qsizetype maxSimpleKey = 1'000; // a reader looks only 1,024 characters ahead for the colon
+        constexpr qsizetype maxSimpleKey = 1'000; // YAML limits a key without "? " to 1,024 characters
         const qsizetype start = text.size();
         writeString(name);
         if (text.size() - start > maxSimpleKey)

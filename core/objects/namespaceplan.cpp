@@ -24,9 +24,11 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t rangesAtOnce = 4;
-constexpr qsizetype objectsPerWorker = 50; // a namespace may be all Pods, so the workers share each page
+// Several workers share a page, because it may be full of large Pods.
+constexpr qsizetype objectsPerWorker = 50;
 
-/// Freeing the objects of a large namespace takes longer than a frame, and any owner may be the last.
+/// Returns a shared pointer that deletes `value` on a worker. Freeing the objects of a large namespace on the
+/// GUI thread would stall the window.
 template<class T> std::shared_ptr<T> freedOnWorker(T value)
 {
     return {new T(std::move(value)), [](T *unused) {
@@ -44,7 +46,7 @@ struct NamespaceReading
     QByteArray name = {};
     std::shared_ptr<std::atomic<qint64>> objectsRead = {};
     std::vector<PlanEntry> entries = {};
-    std::set<QByteArray> relatedPaths = {}; ///< below a prefix: what the entries need of the whole cluster
+    std::set<QByteArray> relatedPaths = {}; ///< the cluster-scoped keys to read too, without the prefix
     Completeness completeness = Completeness::Complete;
 
     void add(PlanEntry entry)
@@ -57,7 +59,7 @@ struct NamespaceReading
         entries.push_back(std::move(entry));
     }
 
-    /// Without it, none of the objects could be applied.
+    /// A substitute for a missing Namespace object, without which the other objects cannot be applied.
     [[nodiscard]] PlanEntry bareNamespace() const
     {
         PlanEntry bare{.object = {.key = source.prefixes.first() + namespaceObjectFolder + name,
@@ -108,7 +110,7 @@ Call<void> takeSomeObjects(KeyStore &store, const SharedNamespaceReading &readin
     });
 }
 
-/// Answers the key with which the next page begins.
+/// Decodes a page on workers. The result is the key at which the next page begins.
 Call<QByteArray> takeObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch batch)
 {
     const auto page = std::make_shared<const EntryBatch>(std::move(batch));
@@ -181,7 +183,7 @@ Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, cons
 
 Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan)
 {
-    // The objects of one kind stand together, and share a folder.
+    // Objects of one kind are adjacent in the plan and share a folder, so one range covers them.
     std::vector<KeyRange> ranges;
     QByteArrayView folder;
     for (const PlannedObject &object : plan->objects) {

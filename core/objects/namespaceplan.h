@@ -22,7 +22,7 @@ namespace etcdscope {
 /// "/kubernetes.io/" beside "/openshift.io/". Any other prefix is a cluster of its own, such as a tenant's.
 [[nodiscard]] QList<QByteArrayList> clustersOf(const QByteArrayList &prefixes);
 
-/// Where objects are read.
+/// Selects the cluster, the revision and the encryption keys for reading objects.
 struct ObjectSource
 {
     QByteArrayList prefixes = {}; ///< one of clustersOf(); those of several clusters are an error
@@ -30,7 +30,7 @@ struct ObjectSource
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
 };
 
-/// An object of a namespace, or one of the whole cluster that the namespace needs.
+/// An object of a namespace, or a cluster-scoped object that the namespace needs.
 struct PlannedObject
 {
     enum class Advice {
@@ -38,29 +38,29 @@ struct PlannedObject
         NotNeeded,  ///< it is left out unless the user asks for it
         Impossible, ///< it has no manifest
     };
-    /// What the user should know about it.
+    /// What the user should know about the object.
     enum class Remark {
         None,
         MadeByKubernetes, ///< such as the ServiceAccount "default"
         Event,
-        Owned,          ///< its controller is restored, and makes it again; `detail` is the kind of that
-        OwnerGone,      ///< it is restored, because its owner is not; `detail` is the kind of that
+        Owned,          ///< its restored controller recreates it; `detail` is the controller's kind
+        OwnerGone,      ///< restored because its controller is not; `detail` is the controller's kind
         FromService,    ///< Endpoints, which are made again from their Service
         NewAddress,     ///< a Service gets another cluster IP
         ClaimOnly,      ///< a PersistentVolumeClaim comes back without its data; `detail` is its volume
         Definition,     ///< the CustomResourceDefinition of objects in the namespace
-        CustomResource, ///< it needs its definition; `detail` is the name of that
+        CustomResource, ///< needs its CRD; `detail` is the CRD's name
         RunsAgain,      ///< a Job or a Pod that had finished
         UnknownFields,  ///< see Manifest::lost; `detail` lists them
         Undecodable,
         Encrypted,       ///< see `problem`
-        VolumeRetained,  ///< a claim asks for its volume `detail` again, which outlives it
+        VolumeRetained,  ///< a claim is bound to its retained volume again; `detail` is the volume
         NewToken,        ///< the Secret of a ServiceAccount gets another token
         WasTerminating,  ///< the Namespace was being deleted, so objects may be missing already
-        NamespaceGone,   ///< only objects are stored, so the Namespace is a bare one; `value` is empty
+        NamespaceGone,   ///< the Namespace is not stored, so this is a substitute; `value` is empty
         InvalidQuantity, ///< kubectl refuses it until the field `detail` is corrected
-        UnknownKind,     ///< it is stored as protobuf of a type that is not in our table
-        Misplaced,       ///< it calls itself `detail`, unlike its key, and would overwrite that object
+        UnknownKind,     ///< protobuf of a kind whose schema is not known
+        Misplaced,       ///< its own name, `detail`, differs from its key; it would overwrite that object
         NewNodePorts,    ///< a Service loses the assigned node ports that `detail` lists
         Paused,          ///< a paused Deployment starts no Pods
         PartialRollout,  ///< some Pods ran an older template, but all come back with the current one
@@ -78,19 +78,19 @@ struct PlannedObject
     Advice advice = Advice::Restore;
     Remark remark = Remark::None;
     QByteArray detail = {};
-    /// Empty if the advice is Impossible. Also empty for a Pod, a ReplicaSet or an Event that is NotNeeded,
-    /// because these are many: plannedManifest() has it.
+    /// Empty if the advice is Impossible. To save time, also empty for a Pod, ReplicaSet or Event that is
+    /// NotNeeded. plannedManifest() builds those on demand.
     Manifest manifest = {};
 
     [[nodiscard]] bool isDefinition() const { return !isNamespaced && kind == "CustomResourceDefinition"; }
 };
 
-/// What it takes to bring a namespace back.
+/// The objects that restore a namespace when they are applied, with advice on each.
 struct NamespacePlan
 {
     QByteArray name = {};
     Position at = {};
-    /// In an order that applies. Objects of one kind stand together, by name. Empty = no such namespace.
+    /// In the order in which to apply them: grouped by kind, then sorted by name. Empty = no such namespace.
     std::vector<PlannedObject> objects = {};
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
     Completeness completeness = Completeness::Complete; ///< of the store
@@ -101,7 +101,7 @@ struct NamespacePlan
 
 using SharedPlan = std::shared_ptr<const NamespacePlan>;
 
-/// The line with which a file of manifests says that its objects were salvaged; empty if they were not.
+/// The YAML comment that warns that the manifests come from a damaged database; empty if they do not.
 [[nodiscard]] QByteArray salvageComment(Completeness completeness);
 
 /// The manifest of any object of the plan. It may decode that object. Empty if the advice is Impossible.
@@ -111,7 +111,7 @@ using SharedPlan = std::shared_ptr<const NamespacePlan>;
 
 /// The namespaces that exist or have objects, in byte order.
 [[nodiscard]] Call<QByteArrayList> listNamespaces(KeyStore &store, const ObjectSource &source);
-/// Reads only the keys of that namespace, at one revision. `objectsRead` counts along, for a progress bar.
+/// Reads only the keys of that namespace, at one revision. Increments `objectsRead`, for a progress bar.
 [[nodiscard]] Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source,
                                              const QByteArray &name,
                                              std::shared_ptr<std::atomic<qint64>> objectsRead = {});
@@ -123,7 +123,7 @@ struct ManifestFile
 {
     QByteArray text = {};
     std::vector<qsizetype> firstLines =
-        {}; ///< of each object of the plan, from 0; -1 = it is not in the file
+        {}; ///< where each planned object begins in `text`, from line 0; -1 = left out
     std::vector<qsizetype> lineCounts = {};
     qsizetype objects = 0;
     qsizetype secrets = 0;
@@ -134,7 +134,8 @@ struct ManifestFile
 
 enum class SecretValues { Shown, Covered };
 
-/// Call it on a worker. With Covered, the object `uncovered` still has its values.
+/// Builds the file from the `chosen` objects; call it on a worker. With Covered, the values of Secrets are
+/// masked, except in the object at the index `uncovered`.
 [[nodiscard]] ManifestFile manifestFile(const NamespacePlan &plan, const QBitArray &chosen,
                                         SecretValues values, qsizetype uncovered = -1);
 

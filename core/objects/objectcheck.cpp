@@ -62,7 +62,8 @@ ObjectCheck::ObjectCheck(const Source &source, const Options &options)
     const KeyRanges wanted(std::move(all));
     m_readable = wanted.within(source.readable);
     m_unread = wanted.minus(m_readable);
-    // With these known first, a worker can tell of each object where it belongs, and keeps nothing of it.
+    // Read the Namespaces and CRDs first. A worker can then check each other object's namespace at once, and
+    // need not keep the object.
     m_containers = m_readable.within(KeyRanges(std::move(containers)));
     open(m_containers);
 }
@@ -109,7 +110,7 @@ void ObjectCheck::judge(const SharedPart &part)
         tally->add(part->keys, *context);
         return tally;
     };
-    Turn &turn = m_turns.emplace_back(); // a deque keeps its place
+    Turn &turn = m_turns.emplace_back(); // the reference stays valid, because m_turns is a deque
     turn.keys = part->keys.size();
     turn.work = onWorker(this, work, [this, &turn](std::shared_ptr<ObjectTally> tally) {
         turn.tally = std::move(tally);
@@ -135,7 +136,7 @@ void ObjectCheck::learnContainers()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
     m_context->definedVersions = m_tally->definedVersions();
-    if (m_keys.isSalvaged) // a Namespace that is not here need not be gone
+    if (m_keys.isSalvaged) // in a damaged database, a missing Namespace may still have existed
         return;
     for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {
         const QByteArray folder = namespacesOf(prefix);

@@ -29,7 +29,7 @@ class ObjectCheck final : public Job
     Q_DISABLE_COPY_MOVE(ObjectCheck)
 
 public:
-    /// An object is stuck this long after its deletionTimestamp, which includes its grace period.
+    /// A deletion counts as stuck this long after the deletionTimestamp, which includes the grace period.
     static constexpr qint64 stuckAfterSeconds = 300;
 
     struct Options
@@ -39,10 +39,10 @@ public:
         qint64 now = 0; ///< in seconds since 1970; 0 = the present
     };
 
-    /// Starts at once; finished() never comes inside this call. `keys` may be closed at any time. It reads
-    /// only within the ranges of their feed, which need not be loaded.
+    /// Starts at once, but never emits finished() from the constructor. Reads only within the ranges of the
+    /// key space's feed, which need not be loaded. `keys` may be closed at any time.
     ObjectCheck(KeySpace &keys, const Options &options);
-    /// Keys from anywhere else, such as a file.
+    /// A source of keys other than a KeySpace, such as a file.
     struct Source
     {
         std::function<std::unique_ptr<KeySource>(const KeyRanges &ranges, Position at)> open;
@@ -62,7 +62,7 @@ public:
     void stop() override;
 
 private:
-    /// A part that is with a worker, or waits for the parts before it.
+    /// One batch of keys. A worker is checking it, or its result waits for the results of earlier batches.
     struct Turn
     {
         Call<void> work = {};
@@ -79,7 +79,7 @@ private:
     void end(State state);
 
     const Source m_keys;
-    const std::shared_ptr<CheckContext> m_context; // changes only while no worker has it
+    const std::shared_ptr<CheckContext> m_context; // modified only while no worker is running
     const std::unique_ptr<ObjectTally> m_tally;
     KeyRanges m_readable;
     KeyRanges m_unread;
@@ -92,7 +92,7 @@ private:
     std::optional<TransferFailure> m_failure;
     qint64 m_judged = 0;
     qint64 m_expected = 0;
-    bool m_isRead = false; // the present source has ended
+    bool m_isRead = false; // m_source has no more keys
     bool m_hasContainers = false;
 };
 

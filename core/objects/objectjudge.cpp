@@ -20,7 +20,8 @@ bool isBeyondOurLimits(const ObjectDefect &defect)
             defect.error.problem == DecodingProblem::TooDeep);
 }
 
-/// Built-in kinds have moved between groups, and the key of a custom resource does not have its kind.
+/// Compares only the kind of a built-in object, because some kinds have changed groups. Compares only the
+/// group of a custom resource, because its key does not contain the kind.
 bool hasKindOfFolder(const ObjectHead &head, const ResourcePath &path)
 {
     if (path.builtIn)
@@ -33,7 +34,7 @@ bool hasNameOfKey(const ObjectHead &head, QByteArrayView key, const ResourcePath
 {
     if (isServed)
         return QByteArrayView(head.name) == path.name && QByteArrayView(head.nameSpace) == path.nameSpace;
-    // An unknown folder may have more levels, and records without names.
+    // An unknown folder may have more levels or nameless records, so compare only the end of the key.
     return !StoredObject{.nameSpace = head.nameSpace, .name = head.name}.contradicts(key);
 }
 
@@ -62,7 +63,7 @@ ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context
 {
     const EncryptionKeys *const keys = context.encryptionKeys.get();
     isForeign = keys && context.prefixes.size() > 1 && !keys->writesWith(resource);
-    // The group of an unknown folder is not known, and the file names resources with their groups.
+    // An EncryptionConfiguration names resources with their API groups, which an unknown folder lacks.
     isConfigured = keys && !isForeign && (path.builtIn || !path.group().isEmpty());
 }
 

@@ -17,22 +17,22 @@
 
 namespace etcdscope {
 
-/// What the workers of one ObjectCheck share.
+/// The settings and lookup tables that the workers of one ObjectCheck share.
 struct CheckContext
 {
     QByteArrayList prefixes = {};
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
-    qint64 stuckBefore = 0; ///< a deletionTimestamp, in seconds since 1970
+    qint64 stuckBefore = 0; ///< an earlier deletionTimestamp means stuck; in seconds since 1970
     DecodingLimits limits = {};
     /// The keys of all Namespaces and CustomResourceDefinitions, each with whether it is stuck.
     QHash<QByteArray, bool> containers = {};
-    /// Those namespacesOf() that could be read completely, and are not empty.
+    /// The folders like "/registry/namespaces/" that were read completely and are not empty.
     QByteArrayList knownNamespaces = {};
     /// The definedApiVersions() of each CustomResourceDefinition, by its key.
     QHash<QByteArray, QByteArrayList> definedVersions = {};
 };
 
-/// What is the same for all keys of one folder.
+/// The facts that all keys of one resource folder share.
 struct ObjectFolder
 {
     ObjectFolder() = default;
@@ -40,12 +40,13 @@ struct ObjectFolder
 
     QByteArray key = {};      ///< "/registry/pods/"
     QByteArray resource = {}; ///< see ObjectFinding; empty for an API server's own records
-    bool isServed = false;    ///< it is built in or has a definition, so an API server reads all its keys
-    /// The EncryptionConfiguration is taken to say how this resource is stored.
+    bool isServed = false;    ///< the resource is built in or has a CRD, so an API server reads every key
+    /// Whether the chosen EncryptionConfiguration is assumed to apply to this resource.
     bool isConfigured = false;
-    /// The file may be that of another API server, so a key that it lacks is no fault.
+    /// The resource may belong to another API server than the chosen EncryptionConfiguration does. A missing
+    /// encryption key is then not a fault.
     bool isForeign = false;
-    QByteArrayList definedVersions = {}; ///< by its CustomResourceDefinition; empty = not known
+    QByteArrayList definedVersions = {}; ///< the API versions in the resource's CRD; empty = not known
 };
 
 struct Judgement
@@ -53,17 +54,16 @@ struct Judgement
     enum class Outcome { Well, Deleting, Faulty, WithoutKeys, Kms, TooLarge };
 
     Outcome outcome = Outcome::Well;
-    ObjectFault fault = ObjectFault::Undecodable; ///< if it is Faulty
+    ObjectFault fault = ObjectFault::Undecodable; ///< valid only if `outcome` is Faulty
     ObjectHead head = {};
     bool isNoObject = false;
     std::optional<EncryptedBy> encryptedBy = {};
     std::optional<DecryptionProblem> problem = {};
     bool isKeyMisplaced = false;
-    QByteArrayList definedVersions = {}; ///< of a CustomResourceDefinition
+    QByteArrayList definedVersions = {}; ///< set only if the object is a CRD
 };
 
-/// Judges one object by itself, whatever became of its namespace. `path` is that of `key`. Runs on any
-/// thread.
+/// Checks one object, but not the state of its namespace. `path` is the parsed `key`. Runs on any thread.
 [[nodiscard]] Judgement judgeObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
                                     const ObjectFolder &folder, const CheckContext &context);
 

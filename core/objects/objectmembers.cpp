@@ -64,7 +64,7 @@ QByteArray groupOfVersion(const QByteArray &apiVersion)
 
 bool isGeneratedName(std::string_view name, std::string_view start)
 {
-    // Kubernetes leaves out vowels and the digits that look like them, so that no words come about.
+    // Kubernetes omits vowels and similar-looking digits from the suffix, so that it cannot spell words.
     return name.size() == start.size() + 5 && name.starts_with(start) &&
            name.find_first_not_of("bcdfghjklmnpqrstvwxz2456789", start.size()) == std::string_view::npos;
 }

@@ -13,13 +13,12 @@ namespace etcdscope {
 
 // These read and change the tree of a Kubernetes object. A datum that is no Map has no members.
 
-/// Null if the path does not exist.
+/// Returns a datum of the kind Null if the path does not exist.
 [[nodiscard]] const Datum &memberAt(const Datum &map, std::initializer_list<std::string_view> path);
-/// Null if there is none. It is valid until `map` gains or loses a member.
+/// Null if there is no such member. The pointer is valid until `map` gains or loses a member.
 [[nodiscard]] Datum *writableMember(Datum &map, std::string_view name);
-/// Removes a member, and returns its value.
 std::optional<Datum> takeMember(Datum &map, std::string_view name);
-/// Replaces a member, or appends it. Null becomes a Map.
+/// Replaces a member, or appends it. If `map` is Null, it becomes a Map.
 void setMember(Datum &map, std::string_view name, Datum value);
 
 /// "Pod" or "Job.batch". The group tells a custom resource from a built-in kind of the same name.

@@ -17,22 +17,22 @@
 
 namespace etcdscope {
 
-/// What breaks or blocks an API server, the worst first. Those up to NotDecryptable make every list of the
-/// resource fail. An object gets only its worst fault, but a Stuck one may also be in a namespace that is
-/// gone.
+/// The ways in which an object breaks or blocks an API server, the worst first. The faults up to
+/// NotDecryptable make every list request for the resource fail. Only an object's worst fault is reported,
+/// except that a Stuck object also counts for NamespaceGone.
 enum class ObjectFault {
-    Undecodable,     ///< also a value that is no object, but stands among objects
+    Undecodable,     ///< includes a value that is not an object, in a folder of objects
     WrongKind,       ///< its folder is for another kind or API group
     InvalidQuantity, ///< such as "2GB"
     NotDecryptable,  ///< with the chosen EncryptionConfiguration
-    RemovedVersion,  ///< its CRD or a newer Kubernetes lacks its API version, and lists fail there
+    RemovedVersion,  ///< its API version was removed from its CRD or from a newer Kubernetes
     Misnamed,        ///< it has another name or namespace than its key
     Stuck,           ///< its deletion is overdue
-    NamespaceGone,   ///< one finding for all objects in that namespace
+    NamespaceGone,   ///< the Namespace is missing; one finding covers all objects in it
 };
 inline constexpr size_t objectFaultCount = size_t(ObjectFault::NamespaceGone) + 1;
 
-/// Counts any number of items, and keeps the first.
+/// Counts all added items, but stores only the first maxListed.
 template<class T> struct CappedList
 {
     static constexpr qsizetype maxListed = 500;
@@ -56,28 +56,27 @@ template<class T> struct CappedList
 struct ObjectFinding
 {
     ObjectFault fault = ObjectFault::Undecodable;
-    QByteArray key = {}; ///< of NamespaceGone: the key that the Namespace would have
+    QByteArray key = {}; ///< for NamespaceGone, the key of the missing Namespace
     Position modified = {};
-    bool hasOlderVersions = false; ///< unless they are compacted
+    bool hasOlderVersions = false; ///< the key was overwritten, but its history may be compacted
 
-    // What the key says.
+    // Parsed from the key.
     QByteArray folder = {}; ///< "/registry/pods/"
     /// As kubectl takes it: "pods", "deployments.apps". Empty for an API server's own records.
     QByteArray resource = {};
     QByteArray nameSpace = {};
     QByteArray name = {};
 
-    /// What the value says, with the defect and the finalizers. It has no owners, and very long texts are
-    /// cut.
+    /// Parsed from the value, with the defect and finalizers but no owners. Long strings are truncated.
     ObjectHead head = {};
-    bool isNoObject = false; ///< of Undecodable: it does not even begin like one
+    bool isNoObject = false; ///< for Undecodable: the value does not even begin like an object
     std::optional<EncryptedBy> encryptedBy = {};
-    /// Of NotDecryptable: MissingKey or Rejected. MissingKey without `encryptedBy` means that the object is
-    /// in the clear, and that the file lacks the provider "identity" for it.
+    /// For NotDecryptable: MissingKey or Rejected. MissingKey without `encryptedBy` means that the object is
+    /// unencrypted, and that the EncryptionConfiguration lacks the provider "identity" for its resource.
     std::optional<DecryptionProblem> problem = {};
-    bool isKeyMisplaced = false; ///< of Rejected: the file has the right key, but for another resource
-    bool isKeyProven = false; ///< of Rejected: the same encryption key decrypts other objects of the folder
-    /// The keys in a Namespace that is Stuck or gone.
+    bool isKeyMisplaced = false; ///< for Rejected: the right encryption key is listed for another resource
+    bool isKeyProven = false; ///< for Rejected: the same encryption key decrypts other objects in the folder
+    /// For a Namespace that is Stuck or gone: the keys of the objects that are still in it.
     CappedList<QByteArray> contents = {};
 };
 
@@ -86,9 +85,9 @@ struct EncryptionUse
 {
     enum class Status {
         Unknown,  ///< there is no EncryptionConfiguration to compare with
-        Current,  ///< an API server writes the resource like this now
-        Outdated, ///< it can read them, but writes the resource otherwise
-        Missing,  ///< the file cannot read them
+        Current,  ///< an API server with that configuration would write them the same way
+        Outdated, ///< it can read them, but would write them with another provider or key
+        Missing,  ///< it cannot read them
     };
 
     QByteArray folder = {};
@@ -97,13 +96,12 @@ struct EncryptionUse
     CappedList<QByteArray> keys = {};
     Position newest = {}; ///< the last write of any of them
     Status status = Status::Unknown;
-    std::optional<EncryptedBy> writtenWith = {}; ///< of Outdated; std::nullopt = in the clear
+    std::optional<EncryptedBy> writtenWith = {}; ///< how new objects are encrypted; std::nullopt = not at all
 };
 
-/// What an ObjectCheck has found.
 struct ObjectReport
 {
-    /// Objects that are neither well nor broken, as far as anybody knows.
+    /// Counts of the objects that could not be checked, by reason.
     struct NotChecked
     {
         qint64 withoutKeys = 0; ///< encrypted, and there is no EncryptionConfiguration for them
@@ -117,20 +115,20 @@ struct ObjectReport
     Position at = {};
     /// All keys below the prefixes were read. Otherwise every count is a lower bound.
     bool isComplete = false;
-    KeyRanges unread = {}; ///< below the prefixes, but not shown by the session: refused, or out of its scope
+    KeyRanges unread = {}; ///< ranges that were skipped: access is denied, or the session excludes them
     qint64 checked = 0;    ///< objects, with or without a fault
     NotChecked notChecked = {};
     /// Objects whose deletion is not overdue yet. Their `fault` means nothing.
     CappedList<ObjectFinding> deleting = {};
-    /// Some objects are in namespaces, but no Namespace could be read for them, as in an etcd for events.
+    /// Some objects have a namespace, but no Namespace objects could be read, as in an etcd only for Events.
     bool lacksNamespaces = false;
     std::array<CappedList<ObjectFinding>, objectFaultCount> faults = {};
 
-    /// Has Secrets, every resource of which some objects are encrypted, and those that the file encrypts.
+    /// Covers Secrets, resources with encrypted objects, and resources that the configuration encrypts.
     std::vector<EncryptionUse> encryption = {};
-    /// Keys of the file that no object needs and that nothing is written with. Empty unless isComplete.
+    /// Configured encryption keys that neither stored objects nor new writes use. Empty unless isComplete.
     QList<EncryptedBy> unusedKeys = {};
-    std::optional<EncryptionFileFlaw> fileFlaw = {}; ///< counts as a finding
+    std::optional<EncryptionFileFlaw> fileFlaw = {}; ///< an error in the configuration; counts as a finding
 
     [[nodiscard]] const CappedList<ObjectFinding> &findings(ObjectFault fault) const
     {

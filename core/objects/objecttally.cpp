@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// A damaged object may claim a megabyte for any of its texts.
+/// Limits the memory of a finding: in a damaged object, any string may be a megabyte long.
 ObjectHead shortenedHead(ObjectHead head)
 {
     constexpr qsizetype maxBytes = 400; // more than any valid name or finalizer has
@@ -61,7 +61,7 @@ void ObjectTally::add(const EntryBatch &batch, const CheckContext &context)
             return;
         const QByteArrayView key = batch.key(i);
         const std::optional<ResourcePath> path = ResourcePath::belowAny(context.prefixes, key);
-        if (!path || batch.at(i).kind != Entry::Kind::Value) // no list of an API server has such a key
+        if (!path || batch.at(i).kind != Entry::Kind::Value) // an API server never lists such a key
             continue;
         if (!folder || !key.startsWith(folder->facts.key)) {
             folder = &m_folders[path->folderKey()];
@@ -130,7 +130,7 @@ void ObjectTally::count(QByteArrayView key, const EntryBatch::Item &item, const 
 void ObjectTally::countInNamespace(QByteArrayView key, const ResourcePath &path, const ObjectFolder &folder,
                                    const Judgement &judged, const CheckContext &context)
 {
-    // In an unknown folder, only the object can confirm that this part of its key is a namespace.
+    // In an unknown folder, trust the namespace in the key only if the object has the same namespace.
     if (path.nameSpace.isEmpty() || !path.isWellFormed() ||
         (!folder.isServed && QByteArrayView(judged.head.nameSpace) != path.nameSpace))
         return;
@@ -141,7 +141,7 @@ void ObjectTally::countInNamespace(QByteArrayView key, const ResourcePath &path,
     }
     container.append(path.nameSpace);
     const auto found = context.containers.constFind(container);
-    // Events expire by themselves. A broken object has to be mended before anything can be done with it.
+    // A missing namespace is not reported for Events, which expire, or for objects with a worse fault.
     const bool isOrphan =
         found == context.containers.constEnd() && path.kind() != QByteArrayView("Event") &&
         (judged.outcome != Judgement::Outcome::Faulty || judged.fault == ObjectFault::Stuck);

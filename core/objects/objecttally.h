@@ -13,12 +13,12 @@
 
 namespace etcdscope {
 
-/// Sums up the judgements of some keys. A worker fills one for each part, and they are appended in order. It
-/// keeps nothing of an object that is well.
+/// Accumulates the results of checking objects. A worker fills one tally per batch of keys, and the tallies
+/// are then appended in order. Healthy objects are only counted.
 class ObjectTally final
 {
 public:
-    /// Judges all keys of the batch, unless the context's limits are cancelled meanwhile.
+    /// Checks all keys of the batch. Stops early if `context.limits.isCancelled` is set.
     void add(const EntryBatch &batch, const CheckContext &context);
     void append(const ObjectTally &later);
 
@@ -37,13 +37,13 @@ private:
         CappedList<QByteArray> keys = {};
         Position newest = {};
         qint64 decrypted = 0;
-        qint64 refused = 0; ///< the file lacks the key, or the key does not fit
+        qint64 refused = 0; ///< objects whose encryption key is missing or fails to decrypt them
     };
     struct Folder
     {
         ObjectFolder facts = {};
-        std::map<std::pair<QByteArray, QByteArray>, Use> uses = {}; ///< by provider and key; empty = clear
-        /// Values that are no objects. They are faults only if an API server reads the folder.
+        std::map<std::pair<QByteArray, QByteArray>, Use> uses = {}; ///< by provider and key name
+        /// Values that are not objects. They are faults only if the folder is served or also has objects.
         CappedList<ObjectFinding> strangers = {};
     };
 
@@ -56,7 +56,7 @@ private:
 
     ObjectReport m_sums; // the counts, and the faults of single objects
     std::map<QByteArray, Folder> m_folders;
-    std::map<QByteArray, CappedList<QByteArray>> m_contents; // by the keys of stuck and missing Namespaces
+    std::map<QByteArray, CappedList<QByteArray>> m_contents; // objects per stuck or missing Namespace
     QHash<QByteArray, bool> m_containers;
     QHash<QByteArray, QByteArrayList> m_definedVersions;
 };

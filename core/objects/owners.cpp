@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The folders directly in `parent`, each with its slash. It skips over their keys.
+/// The folders directly in `parent`, each with its trailing slash. Visits only one key per folder.
 QByteArrayList indexedFoldersIn(const KeyIndex &index, const QByteArray &parent)
 {
     QByteArrayList folders;
@@ -37,7 +37,7 @@ QByteArrayList indexedFoldersIn(const KeyIndex &index, const QByteArray &parent)
     return folders;
 }
 
-/// Without a definition, the group may be that of an API server with an etcd of its own.
+/// Whether the index has a CRD of `group`. If not, an aggregated API server may store the group elsewhere.
 bool isGroupDefined(const KeyIndex &index, const QByteArray &prefix, const QByteArray &group)
 {
     const QByteArray folder = definitionsOf(prefix);
@@ -92,14 +92,15 @@ OwnerKeys ownerKeys(KeySpace &keys, const PlacedObject &object, const OwnerRefer
     const QByteArray &nameSpace = object.head.nameSpace;
     const QByteArray namespaced = nameSpace + '/' + owner.name;
     const QByteArray group = owner.apiVersion.left(std::max<qsizetype>(owner.apiVersion.indexOf('/'), 0));
-    // Deployments and some others have left the group "extensions", and kept their keys.
+    // Deployments and some other kinds have moved out of the group "extensions", but kept their keys.
     const BuiltInResource *const builtIn = BuiltInResource::ofKind(owner.kind);
     if (builtIn && (builtIn->group == QByteArrayView(group) || group == "extensions")) {
-        if (builtIn->isNamespaced && nameSpace.isEmpty()) // Kubernetes cannot resolve this either
+        // Kubernetes does not allow a cluster-scoped object to have a namespaced owner.
+        if (builtIn->isNamespaced && nameSpace.isEmpty())
             return {};
         const QByteArray key = object.prefix + builtIn->folder.toByteArray() + '/' +
                                (builtIn->isNamespaced ? namespaced : owner.name);
-        return {{key}, !group.endsWith(".openshift.io")}; // OpenShift has a second prefix
+        return {{key}, !group.endsWith(".openshift.io")}; // OpenShift may store it below its other prefix
     }
     if (group.isEmpty())
         return {};
@@ -156,7 +157,7 @@ QueryText ownedObjectsQuery(const PlacedObject &object)
         return querysyntax::inQuotes(QString::fromUtf8(text));
     };
     QString text = QStringLiteral("metadata.ownerReferences.uid = ") + literal(object.head.uid);
-    // Not @namespace: the content decides that, so every value of the cluster would be read.
+    // Filter by @key. @namespace is read from the value, so it would read every value of the cluster.
     if (!object.head.nameSpace.isEmpty())
         text.prepend(QStringLiteral("@key ~ %1 and ").arg(literal('/' + object.head.nameSpace + '/')));
     if (!object.prefix.isEmpty())

@@ -20,7 +20,7 @@ class KeySpace;
 struct PlacedObject
 {
     ObjectHead head = {};
-    QByteArray prefix = {}; ///< empty if its key does not tell
+    QByteArray prefix = {}; ///< empty if it cannot be derived from the key
 };
 
 /// std::nullopt unless the value is a stored object that can be decrypted. `keys` may be null. Call it on a
@@ -41,26 +41,25 @@ struct ObjectOwner
 
     OwnerReference reference = {};
     Status status = Status::Unknown;
-    QByteArray key = {}; ///< empty for Gone and Unknown
+    QByteArray key = {}; ///< set only if an object with the owner's name was found
 };
 
-/// The keys that an owner may have: in the namespace of the object, or in none.
+/// The etcd keys at which an owner may be stored: in the owned object's namespace, or cluster-scoped.
 struct OwnerKeys
 {
     QByteArrayList candidates = {};
-    bool isExhaustive = false; ///< the owner has no other key
+    bool isExhaustive = false; ///< the owner cannot be at any other key
 };
 
-/// Reads nothing. The folder of a custom resource is named by a plural that the reference lacks, so the index
-/// is asked for the folders of its API group.
+/// Sends no request. The key of a custom resource has its plural name, which an ownerReference lacks. So
+/// every folder of the owner's API group in the index gives candidates.
 [[nodiscard]] OwnerKeys ownerKeys(KeySpace &keys, const PlacedObject &object, const OwnerReference &owner);
 
 /// Reads the ownerKeys() of all owners, and compares their uids. The result is in the order of the
 /// references. `keys` is borrowed until the call ends.
 [[nodiscard]] Call<std::vector<ObjectOwner>> findOwners(KeySpace &keys, const PlacedObject &object);
 
-/// Finds the objects that name this one as an owner. Those of a namespaced object are in its namespace, so no
-/// other values are read.
+/// A query for the objects that `object` owns. If `object` has a namespace, only values in it are read.
 [[nodiscard]] QueryText ownedObjectsQuery(const PlacedObject &object);
 
 } // namespace etcdscope

@@ -26,21 +26,21 @@ constexpr QByteArrayView customKinds = "*";
 constexpr QByteArrayView applyingOrder[] = {
     definitionKind,
     "Namespace",
-    "ServiceAccount", // Kubernetes deletes a token Secret whose account is missing
+    "ServiceAccount", // before Secrets: Kubernetes deletes a token Secret whose account is missing
     "Role.rbac.authorization.k8s.io",
     "RoleBinding.rbac.authorization.k8s.io",
-    "NetworkPolicy.networking.k8s.io", // no Pod runs unprotected
+    "NetworkPolicy.networking.k8s.io", // before Pods, so that none runs unprotected
     "ConfigMap",
     "Secret",
     "PersistentVolumeClaim",
     "ResourceClaimTemplate.resource.k8s.io",
     "ResourceClaim.resource.k8s.io",
-    "Service", // Pods get variables for the Services that exist when they start
+    "Service", // before Pods, which get environment variables only for existing Services
     "Endpoints",
     "EndpointSlice.discovery.k8s.io",
     "Pod",
-    "LimitRange", // it could refuse older claims and Pods, but those that controllers make need its defaults
-    "ControllerRevision.apps", // from here to CronJob, an owner finds what it can adopt
+    "LimitRange", // after claims and Pods, which it could reject; before workloads, which need its defaults
+    "ControllerRevision.apps", // down to CronJob: owned kinds come first, so that their owners adopt them
     "ReplicationController",
     "ReplicaSet.apps",
     "Deployment.apps",
@@ -50,7 +50,7 @@ constexpr QByteArrayView applyingOrder[] = {
     "CronJob.batch",
     otherBuiltInKinds,
     customKinds,
-    "ResourceQuota", // it refuses all that it counts until its controller has counted, or if it was lowered
+    "ResourceQuota", // late, because a new or lowered quota rejects the objects that it covers
     "Event",
 };
 
@@ -84,7 +84,8 @@ bool isMirrorPod(const PlanEntry &pod)
 bool isBareAccount(const PlanEntry &account)
 {
     const Datum manifest = manifestOf(account.datum).datum;
-    return manifest.items.size() == 6 && memberAt(manifest, {"metadata"}).items.size() == 4; // only its names
+    // Only apiVersion, kind, and metadata with name and namespace. A Map has two items per member.
+    return manifest.items.size() == 6 && memberAt(manifest, {"metadata"}).items.size() == 4;
 }
 
 bool isTokenSecret(const PlanEntry &secret)
@@ -106,7 +107,7 @@ bool isDefaultRole(const PlanEntry &entry)
            "rbac-defaults";
 }
 
-/// An object that Kubernetes, or the process that it stands for, makes without any owner.
+/// Matches objects that have no owner but are recreated automatically, by Kubernetes or by a lease's holder.
 struct SelfMadeObject
 {
     QByteArrayView kind;
@@ -194,7 +195,7 @@ bool isPausedDeployment(const PlanEntry &deployment)
     return memberAt(deployment.datum, {"spec", "paused"}).text == "true";
 }
 
-/// The cause may be a partition, the OnDelete strategy, or a rollout that is stuck or still running.
+/// Whether some Pods run an older template, because of a partition, OnDelete, or an unfinished rollout.
 bool hasPartialRollout(const PlanEntry &workload)
 {
     const Datum &status = memberAt(workload.datum, {"status"});
@@ -209,7 +210,7 @@ bool hasPartialRollout(const PlanEntry &workload)
             memberAt(status, {"currentRevision"}).text != memberAt(status, {"updateRevision"}).text);
 }
 
-/// What is to be said of an object that is restored.
+/// A rule that gives a remark to the restored objects of one kind.
 struct KindRemark
 {
     QByteArrayView kind;
@@ -267,7 +268,7 @@ private:
         return m_byName.value({kind.toByteArray(), name});
     }
 
-    /// An owner that has a manifest is restored, or made again in its turn. Owners in a circle are neither.
+    /// Whether the entry's controller is in the plan, and so will exist again. False for a cycle of owners.
     [[nodiscard]] bool hasReturningOwner(const PlanEntry &entry) const
     {
         constexpr int maxOwners = 32;
@@ -294,7 +295,8 @@ private:
         }
         if (!hasReturningOwner(entry))
             return Remark::None;
-        // A claim is the way to the data. But a Pod refuses an ephemeral one that was not made for it.
+        // Restore an owned claim anyway, because it leads to the data. The exception is a Pod's ephemeral
+        // claim: a new Pod refuses a claim that was not created for it.
         if (kind == "PersistentVolumeClaim" && entry.controller->kind != "Pod")
             return Remark::None;
         const bool isOfService =
@@ -315,7 +317,7 @@ private:
         if (entry.datum.kind == Datum::Kind::Null)
             return;
 
-        // With a new and empty volume, a program would start as if it had no data, while these still exist.
+        // A claim stays bound to a retained volume, because a new volume would lack the application's data.
         const PlanEntry *const volume =
             named("PersistentVolume", memberAt(entry.datum, {"spec", "volumeName"}).bytes());
         const bool isRetained =
@@ -326,10 +328,10 @@ private:
         if (object.advice == Advice::Restore)
             std::tie(object.remark, object.detail) = remarkOnRestored(entry, isRetained);
         if (entry.kind() == definitionKind)
-            object.advice = Advice::NotNeeded; // until one of its objects is restored
+            object.advice = Advice::NotNeeded; // a CRD is needed only if one of its objects is restored
     }
 
-    /// The remark that matters most.
+    /// The most important remark on an object that is restored, and the `detail` for it.
     [[nodiscard]] std::pair<Remark, QByteArray> remarkOnRestored(const PlanEntry &entry,
                                                                  bool isRetained) const
     {
@@ -355,7 +357,7 @@ private:
         return {entry.definition.isEmpty() ? Remark::None : Remark::CustomResource, entry.definition};
     }
 
-    /// The definitions must have their manifests by now.
+    /// Call this only after the CRDs have their manifests.
     void decideCustomResource(PlanEntry &resource) const
     {
         PlanEntry *const definition = named(definitionKind, resource.definition);
@@ -365,7 +367,7 @@ private:
             return;
         const Datum &kind = memberAt(definition->datum, {"spec", "names", "kind"});
         if (resource.isImpossible() && !kind.text.empty())
-            resource.object.kind = kind.bytes(); // its key has only the plural
+            resource.object.kind = kind.bytes(); // so far it was the plural from the key
         if (resource.object.advice == Advice::Restore)
             definition->object.advice = Advice::Restore;
     }
@@ -373,7 +375,7 @@ private:
     std::vector<PlanEntry> &m_entries;
     const EncryptionKeys *const m_keys;
     QHash<QByteArray, const PlanEntry *> m_byUid;
-    QHash<std::pair<QByteArray, QByteArray>, PlanEntry *> m_byName; // only those that are decoded
+    QHash<std::pair<QByteArray, QByteArray>, PlanEntry *> m_byName; // decoded entries, by kind and name
 };
 
 } // namespace

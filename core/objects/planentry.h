@@ -13,29 +13,29 @@
 
 namespace etcdscope {
 
-/// An object that has been read for a plan, and still waits for its advice. All of this is for workers.
+/// An object that has been read for a NamespacePlan, but has no advice yet. Use this header only on workers.
 struct PlanEntry
 {
     PlannedObject object = {};
     Datum datum = {}; ///< as it is stored; Null until it is decoded
     QByteArray uid = {};
     std::optional<OwnerReference> controller = {};
-    QByteArray definition = {};      ///< of a custom resource: "widgets.example.com"
-    QByteArray invalidQuantity = {}; ///< the field that has one
+    QByteArray definition = {};      ///< the CRD's name, for a custom resource: "widgets.example.com"
+    QByteArray invalidQuantity = {}; ///< the path of a field with an invalid quantity, if any
 
     [[nodiscard]] bool isImpossible() const { return object.advice == PlannedObject::Advice::Impossible; }
     [[nodiscard]] QByteArray kind() const; ///< see qualifiedKind()
 };
 
-/// `entry` lies in a folder below one of the prefixes. Pods, ReplicaSets and Events are only examined if they
-/// may turn out not to be needed, because decoding them would take most of the time.
+/// `entry` must be in a folder below one of the prefixes. Events, and Pods and ReplicaSets with a controller,
+/// get no `datum` yet: they are rarely needed, and decoding them would take most of the time.
 [[nodiscard]] PlanEntry readPlanEntry(Entry entry, const ObjectSource &source);
 
-/// Returns the ApiObject's datum. If there is none, `object` becomes Impossible and says why.
+/// Decrypts and decodes `object.value`. On failure, returns Null and sets the object's advice and remark.
 [[nodiscard]] Datum decodePlannedObject(PlannedObject &object, const EncryptionKeys *keys);
 
-/// Gives each entry its advice and its manifest, and sorts them into an order that applies. The
-/// PersistentVolumes among them are only asked about their claims.
+/// Gives each entry its advice and manifest, and sorts them in the order in which to apply them.
+/// PersistentVolumes only supply their reclaim policy, and are not in the result.
 [[nodiscard]] std::vector<PlannedObject> advisedObjects(std::vector<PlanEntry> entries,
                                                         const EncryptionKeys *keys);
 

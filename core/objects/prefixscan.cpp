@@ -29,17 +29,18 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype namesInPage = 64;
-// What finds a prefix is not counted. etcd counts the whole range of each page, which takes a while.
+// Limits of one scan. Reads that find a prefix do not count. Server pages are few because they are slow: etcd
+// counts all keys in the range for each page.
 constexpr int maxStorePages = 48;
 constexpr int maxIndexPages = 2'000;
 constexpr int maxVainChecks = 32;
-constexpr qint64 maxVainTime = 5'000; // milliseconds that their values may take on a slow link
+constexpr qint64 maxVainTime = 5'000; // milliseconds of transfer for values that reveal no prefix
 constexpr int maxChecksOfPrefix = 3;
 constexpr int maxScannedLevels = 5;
 constexpr qsizetype maxFoundPrefixes = 2'000;
 
-/// The folder of `key` at this level, from 1. For a key above that level, its folder and one byte for each
-/// level that it lacks.
+/// The prefix of `key` that covers `level` folders: "/a/b/" for "/a/b/cde" at level 2. If the key has too few
+/// folders, each missing level adds one byte of its name: "/a/b/c" at level 3.
 QByteArray skippedPart(const QByteArray &key, int level)
 {
     qsizetype end = 0;
@@ -52,8 +53,8 @@ QByteArray skippedPart(const QByteArray &key, int level)
     return key.left(end + 1);
 }
 
-/// Whether the value is CBOR of the built-in object that its key names. Unlike JSON, it needs no uid to be
-/// believed, because people do not keep their manifests in CBOR.
+/// Whether the value is CBOR of the built-in object that its key names. Unlike JSON, CBOR is accepted without
+/// a uid, because nobody writes manifests in CBOR.
 bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray &prefix)
 {
     const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);
@@ -64,8 +65,8 @@ bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray 
            QByteArrayView(head.nameSpace) == path->nameSpace;
 }
 
-/// The prefix of the API server that has stored this value; empty if none has. An encrypted or damaged object
-/// cannot say where it belongs, so it confirms the `candidate`.
+/// The prefix of the API server that has stored this value; empty if it is not a stored object. An encrypted
+/// or damaged object cannot be compared with its key, so `candidate` is returned for it.
 QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByteArray &candidate)
 {
     const std::optional<StoredObject> object = storedObject(value);
@@ -75,7 +76,7 @@ QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByt
     return path ? path->prefix.toByteArray() : QByteArray();
 }
 
-/// It deletes itself when its call has ended.
+/// One run of scanForPrefixes(). It deletes itself when its call has ended.
 class PrefixScan final : public QObject
 {
 public:
@@ -86,7 +87,8 @@ public:
         , m_ranges(ranges)
         , m_pagesLeft(index ? maxIndexPages : maxStorePages)
     {
-        // The first comes before any prefix inside /registry/, and all come before the pages can run out.
+        // Queue "/registry/namespaces/" first, so that "/registry/" wins over a prefix nested in it. Queue
+        // the usual prefixes next, so that the page limit cannot hide them.
         add(KeyRange::prefix(namespacesOf(defaultApiServerPrefix)), maxScannedLevels);
         for (const QByteArray &usual : usualApiServerPrefixes())
             add(KeyRange::prefix(usual), 2);
@@ -96,18 +98,18 @@ public:
 
     [[nodiscard]] Call<QByteArrayList> start()
     {
-        // At once, because the store may end next.
+        // Delete at once, not with deleteLater(), because the store may be destroyed right after the cancel.
         m_promise.onCancel([self = QPointer(this)] { delete self.data(); });
         readNext();
         return m_promise.call();
     }
 
 private:
-    /// Keys that are still to be looked at.
+    /// A range that still has to be scanned.
     struct Part
     {
         KeyRange range;
-        int level = 1; ///< of the folders that are skipped after their first page
+        int level = 1; ///< the depth of the folders that are skipped after their first page
     };
 
     void add(const KeyRange &wanted, int level)
@@ -144,7 +146,7 @@ private:
         end(m_found);
     }
 
-    /// A user may have the right to read one prefix alone.
+    /// Ends the scan, unless the read was denied: the user may still be allowed to read another range.
     void fail(const Error &error)
     {
         if (error.kind != ErrorKind::PermissionDenied)
@@ -203,7 +205,7 @@ private:
         readNext();
     }
 
-    /// Goes on behind the folder of `last`. The rest of that folder waits for the next level.
+    /// Continues the scan after the folder of `last`. The rest of that folder is queued for the next level.
     void skipAfter(const QByteArray &last, const Part &part)
     {
         const QByteArray skipped = skippedPart(last, part.level);
@@ -216,8 +218,8 @@ private:
             m_parts.push_back({range, part.level + 1});
     }
 
-    /// Asks for a Namespace first: it is small, while the first key of a cluster is a definition of up to a
-    /// megabyte.
+    /// Reads a value to confirm the prefix `candidate`. Tries a Namespace before `key`, because a Namespace
+    /// is small, while a cluster's first key is a CRD of up to a megabyte.
     void check(const QByteArray &candidate, const QByteArray &key)
     {
         const KeyRanges namespaces = m_ranges.within(KeyRange::prefix(candidate + namespaceObjectFolder));
@@ -262,7 +264,7 @@ private:
     int m_pagesLeft;
     int m_checksLeft = maxVainChecks;
     qint64 m_vainBytes = 0;
-    QHash<QByteArray, int> m_checks; // by candidate
+    QHash<QByteArray, int> m_checks; // how often each candidate prefix was checked
     QSet<QByteArray> m_checkedFolders;
     QByteArrayList m_found;
     std::optional<Error> m_refusal;

@@ -20,7 +20,8 @@ class KeyStore;
 [[nodiscard]] Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index,
                                                    const KeyRanges &ranges);
 
-/// For a reader of all values: adds the prefixes that the objects in `keys` show, unless they overlap.
+/// Returns `prefixes` plus the API server prefixes of the objects in `keys`, which must have their values. A
+/// prefix that overlaps a known one is skipped.
 [[nodiscard]] QByteArrayList withPrefixesIn(const EntryBatch &keys, QByteArrayList prefixes);
 
 } // namespace etcdscope

@@ -64,7 +64,7 @@ struct PagedReading : std::enable_shared_from_this<PagedReading>
 
 struct FolderWalk
 {
-    /// Returns the next key that can tell something new.
+    /// Adds the folder or namespace of `key` to `names`. Returns the next key that could add another name.
     QByteArray visit(const QByteArray &prefix, QByteArrayView key)
     {
         const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);

@@ -12,9 +12,8 @@ namespace etcdscope {
 
 struct ObjectSource;
 
-/// Lists `query.range` in pages of `query.limit`, all at one revision, which is the answer. `take` gets each
-/// page that has entries, and answers the key at which the next one begins. `store` is borrowed until the
-/// call ends.
+/// Lists `query.range` in pages of `query.limit` at one revision, and returns that revision. `take` gets each
+/// non-empty page, and returns the next page's first key. `store` is borrowed until the call ends.
 [[nodiscard]] Call<Position> forEachPage(KeyStore &store, const ListQuery &query,
                                          std::function<Call<QByteArray>(EntryBatch)> take);
 
@@ -29,8 +28,8 @@ enum class FolderDepth {
     Namespaces, ///< the names of the namespaces that exist or have objects
 };
 
-/// Reads names alone, and leaps over the rest of a folder that fills a page. So the cost follows the number
-/// of folders, and not that of objects. Fails for the prefixes of several clusters, and for the v2 API.
+/// Lists keys without values, and skips the rest of a folder that fills a page. So the cost depends on the
+/// number of folders, not of objects. Fails for the prefixes of several clusters, and for the v2 API.
 [[nodiscard]] Call<ListedFolders> listFolders(KeyStore &store, const ObjectSource &source, FolderDepth depth);
 
 } // namespace etcdscope

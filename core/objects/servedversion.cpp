@@ -20,7 +20,8 @@ void moveMember(Datum &from, std::string_view name, Datum &to, std::string_view 
         setMember(to, newName, std::move(*value));
 }
 
-/// Version 1 has no switch for the whole definition, and the mark of a schema does not reach its properties.
+/// Marks every object in `schema` to keep unknown fields. A v1 CRD has no global switch for that, and nested
+/// properties do not inherit the mark.
 void preserveUnknownFields(Datum &schema, bool isRoot)
 {
     if (isRoot || memberAt(schema, {"type"}).text == "object")
@@ -52,7 +53,7 @@ void convertDefinedVersion(Datum &version, bool preserves)
     setMember(version, "schema", std::move(validation));
 }
 
-/// What all versions have in common stands beside them in v1beta1, and in each of them in v1.
+/// Converts a CRD from v1beta1 to v1. Settings that v1beta1 has once in `spec` move into each version.
 void convertDefinition(Datum &definition)
 {
     Datum *const spec = writableMember(definition, "spec");
@@ -88,7 +89,7 @@ void convertDefinition(Datum &definition)
     }
 }
 
-/// A version that becomes v1 of the same group.
+/// A stored API version that can be converted to v1 of the same group.
 struct UnservedVersion
 {
     std::string_view apiVersion;
@@ -96,7 +97,7 @@ struct UnservedVersion
     void (*convert)(Datum &object) = nullptr; ///< null = v1 has the same fields, with the same meaning
 };
 
-/// The release that makes a kind stable still stores its beta version, so that one can go back.
+/// The Kubernetes release that makes a kind stable still stores it as beta, to allow a downgrade.
 constexpr UnservedVersion unservedVersions[] = {
     {"apiextensions.k8s.io/v1beta1", "CustomResourceDefinition", convertDefinition},
     {"apiregistration.k8s.io/v1beta1", "APIService"},

@@ -9,8 +9,7 @@ namespace etcdscope {
 /// stable version, if the conversion is certain. Any other object stays as it is.
 void convertToServedVersion(Datum &object);
 
-/// The same for a custom resource, by the manifest of its CustomResourceDefinition. Only a conversion without
-/// a webhook is certain.
+/// Converts a custom resource to a version that its CRD serves. Does nothing if the CRD uses a webhook.
 void convertToServedVersion(Datum &resource, const Datum &definition);
 
 /// Whether the version of a custom resource has a status subresource, by the manifest of its definition.

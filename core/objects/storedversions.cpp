@@ -14,8 +14,8 @@ struct RemovedApiVersion
     QByteArrayView remainingKind = {};
 };
 
-/// The types that left the Go module k8s.io/api from 1.20 to 1.36. A kind that was removed in all versions,
-/// such as PodSecurityPolicy, is not listed, because no API server reads its folder afterwards.
+/// The API versions that were removed from the Go module k8s.io/api between 1.20 and 1.36. Kinds that were
+/// removed entirely, such as PodSecurityPolicy, are omitted: no API server reads their folders.
 constexpr RemovedApiVersion removedApiVersions[] = {
     {"1.21", "batch/v2alpha1"},
     {"1.21", "discovery.k8s.io/v1alpha1"},

@@ -36,7 +36,7 @@ void LinkLabel::setSentences(const QString &title, const QString &sentences, con
 void LinkLabel::changeEvent(QEvent *event)
 {
     QLabel::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange) { // a link keeps the colour that it had when it was parsed
+    if (event->type() == QEvent::PaletteChange) { // links keep their old colour until the text is set again
         const QString markup = text();
         clear();
         setText(markup);

@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// Sentences that wrap, of which some words may be a link. The keyboard reaches the link.
+/// A label that wraps its text and may contain one link. The link can be reached with the keyboard.
 class LinkLabel final : public QLabel
 {
     Q_OBJECT

@@ -34,7 +34,8 @@ void LiveSurvivors::follow()
 {
     const ClusterState &state = m_session.monitor()->state();
     for (const MemberState &one : state.members) {
-        // With a leader the figures move on, and members that were asked a moment apart do not compare.
+        // While there is a leader, do not update known members. Their indexes keep advancing, so statuses
+        // from different moments cannot be compared.
         if (!one.answers() || !one.status || (hasLeader() && m_known.contains(one.member.id)))
             continue;
         Survivor survivor = Survivor::of(one.member, *one.status);
@@ -128,7 +129,7 @@ void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Su
     loss.mayLackKeys = !found.isFinished || found.isLimitedByRights ||
                        found.count > qint64(found.keys.size()) || found.members[newer].error ||
                        found.members[older].error;
-    // What the members have tells more than the requests in another survivor's log.
+    // Prefer the keys from the direct comparison to those inferred from another survivor's WAL.
     if (!loss.mayLackKeys || !found.keys.empty())
         loss.keys.clear();
     for (const DifferingKey &key : found.keys) {

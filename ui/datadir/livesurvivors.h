@@ -15,8 +15,8 @@ class MemberDiff;
 class Session;
 class SurvivorList;
 
-/// Adds the members of a session that answer to a SurvivorList, and finds the keys in which they differ. A
-/// member that stops stays in the list, because the way out begins with stopping all of them.
+/// Adds a session's reachable members to a SurvivorList, and finds the keys in which they differ. A member
+/// that stops stays in the list, because the first step of a recovery is to stop all members.
 class LiveSurvivors final : public QObject
 {
     Q_OBJECT
@@ -27,16 +27,16 @@ public:
     LiveSurvivors(Session &session, SurvivorList &list, QObject *parent);
     ~LiveSurvivors() override;
 
-    /// What the state of the cluster means for the guide; may be empty.
+    /// Warns about unreachable members with newer data, and that signing in needs a quorum. May be empty.
     [[nodiscard]] QString note() const;
     [[nodiscard]] bool hasLeader() const;
 
     /// Reads all keys of each member that answers. changed() follows.
     void findKeys();
     void stopFinding();
-    /// Null before findKeys(), and when a member has changed since.
+    /// The job that findKeys() started. Null before that, and after a member's revision has changed.
     [[nodiscard]] const Job *finding() const;
-    /// Gives a loss between two running members the keys that were found.
+    /// Fills `loss.keys` from the result of findKeys(), if both survivors are running members.
     void addKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const;
 
 signals:

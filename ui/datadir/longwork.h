@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// While a worker reads a whole log, the pool may have one more thread. Otherwise two such workers would keep
-/// the rows on screen waiting on a computer with two cores.
+/// While an instance exists, the thread pool may use one more thread. Create it in a worker that reads a
+/// whole WAL. Otherwise two such workers on two cores would block the reading of the visible rows.
 class LongWork final
 {
     Q_DISABLE_COPY_MOVE(LongWork)

@@ -19,19 +19,18 @@ struct MemberFiles;
 /// Whether the tab of these files can show the keys at this revision.
 [[nodiscard]] bool canShowRevision(const MemberFiles &files, qint64 revision);
 
-/// The three cards of a data directory: its database, its log, and what can be saved. The last has the choice
-/// which requests of the log are applied in memory.
+/// The three status cards of a data directory: its database, its WAL, and the recoverable data. The last card
+/// has a menu that selects which WAL requests are applied in memory.
 class MemberCards final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MemberCards)
 
 public:
-    /// `saveSnapshot` is borrowed.
     MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot,
                 QWidget *parent);
 
-    /// Narrow cards stand below each other, one line each.
+    /// If narrow, the cards are stacked vertically, one line each.
     void setNarrow(bool isNarrow);
 
 signals:
@@ -45,7 +44,7 @@ private:
     QBoxLayout *m_row;
     QBoxLayout *m_buttons;
     std::array<StatusPanel *, 3> m_cards = {};
-    QList<QWidget *> m_lines; // between the cards
+    QList<QWidget *> m_lines; // the separators between the cards
 };
 
 } // namespace etcdscope

@@ -29,7 +29,7 @@ class MemberFilesPage final : public QWidget
     Q_DISABLE_COPY_MOVE(MemberFilesPage)
 
 public:
-    /// The workspace's own, which the page borrows.
+    /// Actions that the Cluster workspace owns and this page borrows.
     struct Actions
     {
         QAction *whatToDo = nullptr;

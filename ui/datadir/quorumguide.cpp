@@ -133,7 +133,7 @@ QWidget *QuorumGuide::newCommandsPage()
     return page;
 }
 
-/// The commands are made here alone, so that they do not change while the user follows them.
+/// Generates the commands only on entering their page, so they do not change while the user runs them.
 void QuorumGuide::turnTo(int page)
 {
     m_opening.reset();
@@ -246,7 +246,7 @@ void showQuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
 {
     auto *guide = parent->findChild<QuorumGuide *>(QString(), Qt::FindDirectChildrenOnly);
     if (!guide || guide->isHidden()) {
-        delete guide; // it was closed, and waits for its end
+        delete guide; // a closed guide may still be waiting for deleteLater()
         guide = new QuorumGuide(openTabs, session, parent);
         guide->setAttribute(Qt::WA_DeleteOnClose);
     }

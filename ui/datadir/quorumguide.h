@@ -23,8 +23,8 @@ class Session;
 class SnapshotOpening;
 class SurvivorsPage;
 
-/// The guide Recover from Lost Quorum: the safe way, a comparison of the survivors, and the commands for one
-/// of them. It changes no member.
+/// The dialog Recover from Lost Quorum. Its three pages explain the safest option, compare the surviving
+/// members, and show the commands to recover from one of them. It changes no member.
 class QuorumGuide final : public QDialog
 {
     Q_OBJECT

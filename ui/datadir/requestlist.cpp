@@ -167,7 +167,8 @@ void RequestList::connectFilter()
             });
 }
 
-/// Authentication may have been on for a part of the log only, so the database cannot tell.
+/// Shows the User column if any request in the WAL has a user name. The database's auth status is not enough,
+/// because authentication may have been on for only a part of the WAL.
 void RequestList::lookForUsers()
 {
     m_lookingForUsers = onWorker(
@@ -175,7 +176,8 @@ void RequestList::lookForUsers()
         [log = m_files->log, isClosed = m_isClosed] {
             const LongWork reading;
             RaftLog::Reader reader(*log);
-            constexpr qsizetype step = 4'096; // from the end, which is on screen
+            // Read blocks of rows from the end, because the newest requests are on screen.
+            constexpr qsizetype step = 4'096;
             for (qsizetype end = log->size(); end > 0 && !*isClosed; end -= step) {
                 for (qsizetype row = std::max<qsizetype>(end - step, 0); row < end; ++row) {
                     const std::optional<QByteArrayView> data = reader.dataOf(row);
@@ -210,14 +212,14 @@ void RequestList::search(const RequestFilter &filter)
     struct Searched
     {
         std::shared_ptr<const RequestRows> rows = {};
-        FilteredRequests found = {}; // without its rows
+        FilteredRequests found = {}; // its `rows` were moved into `rows` above
         qint64 matches = 0;
     };
     m_typing.stop();
     m_isStopped = false;
     m_progress->isCancelled = true;
     m_progress = std::make_shared<RequestFilterProgress>();
-    // A mistake finds nothing, and an empty list would look like an answer.
+    // An invalid query shows all requests. An empty list would suggest that the search ran and found nothing.
     const bool isMistaken = filter.query.kind() == Query::Kind::Mistaken;
     const bool takesAll = filter.takesAll() || isMistaken;
     m_line->setFacts({.query = filter.query,
@@ -249,7 +251,7 @@ void RequestList::search(const RequestFilter &filter)
             showFound(filter, searched.found, searched.matches);
     };
     m_searching = onWorker(this, find, [this, show](const Searched &searched) {
-        // The table's header takes 15 ms for a million rows.
+        // Show the result in a separate event loop turn: the table's header needs 15 ms for a million rows.
         const Promise<void> turn;
         m_searching = turn.call().then(this, [show, searched](const Result<void> &) { show(searched); });
         inOwnTurn(this, [turn] { turn.finish({}); });
@@ -286,7 +288,7 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
 {
     const Query &query = filter.query;
     QStringList warnings{
-        skippedRequestsText({.unreadable = found.unreadable})}; // the line tells of the tally
+        skippedRequestsText({.unreadable = found.unreadable})}; // m_line reports found.tally by itself
     if (!m_files->log->facts().faults.empty())
         warnings += tr("Damaged or missing entries were not searched.");
     if (matches == 0)
@@ -302,7 +304,7 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
                       .meaning = requestQueryMeaning(query)});
     if (found.tally.seen.sampled() > 0)
         m_field->setCatalog(found.tally.seen);
-    if (query.text() == m_field->reading().text()) // else the user has typed on
+    if (query.text() == m_field->reading().text()) // otherwise the user has edited the query since
         m_reading->reportMatches(matches > 0);
 }
 

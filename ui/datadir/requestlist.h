@@ -31,14 +31,14 @@ class RequestRows;
 class RequestTable;
 struct MemberFiles;
 
-/// The requests of a member's log below their filter. Workers search, and end with the list.
+/// The table of a member's WAL requests, with a filter field above it. Searches run on workers, and are
+/// cancelled when this widget is destroyed.
 class RequestList final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RequestList)
 
 public:
-    /// `preferences` are borrowed.
     RequestList(std::shared_ptr<const MemberFiles> files, Preferences &preferences, ActionRegistry &registry,
                 QWidget *parent);
     ~RequestList() override;
@@ -52,9 +52,9 @@ public:
     [[nodiscard]] const RequestRows &rows() const;
 
 signals:
-    /// rows() are about to be those of this filter.
+    /// Emitted just before rows() changes to the result of `filter`.
     void filtered(const etcdscope::RequestFilter &filter);
-    /// Another position of rows() is the current one; -1 = none.
+    /// The current position in rows() has changed; -1 = none.
     void chosen(int position);
     void messageRequested(const QString &text);
 
@@ -87,10 +87,10 @@ private:
     RequestTable *m_table;
     EmptyView *m_nothing;
     QAction *m_showKeys;
-    std::optional<qsizetype> m_chosenRow; // selected again after each search; empty = the end of the list
+    std::optional<qsizetype> m_chosenRow; // the WAL row to select after a search; empty = the last
     bool m_isStopped = false;
     QTimer m_typing;
-    QTimer m_clock; // of the progress
+    QTimer m_clock; // updates the progress bar during a search
     std::shared_ptr<RequestFilterProgress> m_progress = std::make_shared<RequestFilterProgress>();
     std::shared_ptr<std::atomic<bool>> m_isClosed = std::make_shared<std::atomic<bool>>(false);
     Call<void> m_searching;

@@ -72,7 +72,7 @@ RequestModel::Line RequestModel::lineOf(const MemberFiles &files, qsizetype row,
 
 void RequestModel::readWanted()
 {
-    constexpr int reach = 100; // positions to each side; a view that is higher asks again
+    constexpr int reach = 100; // rows to read before and after m_wanted; a taller view triggers another read
     constexpr qsizetype maxLines = 4'000;
     if (!m_wanted || m_reading.isActive())
         return;
@@ -212,7 +212,7 @@ QVariant RequestModel::data(const QModelIndex &index, int role) const
     if (!index.isValid() ||
         (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
         return {};
-    // A mark spans all columns. Its text must not widen that of the index.
+    // The delegate paints a mark across all columns. Display text would only widen the Index column.
     if (m_rows->markAt(index.row()) && (role == Qt::DisplayRole || index.column() > 0))
         return {};
     const ListCell shown = cell(index.row(), index.column());

@@ -36,11 +36,11 @@ public:
 
     void setRows(std::shared_ptr<const RequestRows> rows);
     [[nodiscard]] const RequestRows &rows() const { return *m_rows; }
-    /// A transaction shows the key that this filter matches.
+    /// The row of a transaction then shows the key that `filter` matches, instead of the first key.
     void setFilter(const RequestFilter &filter);
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
 
-    /// `second` is a note that follows the text. A head or a fault has the same cell in each column.
+    /// ListCell::second is a note after the text. A RequestRows::Mark gives the same cell for every column.
     [[nodiscard]] ListCell cell(int position, int column) const;
     /// The revision that this request made, if the tab can show it; else 0.
     [[nodiscard]] qint64 linkedRevision(int position) const;
@@ -53,7 +53,7 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    /// A request in words, without its values.
+    /// The texts of one request's row. They contain no values.
     struct Line
     {
         LoggedRequest::Kind kind = LoggedRequest::Kind::Unknown;
@@ -75,8 +75,8 @@ private:
     const std::shared_ptr<const MemberFiles> m_files;
     std::shared_ptr<const RequestRows> m_rows = std::make_shared<RequestRows>();
     std::shared_ptr<const RequestOutcomes> m_outcomes;
-    QHash<qsizetype, Line> m_lines;      // by row
-    mutable std::optional<int> m_wanted; // the position that was missed last
+    QHash<qsizetype, Line> m_lines;      // a cache, by WAL row
+    mutable std::optional<int> m_wanted; // the last position that cell() did not find in m_lines
     RequestFilter m_filter;
     QTimer *m_gathering;
     Call<void> m_reading;

@@ -42,7 +42,8 @@ namespace etcdscope {
 
 namespace {
 
-/// The key that was searched for, else the first. One that the request may have changed goes before others.
+/// The index of the first key that matches `filter`, or else of the first key. Keys that the request may have
+/// changed are preferred.
 int placeOfWantedKey(const RowKeys &found, const RequestFilter &filter,
                      const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
@@ -183,7 +184,7 @@ void RequestPane::connectParts()
     connect(&m_preferences, &Preferences::changed, this, [this] {
         if (!m_key || !m_value)
             return;
-        // A format that the user has chosen here stays.
+        // Update only the encryption keys, and keep the format that the user has chosen in this editor.
         m_editor->setEncoding(
             m_editor->chosenEncoding().withKeysOf(m_preferences.rules().ruleOf(*m_key).encoding));
     });
@@ -199,7 +200,7 @@ void RequestPane::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
 void RequestPane::setFilter(const RequestFilter &filter)
 {
     m_filter = filter;
-    // The request may stay selected through the search.
+    // The request may stay selected after the search. Read it again, to select the key that now matches.
     if (m_row && filter.query.kind() != Query::Kind::Empty &&
         (m_keys->rowCount() > 1 || m_readingKeys.isActive())) {
         clear();
@@ -224,7 +225,7 @@ void RequestPane::focusFirst()
         m_nothing->focusButton();
 }
 
-/// Leaves nothing that could be saved or staged.
+/// Cancels all reading and removes the keys, so that those of the previous request cannot be saved or staged.
 void RequestPane::clear()
 {
     *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
@@ -314,7 +315,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
 
     m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading WAL and database…")});
     if (request.kind == Kind::Put && !request.step.keepsValue && m_side->checkedId() == 0)
-        showValue(request.step.key, request.step.value); // the former value may take seconds
+        showValue(request.step.key, request.step.value); // show it now; reading the keys may take seconds
     else
         showMessage({});
     if (!m_outcomes)
@@ -379,7 +380,7 @@ void RequestPane::showCurrentKey()
     const bool isOfBranch =
         key.touch.fate == KeyTouch::Fate::BranchUnknown || key.touch.fate == KeyTouch::Fate::OtherBranch;
     if (!found.isFormer && !key.touch.keepsValue && !isOfBranch && !m_doubt->isHidden())
-        banner.note.clear(); // the line above says why
+        banner.note.clear(); // m_doubt, above the banner, already gives the reason
     m_banner->setContent(banner);
     if (found.value)
         return showValue(key.touch.key, *found.value);

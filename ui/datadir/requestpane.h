@@ -35,26 +35,25 @@ class StatusPanel;
 class TouchedKeys;
 class ValueEditor;
 
-/// One request of a member's log: who did what, its keys, and the value that a key got or had before. Workers
-/// read all of it, and stop when something else is shown.
+/// Shows one request of a member's WAL: the user, the operation, its keys, and each key's written or previous
+/// value. Workers read the data, and are cancelled when another request is shown.
 class RequestPane final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RequestPane)
 
 public:
-    /// `preferences` are borrowed.
     RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, Preferences &preferences,
                 ActionRegistry &registry, QWidget *parent);
     ~RequestPane() override;
 
-    /// Until then, the pane says of no request what became of it.
+    /// Until this is called, the pane does not show whether a request took effect.
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
-    /// Of the keys of a request, the first that the filter finds is selected.
+    /// The pane selects the first key of a request that matches `filter`.
     void setFilter(const RequestFilter &filter);
-    /// Shows what stands at this position; -1 = nothing.
+    /// Shows the request or mark at this position of `rows`; -1 = nothing.
     void showPosition(const RequestRows &rows, int position);
-    /// Whether it stands in the place of the list, and needs a button that leads back.
+    /// Shows the Back button. A narrow window needs it, because there the pane replaces the list.
     void setAlone(bool isAlone);
     void focusFirst();
 
@@ -103,8 +102,8 @@ private:
     QAction *m_tickNone = nullptr;
 
     std::optional<qsizetype> m_row;
-    std::optional<QByteArray> m_key;   // whose history is offered
-    std::optional<QByteArray> m_value; // of that key, in the viewer
+    std::optional<QByteArray> m_key;   // the key that the Key History action opens
+    std::optional<QByteArray> m_value; // the value in m_editor
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     Call<void> m_readingRequest;
     Call<void> m_readingKeys;

@@ -147,7 +147,8 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
     const auto add = [&](const QString &words, qint64 revision) {
         facts += Fact{words, revisionText(revision), canShowRevision(files, revision) ? revision : 0};
     };
-    if (!isAgreedRow(files, row)) // the cluster may have given its revision to another request
+    // If the request may be uncommitted, another request may have got its revision.
+    if (!isAgreedRow(files, row))
         return facts;
     if (outcome.revision > 0)
         add(tr("at %1"), outcome.revision);
@@ -203,7 +204,7 @@ QString RequestPaneText::comparison(const LoggedRequest::Comparison &one)
     case Target::Value:
         break;
     }
-    // The value may be that of a Secret.
+    // Show only the size, because the value may be a Secret.
     return tr("value of %1 %2 a value of %3").arg(key, sign, formatSize(one.value.size()));
 }
 
@@ -245,7 +246,7 @@ QString RequestPaneText::change(const KeyTouch &touch)
 QString RequestPaneText::fate(KeyTouch::Fate fate)
 {
     switch (fate) {
-    case KeyTouch::Fate::Done: // so it is uncertain for another reason
+    case KeyTouch::Fate::Done: // the operation took effect, so the uncertainty has another cause
         return tr("The request, or the value that it keeps, is not certain.");
     case KeyTouch::Fate::MayBeRefused:
         return tr("etcd may have refused the request.");

@@ -16,18 +16,18 @@ namespace etcdscope {
 /// A value of a key that a request touches, and how far it can be trusted.
 struct FoundValue
 {
-    /// That of a deletion is always the former value.
+    /// Returns the written value, or the previous one if `wantsFormer` is set or the request deletes the key.
     [[nodiscard]] static FoundValue of(const MemberFiles &files, qsizetype row, const RowKeys::Key &key,
                                        bool wantsFormer);
 
     std::optional<QByteArray> value = {};
     bool isFormer = false;
     bool isCertain = false;
-    bool isUnread = false; ///< it exists, but keysOfRow() left it out
+    bool isUnread = false; ///< the value exists, but keysOfRow() skipped it to save memory
     bool hasLease = false;
 };
 
-/// What the list of requests and its pane say. All texts are plain. Any thread may ask.
+/// The plain texts for RequestList and RequestPane. The functions run on any thread.
 class RequestPaneText final
 {
     Q_DECLARE_TR_FUNCTIONS(RequestPaneText)
@@ -35,18 +35,18 @@ class RequestPaneText final
 public:
     [[nodiscard]] static bool mayChangeKeys(LoggedRequest::Kind kind);
 
-    /// A head or a fault, as its row shows it.
+    /// The list cell for a mark: a section heading, or a fault in the WAL.
     [[nodiscard]] static ListCell markCell(const MemberFiles &files, const RequestRows::Mark &mark);
-    /// The same at length. It has no bytes of a request.
+    /// A longer explanation of a mark. It never quotes bytes of the WAL.
     [[nodiscard]] static QString markDetails(const MemberFiles &files, const RequestRows::Mark &mark);
 
-    /// "alice deleted", which the key follows. It says "asked to" unless the files prove that it happened.
+    /// The text before the key: "alice deleted", or "alice asked to delete" if the result is not proven.
     [[nodiscard]] static QString title(const LoggedRequest &request, RequestStatus status,
                                        const RequestOutcome &outcome);
-    /// The link of a fact is a revision.
+    /// The request's index, term and revision. Fact::link is the revision, if the tab can show it.
     [[nodiscard]] static QList<Fact> facts(const MemberFiles &files, qsizetype row,
                                            const RequestOutcome &outcome);
-    /// Whether the request happened. Empty if it simply did.
+    /// Explains why the request had no effect, or may have had none. Empty if there is nothing to explain.
     [[nodiscard]] static QString doubt(const LoggedRequest &request, RequestStatus status,
                                        const RequestOutcome &outcome);
     /// The conditions of a transaction, one in a line, and the branch that it took.
@@ -54,9 +54,9 @@ public:
 
     /// "put", "else: delete".
     [[nodiscard]] static QString change(const KeyTouch &touch);
-    /// What became of the key, or what is known of its value, in a few words.
+    /// A few words for the Status column: "not applied", "value found", "value uncertain".
     [[nodiscard]] static ListCell keyStatus(const RowKeys::Key &key, const FoundValue &found);
-    /// The link of the banner is the entry FormerValue::row.
+    /// Says how certain the shown value is. The link leads to the WAL entry FormerValue::row.
     [[nodiscard]] static StatusPanel::Content banner(const RowKeys::Key &key, const FoundValue &found);
 
 private:

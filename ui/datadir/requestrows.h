@@ -10,22 +10,23 @@ namespace etcdscope {
 
 struct MemberFiles;
 
-/// Where the requests of a log stand in a list, between heads and faults. A "row" is one of the RaftLog, and
-/// a "position" one of the list. Without a filter, nothing is kept for each request.
+/// The lines of the request list: WAL requests, with section headings and WAL faults between them. A "row" is
+/// an index in the RaftLog, and a "position" is an index in the list. Without a filter, it uses no memory per
+/// request.
 class RequestRows final
 {
 public:
-    /// A line of the list that is no request.
+    /// A line that is not a request: a section heading or a fault.
     struct Mark
     {
         int position = 0;
-        std::optional<RequestStatus> head = {}; ///< of the requests below it; empty = it is a fault
-        size_t fault = 0;                       ///< in RaftLog::Facts::faults
+        std::optional<RequestStatus> head = {}; ///< for a heading, the status of the requests below it
+        size_t fault = 0;                       ///< without `head`: the index in RaftLog::Facts::faults
     };
 
     RequestRows() = default;
-    /// `matches` are ascending rows; empty = all. The faults are listed either way. Looks at each row, so
-    /// call it on a worker.
+    /// `matches` are the rows to list, ascending; std::nullopt = all. Faults are always listed. This visits
+    /// every listed row, so call it on a worker.
     RequestRows(const MemberFiles &files, std::optional<std::vector<quint32>> matches);
 
     [[nodiscard]] int size() const { return m_requests + int(m_marks.size()); }

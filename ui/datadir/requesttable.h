@@ -7,22 +7,20 @@ namespace etcdscope {
 
 class RequestModel;
 
-/// Shows a RequestModel. Heads and faults span all columns. While it is scrolled to its end, it stays there.
+/// Shows a RequestModel. Headings and faults span all columns. A table scrolled to its end stays at the end.
 class RequestTable final : public RowTable
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RequestTable)
 
 public:
-    /// `model` is borrowed.
     RequestTable(RequestModel &model, QWidget *parent);
 
     /// The column of users is hidden at first.
     void setShowsUsers(bool showsUsers);
-    /// Selects a position, and scrolls to it.
     void showPosition(int position);
 
-    /// Qt would ask every row for its text, which means reading the whole log.
+    /// Disabled: Qt would ask every row for its text, which would read the whole WAL.
     void keyboardSearch(const QString &) override {}
 
 signals:

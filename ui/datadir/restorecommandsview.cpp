@@ -64,7 +64,8 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     setObjectName(u"restoreCommandsView"_s);
     m_installation->setObjectName(u"restoreInstallation"_s);
     m_installation->setAccessibleName(tr("Installation"));
-    m_installation->addItems({tr("Plain etcd"), u"kubeadm"_s, u"k3s"_s, u"RKE2"_s}); // as in Installation
+    // The items are in the order of the enum Installation.
+    m_installation->addItems({tr("Plain etcd"), u"kubeadm"_s, u"k3s"_s, u"RKE2"_s});
     QLabel *const label = plainLabel(tr("Installation:"), this);
     label->setBuddy(m_installation);
     m_members->setObjectName(u"restoreMembers"_s);
@@ -72,7 +73,7 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     m_members->setAutoDefault(false);
     m_members->setMenu(new QMenu(m_members));
     m_steps->setObjectName(u"restoreSteps"_s);
-    m_steps->setFocusPolicy(Qt::NoFocus); // it scrolls to the step that has the focus
+    m_steps->setFocusPolicy(Qt::NoFocus); // the steps take the focus, and the area scrolls to them
     m_steps->setWidgetResizable(true);
     m_steps->setFrameShape(QFrame::NoFrame);
 
@@ -111,7 +112,7 @@ void RestoreCommandsView::chooseMembers(QAction &toggled)
         if (action->isChecked())
             ids += action->data().toULongLong();
     }
-    if (ids.isEmpty()) // a cluster needs a member
+    if (ids.isEmpty()) // at least one member must stay checked
         return toggled.setChecked(true);
     m_task.restoredIds = ids;
     m_task.token = freshClusterToken();
@@ -167,7 +168,7 @@ void RestoreCommandsView::showSteps()
     layout->addStretch();
     m_steps->setWidget(page);
     page->setAutoFillBackground(false);
-    // New widgets are the last of their window for the Tab key.
+    // Qt appends new widgets to the end of the window's tab order. Move them to just after m_members.
     QWidget *before = m_members;
     for (QWidget *const part : page->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         if (part->focusPolicy() & Qt::TabFocus)

@@ -14,15 +14,15 @@ namespace etcdscope {
 
 class OpenTabs;
 
-/// The steps of a RestoreTask with their commands, for the installation that the user chooses. It says that
-/// the program runs none of them. It scrolls by itself, so give it the room that is left.
+/// Shows the steps of a RestoreTask with their commands, for the installation type that the user chooses. It
+/// runs none of them. It has its own scroll area, so give it the remaining space in a layout.
 class RestoreCommandsView final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RestoreCommandsView)
 
 public:
-    /// The sessions of `openTabs` learn which cluster ID the plan makes.
+    /// The sessions of `openTabs` are told to expect the cluster ID that the shown commands will create.
     RestoreCommandsView(OpenTabs &openTabs, QWidget *parent);
 
     void setTask(const RestoreTask &task);

@@ -16,11 +16,11 @@ struct RestoreStepText
 public:
     [[nodiscard]] static RestoreStepText of(const RestoreStep &step, const RestoreTask &task,
                                             Installation installation);
-    /// What holds for all steps.
+    /// The note above the steps, which applies to all of them.
     [[nodiscard]] static QString note(Installation installation);
 
     QString title = {};
-    QString advice = {}; ///< may be empty
+    QString advice = {};
 
 private:
     [[nodiscard]] static QString variableText(const QString &name);

@@ -89,13 +89,13 @@ SaveSnapshotDialog::SaveSnapshotDialog(OpenTabs &openTabs, const SnapshotInfo &s
 
 SaveSnapshotDialog::~SaveSnapshotDialog()
 {
-    if (m_saving && m_saving->isActive()) // it stays listed until it has stopped
+    if (m_saving && m_saving->isActive()) // a running job must stay in m_jobs until it has finished
         connect(m_saving.get(), &Job::finished, m_saving.get(), &QObject::deleteLater);
     else if (m_saving)
         m_saving->deleteLater();
 }
 
-/// A window does not grow by itself for text that wraps, and a new message would squeeze the rest.
+/// Makes the dialog taller when a new message needs space. Qt does not do that for text that wraps.
 bool SaveSnapshotDialog::event(QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest && m_commands->isHidden()) {
@@ -148,7 +148,7 @@ void SaveSnapshotDialog::addKeyChoices(QWidget &choices)
     connect(m_keys, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
 }
 
-/// A replay never changes an uncertain key, so their number is the same for each choice of requests.
+/// Applying WAL requests never changes an uncertain key, so loss.uncertainKeys holds for every choice.
 qint64 SaveSnapshotDialog::salvagedKeyCount(RecoveryChoice::Keys keys) const
 {
     const DatabaseLoss &loss = *m_source.facts().loss;
@@ -194,7 +194,7 @@ RecoveryChoice SaveSnapshotDialog::choice() const
 {
     RecoveryChoice chosen = m_source.facts().choice;
     chosen.apply = RecoveryChoice::Apply(std::max(m_requests->checkedId(), 0));
-    // Reading the file again may find a checksum mismatch, after which no key is certain.
+    // The default is Both: saving rereads the file, and a checksum mismatch then makes all keys uncertain.
     chosen.keys =
         m_keys->checkedButton() ? RecoveryChoice::Keys(m_keys->checkedId()) : RecoveryChoice::Keys::Both;
     return chosen;
@@ -207,7 +207,7 @@ void SaveSnapshotDialog::showWarning()
     const SnapshotFacts &facts = m_source.facts();
     const RecoveryChoice chosen = choice();
     const bool isUndecided = !m_keys->buttons().isEmpty() && !m_keys->checkedButton();
-    // Restoring it would replace a cluster's keys with nothing.
+    // Refuse to save a snapshot without keys, because restoring it would empty the cluster.
     const bool hasNoKeys = facts.loss && salvagedKeyCount(chosen.keys) == 0;
     QStringList sentences;
     if (hasNoKeys) {
@@ -254,7 +254,7 @@ void SaveSnapshotDialog::showWarning()
         m_warning->dismiss();
     else
         m_warning->showMessage(Severity::Warning, joinSentences(sentences));
-    // A new checksum must not hide a wrong one, so the old one is known first.
+    // Wait for the checksum test, so that the user is warned before a new checksum hides a mismatch.
     m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys &&
                        !isUndecided);
     if (!m_saving)

@@ -56,7 +56,7 @@ private:
     OpenTabs &m_openTabs;
     const SnapshotInfo &m_source;
     JobList &m_jobs;
-    const std::shared_ptr<const MemberFiles> m_member; // null for a single file
+    const std::shared_ptr<const MemberFiles> m_member; // null unless the source is a data directory
     QButtonGroup *m_requests;
     QButtonGroup *m_keys; // empty unless there are uncertain keys
     QWidget *m_choices = nullptr;

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// Makes one paragraph of the sentences that are not empty. Chinese has no blank between them.
+/// Joins the non-empty sentences with a translated separator, because Chinese puts no space there.
 [[nodiscard]] inline QString joinSentences(const QStringList &sentences)
 {
     QString text;

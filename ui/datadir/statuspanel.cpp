@@ -65,14 +65,15 @@ void StatusPanel::arrange()
     update();
 }
 
-/// The layout has handled these events already. Measuring a label with a link makes it repaint, so doing this
-/// in paintEvent() would paint without end.
+/// Aligns the glyph with the first line of text, after the layout has handled the event. This cannot be done
+/// in paintEvent(): measuring a label with a link triggers a repaint, which would loop.
 bool StatusPanel::event(QEvent *event)
 {
     const QEvent::Type type = event->type();
     if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::Show) {
         const QLabel *const first = m_form == Form::Card ? m_title : m_text;
-        const int spare = first->height() - first->heightForWidth(first->width()); // its text is centred
+        // The label centres its text vertically, so half of this space is above the first line.
+        const int spare = first->height() - first->heightForWidth(first->width());
         m_glyphTop = first->y() + (spare + fontMetrics().height() - 16) / 2;
         update();
     }

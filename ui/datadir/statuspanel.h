@@ -13,7 +13,7 @@ namespace etcdscope {
 
 class LinkLabel;
 
-/// A glyph, a title, a sentence that may have a link, and a muted note. A line stands below it.
+/// Shows a glyph, a title, a sentence that may have a link, and a muted note, above a separator line.
 class StatusPanel final : public QWidget
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
     enum class Form {
         Card,   ///< title, sentence and note below each other
         Line,   ///< the sentence follows the title, and the note is in the tooltip
-        Banner, ///< the sentence follows the title, on a ground of the tone
+        Banner, ///< the sentence follows the title, and the background has the colour of `tone`
     };
 
     /// The object names of its parts are `name` + "Title", "Text" and "Note".
@@ -42,7 +42,7 @@ public:
     void setContent(const Content &content);
     [[nodiscard]] const Content &content() const { return m_content; }
     void setForm(Form form);
-    /// Add buttons to it.
+    /// The panel's horizontal layout, to which the caller may add buttons.
     [[nodiscard]] QHBoxLayout &parts() const { return *m_parts; }
 
 signals:

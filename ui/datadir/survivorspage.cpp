@@ -106,7 +106,7 @@ SurvivorsPage::SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *pare
 SurvivorsPage::~SurvivorsPage()
 {
     m_table->disconnect(this);
-    delete m_live; // it borrows the list
+    delete m_live; // delete it before m_list, which it borrows
 }
 
 void SurvivorsPage::layOut()

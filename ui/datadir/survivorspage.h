@@ -26,7 +26,7 @@ class OpenTabs;
 class Session;
 class SurvivorList;
 
-/// The survivors of a lost quorum in a table, and what is lost if the cluster goes on from the selected one.
+/// Lists the members that survived a lost quorum, and the writes that recovering from the selected one loses.
 class SurvivorsPage final : public QWidget
 {
     Q_OBJECT
@@ -40,7 +40,7 @@ public:
     [[nodiscard]] const SurvivorComparison &comparison() const;
     /// The selected survivor. Empty while the comparison is not complete.
     [[nodiscard]] std::optional<size_t> chosen() const;
-    /// The session's cluster has a leader now.
+    /// Whether the session's cluster has a leader now.
     [[nodiscard]] bool hasLeader() const;
 
 signals:
@@ -62,7 +62,7 @@ private:
     SurvivorList *m_list;
     LiveSurvivors *m_live = nullptr;                     // null for a data directory
     std::vector<std::pair<LostKey, QString>> m_lostKeys; // with the name of the survivor that has the change
-    QByteArray m_usersChoice;                            // empty = the selection follows the recommendation
+    QByteArray m_usersChoice; // the ID of the row that the user selected; empty = select the recommended
     bool m_isSelecting = false;
     MessageBar *m_message;
     QLabel *m_headline;

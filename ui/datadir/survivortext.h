@@ -18,13 +18,13 @@ class SurvivorText final
 public:
     /// The member's name, else its id, else the name of the folder.
     [[nodiscard]] static QString name(const Survivor &survivor);
-    /// Which survivor to go on from.
+    /// Says which survivor to recover from.
     [[nodiscard]] static QString headline(const SurvivorComparison &comparison);
-    /// Why headline() may not be the whole truth.
+    /// Caveats to headline(), such as members that were not compared and may be newer.
     [[nodiscard]] static QStringList doubts(const SurvivorComparison &comparison);
     /// A few words on one survivor, for its row.
     [[nodiscard]] static ListCell verdict(const SurvivorComparison &comparison, size_t survivor);
-    /// Why the cluster should not go on from this survivor. Empty if it is the recommended one, or as good.
+    /// Why not to recover the cluster from this survivor. Empty if it is as good as the recommended one.
     [[nodiscard]] static QString warning(const SurvivorComparison &comparison, size_t survivor);
     [[nodiscard]] static QString loss(const SurvivorLoss &loss, const Survivor &source);
     [[nodiscard]] static QString change(const LostKey &key);

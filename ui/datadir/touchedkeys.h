@@ -11,8 +11,8 @@
 
 namespace etcdscope {
 
-/// The keys of one request, each with a tick if its value is known. At first, a value is ticked if it is
-/// certain and the request may have changed its key.
+/// The keys of one request as a table. A key whose value is known has a checkbox. It is checked by default if
+/// the value is certain and the request may have changed the key.
 class TouchedKeys final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -21,17 +21,17 @@ class TouchedKeys final : public QAbstractTableModel
 public:
     TouchedKeys(std::shared_ptr<const MemberFiles> files, QObject *parent);
 
-    /// `logRow` is that of the request.
+    /// `logRow` is the request's row in the RaftLog.
     void setKeys(qsizetype logRow, std::vector<RowKeys::Key> keys);
-    /// Chooses which value of a put is meant, and sets the ticks as at first.
+    /// Switches between the written and the previous values, and resets the checkboxes to their defaults.
     void setWantsFormer(bool wantsFormer);
-    /// Gives a key the former value that was left out.
+    /// Sets a previous value that keysOfRow() had skipped and that was loaded on demand.
     void setFormer(int row, const FormerValue &former);
     void tickAll(bool isTicked);
 
     [[nodiscard]] const std::vector<RowKeys::Key> &keys() const { return m_keys; }
     [[nodiscard]] FoundValue valueAt(int row) const;
-    /// Those that are ticked. Without `needsTick`, all that have a value.
+    /// The checked keys with their values. If `needsTick` is false, all keys that have a value.
     [[nodiscard]] QList<RecoveredKey> recovered(bool needsTick) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;

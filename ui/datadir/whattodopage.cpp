@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Leaves out the steps that are in `said`, and adds the others to it.
+/// Adds a fault and its steps to `column`. `said` collects the steps shown so far, so that none is repeated.
 void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault, QStringList &said)
 {
     QWidget *const parent = column.parentWidget();

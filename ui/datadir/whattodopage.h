@@ -16,10 +16,9 @@ namespace etcdscope {
 struct MemberFaultText;
 struct MemberFiles;
 
-/// How a fault is marked, by its severity.
 [[nodiscard]] std::pair<Glyph, Tone> markOf(const MemberFaultText &fault);
 
-/// Makes the body of What to Do: each fault of the files with its steps, and a button for each of `actions`,
+/// Makes the page How to Fix: each fault of the files with its steps, and a button for each of `actions`,
 /// which are borrowed.
 [[nodiscard]] QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions,
                                    QWidget *parent);

@@ -25,7 +25,7 @@ class AdvicePage final : public ItemPage
     Q_DISABLE_COPY_MOVE(AdvicePage)
 
 public:
-    /// The owner makes these and carries them out. The page says which of them apply.
+    /// The page's owner creates and handles these actions. The page only hides or disables them.
     struct Actions
     {
         QAction *open = nullptr;

@@ -20,13 +20,13 @@ namespace etcdscope {
 
 namespace {
 
-/// For a name that isPlainName(). PowerShell would read some of them as numbers.
+/// Quotes a name that isPlainName() if the shell needs it: PowerShell would read some names as numbers.
 QString plainNameWord(const QByteArray &name)
 {
     return commandWord(QString::fromLatin1(name), chosenShell());
 }
 
-/// "shop/web", or "web" for an object of the whole cluster.
+/// "shop/web", or "web" for a cluster-scoped object.
 QByteArray qualifiedObjectName(const QByteArray &nameSpace, const QByteArray &name)
 {
     return nameSpace.isEmpty() ? name : QByteArray(nameSpace + '/' + name);
@@ -215,7 +215,7 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
             u'\n' + summary;
     effect = tr("The object is still listed, and its name cannot be used again.");
 
-    // With the resource before it, a name that begins with a dash is no option.
+    // Write "resource/name", so that kubectl cannot mistake a name that begins with a dash for an option.
     QString target = commandWord(QString::fromUtf8(finding.resource + '/' + finding.name), chosenShell());
     const bool isPowerShell = chosenShell() == Shell::PowerShell;
     if (!finding.nameSpace.isEmpty())
@@ -224,7 +224,7 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
         nextStep =
             tr("Find out why the controller behind each finalizer does not finish. If that controller is "
                "gone for good, remove the finalizers.");
-        // PowerShell 5.1 would lose the double quotes of JSON. kubectl also reads YAML.
+        // PowerShell 5.1 would strip the double quotes of JSON, so give it YAML, which kubectl also accepts.
         command = QStringLiteral("kubectl patch %1 --type=merge -p '%2'")
                       .arg(target, QLatin1String(isPowerShell ? "metadata: {finalizers: null}"
                                                               : R"({"metadata":{"finalizers":null}})"));
@@ -257,7 +257,7 @@ void ObjectAdvice::explainStuckNamespace(const ObjectFinding &finding, bool isCo
         nextStep =
             tr("It has no objects left. “kubectl describe namespace” shows what Kubernetes is waiting for, "
                "usually an unavailable APIService. If that cannot be fixed, remove the finalizers.");
-        // Only this subresource can change the finalizers of the spec.
+        // Only the /finalize subresource can change a Namespace's spec.finalizers.
         command =
             QStringLiteral(R"(echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"%1"}}' | )"
                            "kubectl replace --raw /api/v1/namespaces/%1/finalize -f -")

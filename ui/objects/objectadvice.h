@@ -21,7 +21,7 @@ struct ObjectAdvice
     Q_DECLARE_TR_FUNCTIONS(ObjectAdvice)
 
 public:
-    /// What the report is about.
+    /// Describes the keys that were checked.
     struct Scope
     {
         bool isSnapshot = false;
@@ -37,22 +37,21 @@ public:
     [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
     [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
 
-    /// "1 object", "37,412 objects".
     [[nodiscard]] static QString objectsText(qint64 objects);
 
-    // Its row.
+    // Shown in the list of findings.
     QString title = {};
     QString summary = {};
     std::optional<Glyph> glyph = {};
 
-    // Its page.
+    // Shown in the AdvicePage.
     QByteArray heading = {};
     QByteArray key = {}; ///< the key or folder to open; empty = there is none
     QList<Fact> facts = {};
     QString effect = {};
     QString cause = {};
     QString nextStep = {};
-    QString command = {}; ///< for a POSIX shell
+    QString command = {}; ///< quoted for chosenShell()
     QString caution = {};
     CappedList<QByteArray> objects = {};
     bool offersHistory = false;
@@ -70,9 +69,9 @@ private:
     /// "key2 (aesgcm)", or "not encrypted".
     [[nodiscard]] static QString keyText(const std::optional<EncryptedBy> &by);
     [[nodiscard]] static QString missingKeyStep(const std::optional<EncryptedBy> &by);
-    /// Writes all objects of a resource again. Empty unless isPlainName().
+    /// The kubectl command that rewrites all objects of a resource. Empty unless isPlainName(resource).
     [[nodiscard]] static QString rewriteCommand(const QByteArray &resource);
-    /// Whether a resource or a namespace has a valid name, which needs no quotes and is no option.
+    /// Whether a resource or namespace name has only DNS characters, and cannot be mistaken for an option.
     [[nodiscard]] static bool isPlainName(const QByteArray &name);
 };
 

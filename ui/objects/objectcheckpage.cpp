@@ -91,7 +91,7 @@ void ObjectCheckPage::buildLayout(QAction *back)
     head->parts().addWidget(newBackButton(back, head));
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_chooser);
-    const auto fitChooser = [this, head] { // it has further lines while a file cannot be used
+    const auto fitChooser = [this, head] { // the chooser gets taller when it shows an error
         const int needed = m_chooser->heightForWidth(m_chooser->sizeHint().width()) + 8;
         head->setFixedHeight(std::max(FrameRow::heightOf(FrameRow::Kind::Head, fontMetrics()), needed));
     };
@@ -116,7 +116,7 @@ void ObjectCheckPage::check()
         start();
 }
 
-/// Shows the question if it returns true.
+/// If the cluster is large, asks the user to confirm the check and returns true.
 bool ObjectCheckPage::asksFirst()
 {
     KeySpace &keys = m_link.keys();
@@ -164,7 +164,8 @@ void ObjectCheckPage::start()
     showProgress();
 }
 
-/// A hidden page waits, because nobody expects a choice elsewhere to read the whole cluster.
+/// Restarts the check if the user has chosen another EncryptionConfiguration. A hidden page waits until it is
+/// shown, because a choice on another page should not read the whole cluster.
 void ObjectCheckPage::followKeys()
 {
     const auto &chosen = m_link.keys().preferences().rules().encryptionKeys();
@@ -252,7 +253,7 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
            tr("Not checked, because only the key management service can decrypt them: %1."));
     addGap(report.notChecked.tooLarge,
            tr("Not checked, because they are too large or too deeply nested: %1."));
-    // After an error, the bar of the tab has such a button.
+    // If the file failed to load, the tab's message bar already has a button to choose another.
     const bool offersFile =
         report.notChecked.withoutKeys > 0 && !m_link.keys().preferences().encryptionFile().error;
     m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose File…") : QString());
@@ -267,8 +268,9 @@ void ObjectCheckPage::showBody(bool hasRows)
 {
     const QWidget *const focus = window()->focusWidget();
     const bool takesFocus = focus && isAncestorOf(focus) && !m_chooser->isAncestorOf(focus);
+    // Park the focus on m_run, or Qt would move it elsewhere when the focused widget is hidden.
     if (takesFocus)
-        m_run->setFocus(Qt::OtherFocusReason); // before Qt passes it on
+        m_run->setFocus(Qt::OtherFocusReason);
     m_belowNotes->setVisible(!m_gaps->isHidden() || !m_remarks->isHidden());
     m_view->setVisible(hasRows);
     m_nothing->setVisible(!hasRows);

@@ -40,11 +40,11 @@ public:
     static constexpr qint64 manyKeys = 50'000;
     static constexpr qint64 manyBytes = 256 * 1024 * 1024;
 
-    /// Both are borrowed and must outlive the page. `back` leaves it.
+    /// `session` and `prefixes` must outlive the page. `back` is the action that leaves the page.
     ObjectCheckPage(Session &session, const ApiServerPrefixes &prefixes, QAction *back);
     ~ObjectCheckPage() override;
 
-    /// Starts a check unless one is running. The first time, it may ask.
+    /// Starts a check unless one is running. Before the first check of a large cluster, it asks the user.
     void check();
 
 signals:
@@ -69,7 +69,7 @@ private:
     Session &m_session;
     Link &m_link;
     QPointer<ObjectCheck> m_check;              // the session's list of jobs owns it
-    std::weak_ptr<const EncryptionKeys> m_keys; // of m_check; weak, so that unchosen keys leave the memory
+    std::weak_ptr<const EncryptionKeys> m_keys; // used by m_check; weak, so that replaced keys are freed
     bool m_hasKeys = false;
     QLabel *m_title;
     QLabel *m_state;
@@ -78,7 +78,7 @@ private:
     QPushButton *m_run; // stops, or checks again
     NoteLine *m_gaps;
     NoteLine *m_remarks;
-    QWidget *m_belowNotes; // a line
+    QWidget *m_belowNotes; // a separator line
     EmptyView *m_nothing;
     ObjectReportView *m_view;
 };

@@ -16,14 +16,14 @@ class ObjectCheckPage;
 class Session;
 class Workspace;
 
-/// Gives a workspace "Check Objects": the action, a line that offers it, and the page. The workspace owns it.
+/// Adds Check Objects to a workspace: the action, a line with a link, and the page. The workspace owns it.
 class ObjectCheckTool final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ObjectCheckTool)
 
 public:
-    /// Everything is borrowed. The session is open, and `back` leaves the page.
+    /// All arguments are borrowed. The session must be open. `back` is the action that leaves the page.
     ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, ActionRegistry &registry, QAction *back,
                     Workspace &workspace);
 
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] QWidget *page() const;
 
 signals:
-    /// The receiver takes the page if it is new, and shows it.
+    /// The receiver shows `page`, and takes ownership of it the first time.
     void pageRequested(QWidget *page);
     void messageRequested(const QString &text);
 

@@ -20,8 +20,8 @@ class AdvicePage;
 class GroupedList;
 class ListAndPage;
 
-/// The rows of an ObjectReport on the left, the worst first, and the advice for one of them on the right. It
-/// leads to keys through the workspace that it is in.
+/// Lists the rows of an ObjectReport on the left, the worst first, and shows the selected row's advice on the
+/// right. It opens keys through the enclosing Workspace.
 class ObjectReportView final : public QWidget
 {
     Q_OBJECT
@@ -48,7 +48,7 @@ private:
 
     const Api m_api;
     ObjectReport m_report;
-    QHash<QByteArray, std::function<ObjectAdvice()>> m_rows; // they borrow from m_report
+    QHash<QByteArray, std::function<ObjectAdvice()>> m_rows; // the functions refer into m_report
     GroupedList *m_list = nullptr;
     AdvicePage *m_page = nullptr;
     ListAndPage *m_parts = nullptr;

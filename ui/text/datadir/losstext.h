@@ -18,8 +18,8 @@ class LossText final
     Q_DECLARE_TR_FUNCTIONS(LossText)
 
 public:
-    /// "The database is damaged." or "The database was cut short." Only `member`, which is null for a
-    /// snapshot, can tell that the database is missing.
+    /// For example, "The database is damaged." `member` is null for a snapshot. With a member, the text can
+    /// also say that the database is missing or was recovered from the WAL.
     [[nodiscard]] static QString headline(const DatabaseLoss &loss, const MemberFiles *member = nullptr);
     /// For a file that ends before its last page.
     [[nodiscard]] static QString lostChecksum();
@@ -27,9 +27,9 @@ public:
     [[nodiscard]] static QString cutChecksum();
     /// For a file with bytesAfterChecksum(). Empty for 0.
     [[nodiscard]] static QString extraBytes(qint64 count);
-    /// For a database that was opened without the log beside it.
+    /// The note for a member's database that was opened alone, without its WAL.
     [[nodiscard]] static QString logBeside();
-    /// Which kind of keys the store has, how many, and how many of the other kind are left out.
+    /// Says whether the certain or the uncertain keys are shown, how many, and how many are hidden.
     [[nodiscard]] static QString shownKeys(const DatabaseLoss &loss);
     /// What "certain" and "uncertain" mean here, and that a key may be missing altogether.
     [[nodiscard]] static QString meaning(const DatabaseLoss &loss);
@@ -38,8 +38,8 @@ public:
     /// Which requests of the log were applied in memory. Empty if none were.
     [[nodiscard]] static QString applied(const SnapshotFacts &facts);
 
-    /// headline(), shownKeys() and applied(), as far as they apply: what a bar says, or a verb on stderr.
-    /// Empty for an intact database as it is stored.
+    /// Joins headline(), shownKeys() and applied(), for a message bar or a subcommand's stderr. Empty for an
+    /// intact database to which no WAL requests were applied.
     [[nodiscard]] static QString summary(const SnapshotFacts &facts, const MemberFiles *member = nullptr);
 };
 

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// An id must not change when its kind is renamed.
+/// Builds a MemberFaultText. Scripts rely on the IDs, so they must not change when an enum is renamed.
 class FaultWording final
 {
     Q_DECLARE_TR_FUNCTIONS(FaultWording)

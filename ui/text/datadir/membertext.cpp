@@ -55,7 +55,7 @@ std::vector<MemberFilesText::Fact> MemberFilesText::identity(const MemberFiles &
 {
     const auto known = [](bool isKnown, const QString &value) { return isKnown ? value : tr("unknown"); };
     const RaftLog::Facts &log = files.log->facts();
-    // The files have the version of the cluster, whose patch is always 0.
+    // The files have only the cluster version, whose patch number is always 0. Show "3.5" for "3.5.0".
     const QByteArray version = files.version.endsWith(".0") ? files.version.chopped(2) : files.version;
     return {{tr("Name"), known(!files.name.isEmpty(), name(files))},
             {tr("Member"), known(files.memberId != 0, QString::number(files.memberId, 16))},
@@ -168,7 +168,8 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
                          ? tr("The last record is torn")
                          : tr("The WAL breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
         card.line = tr("All entries before it can be read");
-        constexpr qint64 leastShown = 1'024; // the size of one short record may tell that of a password
+        // The exact size of a short record could reveal a password's length.
+        constexpr qint64 leastShown = 1'024;
         last = found.damagedBytes >= leastShown
                    ? tr("%1 damaged", "a size").arg(formatSize(found.damagedBytes))
                : found.damagedBytes > 0 ? tr("under %1 damaged", "a size").arg(formatSize(leastShown))
@@ -199,7 +200,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
     if (!loss || !hasDatabase)
         return card;
-    // The two kinds of keys are counted only for the requests that the tab has applied.
+    // The key counts in `loss` include only the requests that the tab has applied, so use that revision.
     const LogReplay::Reach shown = files.replay->reachOf(files.facts().choice.apply);
     QString keys = keysText(agreed.keys);
     if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {

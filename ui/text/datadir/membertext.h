@@ -19,16 +19,16 @@ struct MemberFaultText
 
     QString id = {}; ///< such as "wal-checksum"; scripts rely on it
     Severity severity = Severity::Note;
-    QString word = {};      ///< for a tab or the status line: "Damaged log"
-    QString headline = {};  ///< "etcd-3 does not start because its write-ahead log is damaged."
+    QString word = {};      ///< for a tab or the status line: "Damaged WAL"
+    QString headline = {};  ///< "etcd-3 does not start because its WAL is damaged."
     QString etcdWords = {}; ///< "etcd stops with “crc mismatch”."; empty = it starts, or that is not known
     QString detail = {};    ///< where the fault is
     QStringList steps = {}; ///< what to do: the most urgent first, and the safe way before others
     QStringList numbered =
-        {}; ///< those of `steps` that follow each other; the rest are remarks or other ways
+        {}; ///< the `steps` that form a numbered sequence; the others are remarks or alternatives
 };
 
-/// What the window, the verbs and the report say about a data directory. All texts are plain.
+/// What the window, the subcommands and the report say about a data directory. All texts are plain.
 class MemberFilesText final
 {
     Q_DECLARE_TR_FUNCTIONS(MemberFilesText)
@@ -46,8 +46,8 @@ public:
         Mark mark = Mark::Plain;
         QString title = {};
         QString line = {};   ///< "31,201 keys at r 48,210"
-        QString note = {};   ///< muted
-        qint64 revision = 0; ///< that `line` ends with; 0 = none
+        QString note = {};   ///< a second line, shown in a muted colour
+        qint64 revision = 0; ///< the revision that `line` names; 0 = none
     };
 
     /// The member's name, else its id, else the name of the folder.
@@ -57,21 +57,21 @@ public:
     /// The same in one line, without what is unknown.
     [[nodiscard]] static QString identityLine(const MemberFiles &files);
 
-    /// The worst fault. Without any: a note with an empty id and word, "Nothing is wrong with these files."
+    /// The worst fault. If there is none: "No problems found in these files.", with an empty `id` and `word`.
     [[nodiscard]] static MemberFaultText verdict(const MemberFiles &files);
-    /// All faults, worst first.
+    /// Sorted by severity, the worst first.
     [[nodiscard]] static std::vector<MemberFaultText> faults(const MemberFiles &files);
-    /// That a member runs on the files. Empty if none does.
+    /// Warns that a member is running on the files. Empty if none is.
     [[nodiscard]] static QString inUse(const MemberFiles &files);
     /// Says that the v2 keys are left out; empty if the files show none.
     [[nodiscard]] static QString v2Keys(const MemberFiles &files);
 
     [[nodiscard]] static Card databaseCard(const MemberFiles &files);
     [[nodiscard]] static Card logCard(const MemberFiles &files);
-    /// The database with the agreed requests. If it has uncertain keys: what the tab has, each kind by
-    /// itself.
+    /// The card "Recoverable data": the database plus the committed WAL requests. If some keys are uncertain,
+    /// it counts the tab's certain and uncertain keys separately.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
-    /// The card in the English words that the report prints. Scripts match them.
+    /// Rewords the card with the fixed English phrases of the report, which scripts match.
     [[nodiscard]] static Card asReported(Card card);
 };
 

@@ -83,7 +83,7 @@ constexpr RequestKindWords requestKindWords[] = {
     {"v2-sync", QT_TRANSLATE_NOOP("RequestText", "Expire keys (v2)")},
 };
 
-/// A key can have a megabyte, and a row is one line.
+/// Makes a name printable and truncates it, because a key can be a megabyte long.
 QString loggedNameText(const QByteArray &bytes)
 {
     constexpr qsizetype maxBytes = 4'096;
@@ -193,7 +193,7 @@ RequestSubjectText loggedTransactionText(const LoggedRequest::Step &transaction,
         if (one.step.kind == LoggedRequest::Kind::Put && outcome.effect == RequestOutcome::Effect::NoChange)
             one.run = Run::No;
     }
-    // If no operation matches by itself, a range may contain the key that the filter has found.
+    // Choose the operation to show. If none matches the filter, prefer a range, which may contain the match.
     const LoggedOperation &shown = *std::ranges::max_element(all, {}, [&matches](const LoggedOperation &one) {
         return std::tuple(one.isMatch, one.writes(), matches && !one.isMatch && !one.step.rangeEnd.isEmpty(),
                           one.run);

@@ -19,15 +19,15 @@ struct RequestSubjectText
 
 /// "Put", "Grant lease", "Add user".
 [[nodiscard]] QString requestKindText(const LoggedRequest &request);
-/// For a transaction: the key that `matches`, or else the first that it wrote, and what it did with that key.
+/// For a transaction, names the key that `matches` accepts, or else the first written key, and its operation.
 [[nodiscard]] RequestSubjectText requestSubjectText(const LoggedRequest &request,
                                                     const RequestOutcome &outcome = {},
                                                     const RequestStepTest &matches = {});
-/// "All requests", "Deletes".
 [[nodiscard]] QString requestGroupText(RequestGroup group);
-/// Sentences about the requests that a filter could not judge. Empty if it judged all.
+/// Sentences about the requests that a filter could not search. Empty if there are none.
 [[nodiscard]] QString skippedRequestsText(const FilteredRequests &found);
-/// For a search that found nothing: that the end of a lease may have escaped it. Empty if it cannot have.
+/// For a search without matches: warns that it can miss a key that was deleted with its lease, if the key's
+/// put is not in the WAL. Empty if that cannot apply.
 [[nodiscard]] QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter);
 
 } // namespace etcdscope

@@ -19,7 +19,8 @@ struct RecoveredFilesText
     Q_DECLARE_TR_FUNCTIONS(SavePath)
 };
 
-/// Where the bytes would land. Unlike a canonical path, it need not exist, and a link may lead nowhere yet.
+/// The file that a write to `path` would reach. Unlike a canonical path, it works for missing files and
+/// dangling symbolic links.
 QString resolvedPath(const QString &path)
 {
     constexpr int maxLinks = 40;

@@ -10,8 +10,8 @@ struct MemberFiles;
 struct SnapshotFacts;
 struct WrittenSnapshot;
 
-/// Why saving at `path` could change the files that `opened` is recovered from, as sentences. Empty if it
-/// cannot. Links are followed.
+/// The error message if saving at `path` could change the files from which `opened` is recovered. Empty if
+/// saving is safe. Symbolic links are followed.
 [[nodiscard]] QString recoveredFilesRefusal(const SnapshotFacts &opened, const QString &path);
 
 /// What the window and the command line say of a snapshot that they have saved.
@@ -21,7 +21,7 @@ class SavedSnapshotText final
 
 public:
     [[nodiscard]] static QString summary(const WrittenSnapshot &written, const QString &path);
-    /// One for each way in which it differs from `source`. `member` is null for a snapshot.
+    /// One sentence for each way in which `written` differs from `source`. `member` is null for a snapshot.
     [[nodiscard]] static QStringList notes(const WrittenSnapshot &written, const SnapshotFacts &source,
                                            const MemberFiles *member);
 };

@@ -38,7 +38,7 @@ public:
 
     static QString names(const ManifestTally::Keys &keys) { return names(keys.first, keys.count); }
 
-    /// remarkText(), but it does not repeat the name.
+    /// Like remarkText(), but without the object's name, which the sentence already has.
     static QString reasonAfterName(const PlannedObject &object)
     {
         return object.remark == PlannedObject::Remark::MadeByKubernetes && object.kind != "Lease"
@@ -63,14 +63,14 @@ public:
     }
 };
 
-/// Objects of one kind, of which the same is said.
+/// Objects that have the same kind and the same remark.
 struct RemarkedObjects
 {
     const PlannedObject *first = nullptr;
     QByteArrayList names = {};
 };
 
-/// `textOf` is empty for an object that is not wanted.
+/// Groups the plan's objects by kind and by `textOf(index)`. Objects with an empty text are skipped.
 QList<RemarkedObjects> remarkedObjects(const NamespacePlan &plan,
                                        const std::function<QString(size_t)> &textOf)
 {
@@ -90,7 +90,7 @@ QList<RemarkedObjects> remarkedObjects(const NamespacePlan &plan,
     return groups;
 }
 
-/// How many pairs of neighbouring letters of `wanted` are in `name`, less a little for each other letter.
+/// Scores 16 for each letter pair of `wanted` that `name` contains, minus the difference in length.
 qsizetype likenessOfNames(const QByteArray &wanted, const QByteArray &name)
 {
     qsizetype pairs = 0;

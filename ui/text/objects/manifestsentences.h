@@ -12,16 +12,16 @@ struct ManifestFile;
 struct ManifestTally;
 struct NamespacePlan;
 
-// What is said about a whole file of manifests, as translated plain text. Nothing here needs a widget.
+// Translated plain texts about a whole file of manifests.
 
 /// Lines on what the file lacks, on the objects that need attention, and on how it is applied. Objects of a
 /// kind with the same remark share a line. Each object without a manifest is named.
 [[nodiscard]] QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file);
 
-/// Names the namespaces that exist, or among many those that are most like `wanted`. There must be one.
+/// Says that `wanted` does not exist, and lists the namespaces in `existing`, which must not be empty. If
+/// there are many, it lists only the most similar names.
 [[nodiscard]] QString unknownNamespaceSentence(const QByteArray &wanted, QByteArrayList existing);
 
-/// "3 manifests".
 [[nodiscard]] QString manifestsText(qint64 manifests);
 /// The keys that an export has left out or changed; empty if there are none.
 [[nodiscard]] QString exportLossSentences(const ManifestTally &tally);
