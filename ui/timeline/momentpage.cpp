@@ -115,18 +115,20 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
     const EventText text = EventText::of(event);
     QStringList lines;
     // Capitalize the detail, unless it may begin with a key, a member's name or text from a log.
-    const bool isVerbatim = event.kind == TimelineEvent::Kind::Panic ||
-                            event.kind == TimelineEvent::Kind::LoggedProblem ||
-                            (!event.key.isEmpty() && !event.isFolder) ||
-                            (!event.member.isEmpty() && text.detail.startsWith(event.member));
+    const bool quotesLog =
+        event.kind == TimelineEvent::Kind::Panic || event.kind == TimelineEvent::Kind::LoggedProblem;
+    const bool namesKey = !event.key.isEmpty() && !event.isFolder;
+    const bool startsWithMember = !event.member.isEmpty() && text.detail.startsWith(event.member);
+    const bool isVerbatim = quotesLog || namesKey || startsWithMember;
     if (!text.detail.isEmpty())
         lines += isVerbatim ? text.detail : text.detail.left(1).toUpper() + text.detail.mid(1);
     if (!text.sentence.isEmpty())
         lines += text.sentence;
     // Mention the next event only if it certainly began after this one, and within five minutes.
     constexpr qint64 soon = 5 * 60'000;
-    if (next && event.hasCloseTime() && next->hasCloseTime() && next->earliest >= event.latest &&
-        next->time() - event.time() <= soon) {
+    const bool isCertainlyLater =
+        next && event.hasCloseTime() && next->hasCloseTime() && next->earliest >= event.latest;
+    if (isCertainlyLater && next->time() - event.time() <= soon) {
         const std::chrono::seconds later(std::max<qint64>(next->time() / 1'000 - event.time() / 1'000, 1));
         lines += tr("About %1 later: %2").arg(formatDuration(later), EventText::of(*next).title);
     }

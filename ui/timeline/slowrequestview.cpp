@@ -143,8 +143,8 @@ void SlowRequestView::choose(const LogFilter &filter, bool isOfRequests)
     if (m_filter == filter && m_isOfRequests == isOfRequests)
         return;
     // A live time range moves constantly. To avoid flicker, keep the old rows until the new ranking arrives.
-    const bool isMoved =
-        m_filter && m_isOfRequests && isOfRequests && m_filter->member.isEmpty() && filter.member.isEmpty();
+    const bool ranksAllMembers = isOfRequests && filter.member.isEmpty();
+    const bool isMoved = ranksAllMembers && m_filter && m_isOfRequests && m_filter->member.isEmpty();
     const bool isSame = isMoved && m_digest && hasSameRequests(*m_digest, *m_filter, filter);
     m_filter = filter;
     m_isOfRequests = isOfRequests;

@@ -110,9 +110,10 @@ QString subjectWords(const QuerySubject &subject)
 
 bool comparesNumbers(const QueryNode &node)
 {
-    return !node.number.empty() && node.subject.kind != QuerySubject::Kind::Key &&
-           node.subject.kind != QuerySubject::Kind::Format &&
-           node.subject.kind != QuerySubject::Kind::Problem && !node.subject.isOfObject();
+    using enum QuerySubject::Kind;
+    const QuerySubject::Kind kind = node.subject.kind;
+    const bool isAlwaysText = kind == Key || kind == Format || kind == Problem || node.subject.isOfObject();
+    return !node.number.empty() && !isAlwaysText;
 }
 
 QString literalWords(const QueryNode &node)
@@ -364,8 +365,10 @@ bool isUnfinished(const Query &query)
     if (query.kind() == Query::Kind::Condition || mistake->kind == UnclosedQuote ||
         mistake->kind == UnclosedBracket)
         return true;
-    if (mistake->kind == TooLong || mistake->kind == TooDeep || mistake->kind == StrayBracket ||
-        mistake->kind == UnknownOperator || mistake->kind == ConditionInValue)
+    const bool exceedsLimit = mistake->kind == TooLong || mistake->kind == TooDeep;
+    const bool hasWrongToken = mistake->kind == StrayBracket || mistake->kind == UnknownOperator ||
+                               mistake->kind == ConditionInValue;
+    if (exceedsLimit || hasWrongToken)
         return false;
     return QStringView(query.text().pattern.text).mid(mistake->span.end).trimmed().isEmpty();
 }

@@ -98,7 +98,8 @@ CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &c
     }
     const std::optional<ResourcePath> path = ResourcePath::belowAny(report.apiServerPrefixes, culprit.name);
     std::optional<StoredObject> object;
-    if (report.isKubernetes && !culprit.isFolder && path && path->builtIn && path->isWellFormed())
+    const bool isKubernetesKey = report.isKubernetes && !culprit.isFolder;
+    if (isKubernetesKey && path && path->builtIn && path->isWellFormed())
         object = {.kind = path->kind().toByteArray(),
                   .nameSpace = path->nameSpace.toByteArray(),
                   .name = path->name.toByteArray()};
