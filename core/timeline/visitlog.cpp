@@ -14,6 +14,8 @@
 #include <QLockFile>
 
 #include <algorithm>
+#include <array>
+#include <tuple>
 #include <utility>
 
 namespace etcdscope {
@@ -97,6 +99,21 @@ void VisitLog::withdrawConsent()
     emit changed();
 }
 
+/// The only place that changes m_state. Returns false if `trigger` has no effect in the present state.
+bool VisitLog::advanceState(Trigger trigger)
+{
+    constexpr std::array transitions{std::tuple(State::ReadingFile, Trigger::FileRead, State::Checking),
+                                     std::tuple(State::Checking, Trigger::VisitsChecked, State::Settled),
+                                     std::tuple(State::Settled, Trigger::HistoryReplaced, State::Checking)};
+    for (const auto &[from, cause, to] : transitions) {
+        if (from == m_state && cause == trigger) {
+            m_state = to;
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Reads the file, merges `own` into it, and writes it back. Every tab does this, so the file is locked only
 /// for that time. The lock is a QLockFile, because a FileClaim cannot wait for another holder.
 VisitLog::Exchange VisitLog::exchange(StoredFile &file, const SavedVisit &own, const QSet<QUuid> &restored)
@@ -151,7 +168,7 @@ void VisitLog::take(const Exchange &result)
 {
     if (result.problem && (result.problem != Problem::NotWritten || !std::exchange(m_hasFailed, true)))
         emit problemFound(*result.problem, result.detail);
-    if (m_readAt != 0)
+    if (!advanceState(Trigger::FileRead))
         return;
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     for (const SavedVisit &visit : result.saved.visits) {
@@ -213,7 +230,7 @@ void VisitLog::beginAnew()
     m_status.reset();
     m_unpaired.reset();
     m_answers = 0;
-    m_isSettled = false;
+    advanceState(Trigger::HistoryReplaced);
     emit changed();
 }
 
@@ -296,7 +313,7 @@ void VisitLog::judge()
     using enum Visit::History;
     constexpr int patience = 4; // status polls to wait for a member that is behind
     LiveFeed &feed = m_link.keys().feed();
-    if (m_readAt == 0 || (m_answers == 0 && !m_isLive))
+    if (m_state == State::ReadingFile || (m_answers == 0 && !m_isLive))
         return;
     const quint64 clusterId = m_status ? m_status->clusterId : m_isLive ? feed.clusterId() : 0;
     bool isChanged = false;
@@ -326,8 +343,8 @@ void VisitLog::judge()
         feedClock();
     if (isChanged && isRestored)
         synchronize();
-    if (!m_isSettled && m_answers >= (isInDoubt ? patience : 1))
-        m_isSettled = isChanged = true;
+    if (m_answers >= (isInDoubt ? patience : 1) && advanceState(Trigger::VisitsChecked))
+        isChanged = true;
     if (isChanged)
         emit changed();
 }

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] bool isKept() const;
     /// Whether earlier() is ready: the file is read, and the first status request was answered or refused. If
     /// that status is behind a visit, it takes up to 6 s longer, to tell a restore from a lagging member.
-    [[nodiscard]] bool isSettled() const { return m_isSettled; }
+    [[nodiscard]] bool isSettled() const { return m_state == State::Settled; }
 
     /// Call this when the key cache or the saved timeline shows a restore. The newest earlier visit that had
     /// the same key ranges as the present one becomes Restored, and so do all older visits of that cluster.
@@ -52,8 +52,15 @@ signals:
     void problemFound(etcdscope::VisitLog::Problem problem, const QString &detail);
 
 private:
+    enum class State {
+        ReadingFile,
+        Checking, ///< the earlier visits are loaded, and wait for the cluster's status
+        Settled,
+    };
+    enum class Trigger { FileRead, VisitsChecked, HistoryReplaced };
     struct Exchange;
 
+    bool advanceState(Trigger trigger);
     [[nodiscard]] static Exchange exchange(StoredFile &file, const SavedVisit &own,
                                            const QSet<QUuid> &restored);
     void synchronize();
@@ -78,10 +85,10 @@ private:
     QTimer m_timer;
     qint64 m_unpairedAt = 0; // all times are in milliseconds since 1970
     qint64 m_begunAt;
-    qint64 m_readAt = 0; // 0 = the file is not read yet
+    qint64 m_readAt = 0; // when the file was first read
     int m_answers = 0;   // how many status polls were answered or refused
+    State m_state = State::ReadingFile;
     bool m_isLive = false;
-    bool m_isSettled = false;
     bool m_isClockDue = false; // the RevisionClock lacks the marks of a confirmed visit
     bool m_hasFailed = false;
 };
