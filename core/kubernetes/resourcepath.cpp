@@ -121,7 +121,8 @@ bool hasGroupInFolder(QByteArrayView folder)
 bool isLowerCaseName(QByteArrayView name, bool mayHaveDots)
 {
     return !name.isEmpty() && std::ranges::all_of(name, [mayHaveDots](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || (mayHaveDots && c == '.');
+        const bool isLetterOrDigit = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+        return isLetterOrDigit || c == '-' || (mayHaveDots && c == '.');
     });
 }
 
@@ -200,8 +201,8 @@ std::optional<ResourcePath> ResourcePath::guessed(QByteArrayView key)
         if (!path || !path->isWellFormed() ||
             (!path->nameSpace.isEmpty() && !isLowerCaseName(path->nameSpace, false)))
             continue;
-        if (path->builtIn || (path->isRecord() && path->nameSpace.isEmpty()) ||
-            (isInCustomFolder(*path) && (slash > 0 || !best)))
+        const bool isKnownFolder = path->builtIn || (path->isRecord() && path->nameSpace.isEmpty());
+        if (isKnownFolder || (isInCustomFolder(*path) && (slash > 0 || !best)))
             best = path;
     }
     return best;

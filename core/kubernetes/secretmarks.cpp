@@ -65,8 +65,8 @@ bool isProtobufSecret(std::string_view bytes)
 bool looksLikeSecret(QByteArrayView bytes)
 {
     const std::string_view text(bytes.data(), size_t(bytes.size()));
-    return isProtobufSecret(text) || endsBeforeKind(text) ||
-           (namesKindSecret(text) && (bytes.contains("data") || bytes.contains("stringData")));
+    const auto hasData = [bytes] { return bytes.contains("data") || bytes.contains("stringData"); };
+    return isProtobufSecret(text) || endsBeforeKind(text) || (namesKindSecret(text) && hasData());
 }
 
 bool isClearSecret(const QByteArray &key, const QByteArray &value)
@@ -79,8 +79,9 @@ bool isClearSecret(const QByteArray &key, const QByteArray &value)
         return false;
     // Intact JSON of another kind counts only if it embeds data. A Gateway, say, only refers to a Secret.
     const std::optional<StoredObject> object = storedObject(value);
-    return !object || object->isDamaged || object->kind == "Secret" || !value.startsWith('{') ||
-           value.contains("\"data\":") || value.contains("\"stringData\":");
+    const bool isOtherKind = object && !object->isDamaged && object->kind != "Secret";
+    return !isOtherKind || !value.startsWith('{') || value.contains("\"data\":") ||
+           value.contains("\"stringData\":");
 }
 
 bool isAnySecret(const QByteArray &key, const QByteArray &value)

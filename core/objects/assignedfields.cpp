@@ -318,9 +318,11 @@ QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume, const Datum
     const std::string kind = qualifiedKind(object).toStdString();
     QByteArrayList dropped;
     for (const AssignedField &field : assignedFields) {
-        if ((!field.kind.empty() && field.kind != kind) ||
-            (field.dropping == Dropping::IfSubresource && !isStatusAssigned(object, managers, definition)) ||
-            (field.dropping == Dropping::UnlessVolumeIsKept && volume == BoundVolume::Kept))
+        const bool isForOtherKind = !field.kind.empty() && field.kind != kind;
+        const bool keepsVolume =
+            field.dropping == Dropping::UnlessVolumeIsKept && volume == BoundVolume::Kept;
+        if (isForOtherKind || keepsVolume ||
+            (field.dropping == Dropping::IfSubresource && !isStatusAssigned(object, managers, definition)))
             continue;
         const bool mayBeChosen =
             field.dropping == Dropping::UnlessChosen || field.dropping == Dropping::IfSurelyAssigned;

@@ -47,16 +47,18 @@ bool needsNoQuotes(std::string_view text)
     };
     if (text == secretMask || isNumberWithUnit(text))
         return true;
-    return !text.empty() && (isAsciiLetter(text.front()) || text.front() == '/') && text.back() != ' ' &&
-           text.back() != ':' && std::ranges::all_of(text, isHarmless) &&
+    const bool startsSafely = !text.empty() && (isAsciiLetter(text.front()) || text.front() == '/');
+    const bool hasSafeEnds = startsSafely && text.back() != ' ' && text.back() != ':';
+    return hasSafeEnds && std::ranges::all_of(text, isHarmless) &&
            text.find(": ") == std::string_view::npos && !isYamlWord(text);
 }
 
-/// True for control characters, YAML 1.1's extra line breaks, the byte order mark, U+FFFE and U+FFFF.
 bool needsYamlEscape(char32_t c)
 {
-    return c < ' ' || (c >= 0x7f && c <= 0x9f) || c == 0x2028 || c == 0x2029 || c == 0xfeff || c == 0xfffe ||
-           c == 0xffff;
+    const bool isControl = c < ' ' || (c >= 0x7f && c <= 0x9f);
+    const bool isLineBreak = c == 0x2028 || c == 0x2029; // in YAML 1.1
+    const bool isBomOrNonCharacter = c == 0xfeff || c == 0xfffe || c == 0xffff;
+    return isControl || isLineBreak || isBomOrNonCharacter;
 }
 
 /// Calls `take` with each character and its bytes. A byte that is not UTF-8 is U+FFFD.
@@ -78,12 +80,15 @@ template<class Take> void forEachYamlCharacter(std::string_view text, Take take)
 /// and an editor may strip trailing spaces.
 bool fitsYamlBlock(std::string_view text)
 {
-    if (text.find('\n') == std::string_view::npos || text.find_first_not_of(" \t\n") != 0 ||
-        text.ends_with("\n\n") || text.ends_with(' ') || text.find(" \n") != std::string_view::npos)
+    const bool isMultiline = text.find('\n') != std::string_view::npos;
+    const bool hasBlankEdge =
+        text.find_first_not_of(" \t\n") != 0 || text.ends_with("\n\n") || text.ends_with(' ');
+    if (!isMultiline || hasBlankEdge || text.find(" \n") != std::string_view::npos)
         return false;
     bool fits = true;
     forEachYamlCharacter(text, [&fits](char32_t c, QByteArrayView) {
-        fits = fits && (c == '\n' || c == '\t' || (!needsYamlEscape(c) && c != 0xfffd));
+        const bool isPrintable = !needsYamlEscape(c) && c != 0xfffd;
+        fits = fits && (isPrintable || c == '\n' || c == '\t');
     });
     return fits;
 }

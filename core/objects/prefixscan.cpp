@@ -76,6 +76,12 @@ QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByt
     return path ? path->prefix.toByteArray() : QByteArray();
 }
 
+bool overlapsAnyPrefix(const QByteArray &prefix, const QByteArrayList &known)
+{
+    return std::ranges::any_of(
+        known, [&](const QByteArray &one) { return one.startsWith(prefix) || prefix.startsWith(one); });
+}
+
 /// One run of scanForPrefixes(). It deletes itself when its call has ended.
 class PrefixScan final : public QObject
 {
@@ -92,8 +98,7 @@ public:
         add(KeyRange::prefix(namespacesOf(defaultApiServerPrefix)), maxScannedLevels);
         for (const QByteArray &usual : usualApiServerPrefixes())
             add(KeyRange::prefix(usual), 2);
-        for (const KeyRange &range : m_ranges.within(KeyRange::prefix("/")))
-            m_parts.push_back({range, 1});
+        add(KeyRange::prefix("/"), 1);
     }
 
     [[nodiscard]] Call<QByteArrayList> start()
@@ -242,11 +247,7 @@ private:
                 m_vainBytes += page->entries.byteSize();
             if (prefix.isEmpty() && !nextKey.isEmpty())
                 return checkFirstIn(KeyRange::single(nextKey), candidate, {});
-            const bool overlaps =
-                std::ranges::any_of(std::as_const(m_found), [&prefix](const QByteArray &one) {
-                    return one.startsWith(prefix) || prefix.startsWith(one);
-                });
-            if (prefix.isEmpty() || overlaps) {
+            if (prefix.isEmpty() || overlapsAnyPrefix(prefix, m_found)) {
                 m_checksLeft =
                     m_store.linkSpeed().millisecondsFor(m_vainBytes) > maxVainTime ? 0 : m_checksLeft - 1;
             } else {
@@ -289,10 +290,7 @@ QByteArrayList withPrefixesIn(const EntryBatch &keys, QByteArrayList prefixes)
         const std::optional<ResourcePath> path = ResourcePath::guessed(keys.key(i));
         const QByteArray prefix = prefixShownBy(keys.key(i), keys.value(i).toByteArray(),
                                                 path ? path->prefix.toByteArray() : QByteArray());
-        const auto overlaps = [&prefix](const QByteArray &one) {
-            return one.startsWith(prefix) || prefix.startsWith(one);
-        };
-        if (!prefix.isEmpty() && std::ranges::none_of(std::as_const(prefixes), overlaps))
+        if (!prefix.isEmpty() && !overlapsAnyPrefix(prefix, prefixes))
             prefixes += prefix;
     }
     return prefixes;

@@ -68,8 +68,8 @@ QString LiveSurvivors::note() const
     for (const Survivor &one : m_list.comparison().survivors)
         kept = one.flaw == Survivor::Flaw::OtherCluster ? kept : std::max(kept, one.keptIndex);
     for (const MemberState &one : state.members) {
-        if (!one.answers() && one.status && one.status->raftIndex > kept &&
-            !m_known.contains(one.member.id) && !m_list.isBusy()) {
+        const bool isLostButNewer = !one.answers() && one.status && one.status->raftIndex > kept;
+        if (isLostButNewer && !m_known.contains(one.member.id) && !m_list.isBusy()) {
             sentences += tr("%1 is newer than these: it was last seen at index %2.")
                              .arg(shortName(one.member.name.toUtf8()), formatNumber(one.status->raftIndex));
         }
@@ -115,7 +115,8 @@ const Job *LiveSurvivors::finding() const
 
 void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const
 {
-    if (!m_diff || m_diff->isActive() || !loss.isAgreed || !source.path.isEmpty() || !chosen.path.isEmpty())
+    const bool areBothRunning = source.path.isEmpty() && chosen.path.isEmpty();
+    if (!m_diff || m_diff->isActive() || !loss.isAgreed || !areBothRunning)
         return;
     const DifferingKeys &found = m_diff->result();
     const auto placeOf = [&found](const Survivor &one) {
@@ -126,9 +127,9 @@ void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Su
     const size_t older = placeOf(chosen);
     if (std::max(newer, older) >= found.members.size())
         return;
-    loss.mayLackKeys = !found.isFinished || found.isLimitedByRights ||
-                       found.count > qint64(found.keys.size()) || found.members[newer].error ||
-                       found.members[older].error;
+    const bool isTruncated = !found.isFinished || found.count > qint64(found.keys.size());
+    const bool hasFailed = found.members[newer].error || found.members[older].error;
+    loss.mayLackKeys = isTruncated || hasFailed || found.isLimitedByRights;
     // Prefer the keys from the direct comparison to those inferred from another survivor's WAL.
     if (!loss.mayLackKeys || !found.keys.empty())
         loss.keys.clear();

@@ -40,10 +40,11 @@ FoundValue FoundValue::of(const MemberFiles &files, qsizetype row, const RowKeys
         return {.value = touch.value, .isCertain = isWritten, .hasLease = touch.lease != 0};
     const bool exists =
         former.source == FormerValue::Source::Database || former.source == FormerValue::Source::Log;
+    const bool isFormerCertain =
+        former.doubt == FormerValue::Doubt::None && (!former.row || isAgreedRow(files, *former.row));
     return {.value = former.value,
             .isFormer = isFormer,
-            .isCertain = former.doubt == FormerValue::Doubt::None &&
-                         (!former.row || isAgreedRow(files, *former.row)) && (isFormer || isWritten),
+            .isCertain = isFormerCertain && (isFormer || isWritten),
             .isUnread = exists && !former.value,
             .hasLease = (isFormer ? former.lease : touch.lease) != 0};
 }

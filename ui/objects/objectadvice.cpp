@@ -42,7 +42,8 @@ QString ObjectAdvice::objectsText(qint64 objects)
 bool ObjectAdvice::isPlainName(const QByteArray &name)
 {
     return !name.isEmpty() && !name.startsWith('-') && std::ranges::all_of(name, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
+        const bool isLetterOrDigit = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+        return isLetterOrDigit || c == '-' || c == '.';
     });
 }
 
@@ -240,9 +241,10 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
         nextStep = tr("Delete it again.");
         command = QStringLiteral("kubectl delete %1").arg(target);
     }
-    if (!isPlainName(finding.resource) || !isPasteable(finding.name) ||
-        (isPowerShell && !isPowerShellArgument(finding.name)) ||
-        (!finding.nameSpace.isEmpty() && !isPlainName(finding.nameSpace)))
+    const bool isNameSafe =
+        isPasteable(finding.name) && (!isPowerShell || isPowerShellArgument(finding.name));
+    const bool isNamespaceSafe = finding.nameSpace.isEmpty() || isPlainName(finding.nameSpace);
+    if (!isPlainName(finding.resource) || !isNameSafe || !isNamespaceSafe)
         command.clear();
 }
 

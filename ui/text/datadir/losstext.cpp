@@ -17,8 +17,8 @@ QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
         return tr("The database is missing, or none of its keys can be read.");
     if (loss.missingBytes > 0)
         return tr("The database is truncated.");
-    const bool isProven = loss.badPages > 0 || !loss.gaps.empty() || loss.isGarbled || loss.usesOlderMeta ||
-                          !loss.damagedBuckets.isEmpty();
+    const bool hasLostData = loss.badPages > 0 || !loss.gaps.empty() || !loss.damagedBuckets.isEmpty();
+    const bool isProven = hasLostData || loss.isGarbled || loss.usesOlderMeta;
     return !isProven && loss.zeroedValues > 0 ? tr("The database may be damaged.")
                                               : tr("The database is damaged.");
 }

@@ -300,8 +300,8 @@ QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter)
     using enum RequestGroup;
     const bool hasAllPuts =
         log.facts().firstIndex <= 1 && log.facts().faults.empty() && log.size() >= log.facts().lastIndex;
-    if (hasAllPuts || filter.query.kind() == Query::Kind::Empty ||
-        (filter.group != All && filter.group != Deletes && filter.group != Leases))
+    const bool includesRevocations = filter.group == All || filter.group == Deletes || filter.group == Leases;
+    if (hasAllPuts || filter.query.kind() == Query::Kind::Empty || !includesRevocations)
         return {};
     return RequestText::tr(
         "A key may also have been deleted with its lease. That is found only if the WAL has the key's put.");
