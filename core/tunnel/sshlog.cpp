@@ -53,11 +53,11 @@ void SshLog::note(const QByteArray &message)
         const auto match = version.match(QString::fromLatin1(message));
         m_version = match.captured(1).toInt() * 100 + match.captured(2).toInt();
     } else if (message.startsWith("Entering interactive session")) {
-        m_isLoggedIn = true;
-    } else if (m_isLoggedIn && !m_isForwarding) {
-        m_isForwarding = confirmed.match(QString::fromLatin1(message)).hasMatch();
-    } else if (m_isForwarding && message.contains(": output drain -> closed")) {
-        m_isDrained = true;
+        m_stage = std::max(m_stage, Stage::LoggedIn);
+    } else if (m_stage == Stage::LoggedIn && confirmed.match(QString::fromLatin1(message)).hasMatch()) {
+        m_stage = Stage::Forwarding;
+    } else if (m_stage == Stage::Forwarding && message.contains(": output drain -> closed")) {
+        m_stage = Stage::Drained;
     }
 }
 

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -61,7 +62,8 @@ bool sharesTunnel(const SessionSettings &running, const SessionSettings &wanted)
     const auto firstOf = [](const SessionSettings &settings) {
         return EndpointSet::hostAndPort(settings.endpoints.urls().value(0));
     };
-    return running.tunnel == wanted.tunnel && (!wanted.tls.isOnSshHost || running.tls == wanted.tls) &&
+    const bool hasNeededFiles = !wanted.tls.isOnSshHost || running.tls == wanted.tls;
+    return running.tunnel == wanted.tunnel && hasNeededFiles &&
            (wanted.tunnel.kind == TunnelSettings::Kind::Ssh || firstOf(running) == firstOf(wanted));
 }
 
@@ -72,7 +74,7 @@ ConnectAttempt::ConnectAttempt(Session &session, QObject *parent)
     , m_session(session)
     , m_tried(session.settings())
     , m_result(blankResult(session.endpointInUse()))
-    , m_isAdmitted(session.firstLink() != nullptr)
+    , m_admission(session.firstLink() ? Admission::Granted : Admission::Pending)
 {
     m_patience.setSingleShot(true);
     connect(&m_patience, &QTimer::timeout, this, [this] {
@@ -85,7 +87,7 @@ ConnectAttempt::ConnectAttempt(Session &session, QObject *parent)
         const LiveFeed &feed = m_session.firstLink()->keys().feed();
         connect(&feed, &LiveFeed::stateChanged, this, &ConnectAttempt::followFeed);
         connect(&feed, &LiveFeed::firstRows, this, &ConnectAttempt::followFeed);
-        if (!m_hasOwnSettings)
+        if (!usesInput())
             m_test.reset();
     });
 }
@@ -129,14 +131,14 @@ Result<void> ConnectAttempt::start(const Profile &profile, const ProfileSecrets 
     else if (!profile.user.isEmpty() && (typed.password || known.user == profile.user))
         settings.login = {.user = profile.user, .password = typed.password.value_or(known.password)};
 
-    m_hasOwnSettings =
-        m_session.firstLink() || profileOf(settings) != before ||
+    const bool hasOtherSecrets =
         settings.login.password != own.login.password || settings.login.token != own.login.token ||
         settings.keyPassphrase != own.keyPassphrase || settings.proxyPassword != own.proxyPassword;
+    const bool needsTest = m_session.firstLink() || profileOf(settings) != before || hasOtherSecrets;
     m_tried = std::move(settings);
-    m_isAsked = true;
+    changeState(needsTest ? Event::InputTestStarted : Event::RetryStarted);
     m_patience.stop();
-    if (m_hasOwnSettings) {
+    if (needsTest) {
         startTest();
     } else {
         m_test.reset();
@@ -151,7 +153,7 @@ void ConnectAttempt::stop()
 {
     m_test.reset();
     m_patience.stop();
-    m_isAsked = false;
+    changeState(Event::Ended);
     for (ConnectionTest::StageResult &stage : m_result.stages) {
         if (stage.state == ConnectionTest::State::Running)
             stage.state = ConnectionTest::State::Waiting;
@@ -163,24 +165,22 @@ void ConnectAttempt::stop()
 
 void ConnectAttempt::letIn(bool isForGood)
 {
-    m_isAdmitted = m_isAdmitted || isForGood;
-    setLockedOut(false);
+    changeState(isForGood ? Event::Admitted : Event::LoginChanged);
 }
 
 bool ConnectAttempt::takeRefusal(const Error &error)
 {
     // Without a login, the refusal may be of the second API alone.
-    const Link *const link = m_session.firstLink();
-    if (m_isAdmitted || !link ||
-        (!m_session.settings().login.isSet() &&
-         m_session.firstLink()->keys().feed().state() != LiveFeed::State::Failed))
+    Link *const link = m_session.firstLink();
+    if (m_admission == Admission::Granted || !link ||
+        (!m_session.settings().login.isSet() && link->keys().feed().state() != LiveFeed::State::Failed))
         return false;
-    if (!m_isLockedOut) {
+    if (m_admission == Admission::Pending) {
         m_test.reset();
         m_tried = m_session.settings();
-        setLockedOut(true);
-        fail(
-            resultOfError(m_session, error)); // no test, because a server may ban who repeats a refused login
+        changeState(Event::LoginRefused);
+        // No test is run, because a server may ban a client that repeats a refused login.
+        fail(resultOfError(m_session, error));
     }
     return true;
 }
@@ -197,10 +197,9 @@ void ConnectAttempt::followSession()
 {
     if (m_session.firstLink())
         return;
-    if (m_session.state() == Session::State::Retrying && !m_hasOwnSettings && (m_isAutomatic || m_isAsked)) {
+    if (m_session.state() == Session::State::Retrying && !usesInput() && (m_isAutomatic || awaitsResult())) {
         explain(m_session.lastError().value_or(Error()));
-    } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() &&
-               !m_hasOwnSettings) {
+    } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() && !usesInput()) {
         const bool awaitsTunnel = m_session.tunnel() && m_session.tunnel()->state() != Tunnel::State::Up;
         m_result = blankResult(m_session.endpointInUse());
         m_result.stages[size_t(ConnectionTest::Stage::Tunnel)].state = ConnectionTest::State::Passed;
@@ -213,18 +212,20 @@ void ConnectAttempt::followSession()
 void ConnectAttempt::followFeed()
 {
     Link *const link = m_session.firstLink();
-    if (m_isAdmitted || !link)
+    if (m_admission == Admission::Granted || !link)
         return;
     const LiveFeed &feed = link->keys().feed();
     if (feed.state() == LiveFeed::State::Live || (feed.loadedKeys() > 0 && !feed.isFromCache())) {
-        letIn(true);
-        if (!m_hasOwnSettings && std::exchange(m_isAsked, false))
+        changeState(Event::Admitted);
+        if (m_phase == Phase::Retrying) {
+            changeState(Event::Ended);
             emit worked();
+        }
     } else if (feed.state() == LiveFeed::State::Failed) {
         const Error error = feed.lastError().value_or(Error());
+        const bool usesCertificate = !m_session.settings().login.isSet() && !m_session.user().isEmpty();
         // Every user may ask for his own rights, so a certificate that cannot is no user.
-        const bool isNoUser = error.kind == ErrorKind::PermissionDenied &&
-                              !m_session.settings().login.isSet() && !m_session.user().isEmpty() &&
+        const bool isNoUser = error.kind == ErrorKind::PermissionDenied && usesCertificate &&
                               link->rights().error() && link->rights().error()->kind == ErrorKind::NotFound;
         if (error.kind == ErrorKind::Unauthenticated || isNoUser)
             (void)takeRefusal(error);
@@ -257,7 +258,7 @@ void ConnectAttempt::startTest()
     const Tunnel *const tunnel = m_session.tunnel();
     if (tunnel && tunnel->state() == Tunnel::State::Up && sharesTunnel(m_session.settings(), m_tried))
         m_test->useTunnel(*tunnel);
-    else if (m_tried.tunnel.isSet() && m_isAsked && m_makeAnswerer)
+    else if (m_tried.tunnel.isSet() && awaitsResult() && m_makeAnswerer)
         m_test->setSshAnswerer(m_makeAnswerer(m_tried));
     // Queued, because the answer to a verdict may be the next test.
     connect(m_test.get(), &ConnectionTest::changed, this, &ConnectAttempt::followTest, Qt::QueuedConnection);
@@ -271,8 +272,8 @@ void ConnectAttempt::followTest()
         return;
     if (std::ranges::any_of(m_test->results(), isReached)) {
         m_test.reset();
-        if (m_hasOwnSettings) {
-            m_isAsked = false;
+        if (usesInput()) {
+            changeState(Event::Ended);
             emit worked();
         } else if (!m_session.firstLink()) {
             m_session.refresh(); // the trouble has passed
@@ -285,16 +286,15 @@ void ConnectAttempt::followTest()
                                                              .tunnel = {}};
         fail(result);
     } else if (const auto failed = furthest->failedStage();
-               failed &&
-               (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !m_hasOwnSettings))) {
-        if (m_result.failedStage() != failed ||
-            m_result.stage(*failed).cause != furthest->stage(*failed).cause || m_isAsked ||
-            m_patience.isActive() || m_result.chain != furthest->chain)
+               failed && (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !usesInput()))) {
+        const bool isReported = m_result.failedStage() == failed && m_result.chain == furthest->chain &&
+                                m_result.stage(*failed).cause == furthest->stage(*failed).cause;
+        if (!isReported || awaitsResult() || m_patience.isActive())
             fail(*furthest);
-    } else if (!failed && (m_hasOwnSettings || m_patience.isActive())) {
+    } else if (!failed && (usesInput() || m_patience.isActive())) {
         m_result = *furthest;
     }
-    const bool hasVerdict = m_test && !m_test->isRunning() && !m_hasOwnSettings;
+    const bool hasVerdict = m_test && !m_test->isRunning() && !usesInput();
     if (hasVerdict && std::ranges::all_of(m_test->deciding(), needsOtherTlsSettings)) {
         m_explained.clear();
         m_session.closeKeepingTunnel();
@@ -306,13 +306,37 @@ void ConnectAttempt::fail(const ConnectionTest::EndpointResult &result)
 {
     m_patience.stop();
     m_result = result;
-    emit failed(std::exchange(m_isAsked, false));
+    const bool isAsked = awaitsResult();
+    changeState(Event::Ended);
+    emit failed(isAsked);
     emit changed();
 }
 
-void ConnectAttempt::setLockedOut(bool isLockedOut)
+void ConnectAttempt::changeState(Event event)
 {
-    if (std::exchange(m_isLockedOut, isLockedOut) != isLockedOut)
+    const bool wasLockedOut = isLockedOut();
+    switch (event) {
+    case Event::RetryStarted:
+        m_phase = Phase::Retrying;
+        break;
+    case Event::InputTestStarted:
+        m_phase = Phase::TestingInput;
+        break;
+    case Event::Ended:
+        m_phase = usesInput() ? Phase::InputTested : Phase::Watching;
+        break;
+    case Event::LoginRefused:
+        m_admission = Admission::LockedOut;
+        break;
+    case Event::LoginChanged:
+        if (wasLockedOut)
+            m_admission = Admission::Pending;
+        break;
+    case Event::Admitted:
+        m_admission = Admission::Granted;
+        break;
+    }
+    if (isLockedOut() != wasLockedOut)
         emit lockoutChanged();
 }
 

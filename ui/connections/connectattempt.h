@@ -10,7 +10,6 @@
 
 #include <functional>
 #include <memory>
-#include <optional>
 
 namespace etcdscope {
 
@@ -46,7 +45,7 @@ public:
     bool takeRefusal(const Error &error);
 
     /// The session is open, but has shown no keys because its login was refused.
-    [[nodiscard]] bool isLockedOut() const { return m_isLockedOut; }
+    [[nodiscard]] bool isLockedOut() const { return m_admission == Admission::LockedOut; }
     [[nodiscard]] bool isTesting() const { return m_test && m_test->isRunning(); }
     /// The settings of the last attempt.
     [[nodiscard]] const SessionSettings &tried() const { return m_tried; }
@@ -66,13 +65,33 @@ signals:
     void lockoutChanged();
 
 private:
+    enum class Phase {
+        Watching,     ///< the session connects by itself, and no start() awaits its result
+        Retrying,     ///< start() got the session's own settings, so the session tries again
+        TestingInput, ///< start() tests its settings apart from the session
+        InputTested,  ///< that test has a result, or was stopped; the session's errors stay ignored
+    };
+    /// A refused login locks the user out only until the session has shown keys, or the user goes on without
+    /// signing in. This is independent of the Phase.
+    enum class Admission { Pending, LockedOut, Granted };
+    enum class Event { RetryStarted, InputTestStarted, Ended, LoginRefused, LoginChanged, Admitted };
+
+    /// Makes every change of m_phase and m_admission.
+    void changeState(Event event);
+    [[nodiscard]] bool awaitsResult() const
+    {
+        return m_phase == Phase::Retrying || m_phase == Phase::TestingInput;
+    }
+    [[nodiscard]] bool usesInput() const
+    {
+        return m_phase == Phase::TestingInput || m_phase == Phase::InputTested;
+    }
     void followSession();
     void followFeed();
     void explain(const Error &error);
     void startTest();
     void followTest();
     void fail(const ConnectionTest::EndpointResult &result);
-    void setLockedOut(bool isLockedOut);
 
     Session &m_session;
     MakeAnswerer m_makeAnswerer;
@@ -82,10 +101,8 @@ private:
     QSet<QString> m_explained; // errors of the session, which repeats them
     QTimer m_patience;         // until the session's error is shown without the test's verdict
     bool m_isAutomatic = false;
-    bool m_isAsked = false;
-    bool m_hasOwnSettings = false; // tried() are not those of the session
-    bool m_isLockedOut = false;
-    bool m_isAdmitted = false;
+    Phase m_phase = Phase::Watching;
+    Admission m_admission;
 };
 
 } // namespace etcdscope
