@@ -19,8 +19,8 @@ constexpr qsizetype longestPiece = 800;
 
 bool isBare(char byte)
 {
-    return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z') || (byte >= '0' && byte <= '9') ||
-           (byte != '\0' && std::string_view("/._-:,@+%").find(byte) != std::string_view::npos);
+    const bool isLetter = (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z');
+    return isLetter || std::string_view("0123456789/._-:,@+%").find(byte) != std::string_view::npos;
 }
 
 /// Octal, because its three digits end by themselves.
@@ -89,9 +89,9 @@ QString printfs(QByteArrayView bytes)
         if (format.size() > longestPiece)
             finish();
         // bash looks for commands of its history behind '!', and a format that starts with '-' is an option.
-        const bool isPlain =
-            c >= ' ' && c < 0x7f && c != '\'' && c != '\\' && c != '!' && !(c == '-' && format.isEmpty());
-        if (!isPlain)
+        const bool isSpecial = c == '\'' || c == '\\' || c == '!';
+        const bool beginsOption = c == '-' && format.isEmpty();
+        if (c < ' ' || c >= 0x7f || isSpecial || beginsOption)
             appendOctal(format, uchar(c));
         else if (c == '%')
             format += QLatin1String("%%");

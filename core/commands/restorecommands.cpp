@@ -436,9 +436,9 @@ private:
         const auto isNamesake = [&member](const Member &other) {
             return other.id != member.id && other.name == member.name;
         };
-        const bool isUsable = !member.name.isEmpty() && !member.name.contains(u',') &&
-                              !member.name.contains(u'=') && !isNamesake(m_subject) &&
-                              std::ranges::none_of(m_others, isNamesake);
+        const bool hasSeparator = member.name.contains(u',') || member.name.contains(u'=');
+        const bool isUnique = !isNamesake(m_subject) && std::ranges::none_of(m_others, isNamesake);
+        const bool isUsable = !member.name.isEmpty() && !hasSeparator && isUnique;
         return isUsable ? member.name : "member-"_L1 + QString::number(member.id, 16);
     }
     QString tokenFile() { return dataDirectory() + u'/' + shellWord(m_task.token); }

@@ -46,8 +46,8 @@ QStringList listedAddresses(const QString &text)
             const bool areNumbered =
                 std::ranges::all_of(words, [](const QString &word) { return word.back().isDigit(); });
             const auto fits = [&](const QString &word) {
-                return word.contains(address) && !word.contains(program) &&
-                       (words.size() == 1 || areNumbered || word.contains(marked));
+                const bool looksLikeHost = words.size() == 1 || areNumbered || word.contains(marked);
+                return looksLikeHost && word.contains(address) && !word.contains(program);
             };
             if (!std::ranges::all_of(words, fits))
                 return {};
@@ -68,7 +68,8 @@ AddressesWithBasePath splitBasePath(const QStringList &addresses)
     for (QString &address : split.addresses) {
         const QRegularExpressionMatch parts = url.match(address);
         const auto path = parsePathPrefix(parts.captured(4).remove(ofEtcd));
-        if (!parts.hasMatch() || isSocketAddress(address) || !path || (common && common != path))
+        const bool isOtherPath = common && common != path;
+        if (!parts.hasMatch() || isSocketAddress(address) || !path || isOtherPath)
             continue;
         common = path;
         address = parts.captured(1);

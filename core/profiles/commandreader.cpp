@@ -53,11 +53,15 @@ bool hasFlag(const CommandWords &words, bool (*isWanted)(const QString &name))
     });
 }
 
+bool isLongEtcdctlFlag(const std::optional<WrittenFlag> &flag)
+{
+    return flag && flag->name.size() > 1 && etcdctlFlag(flag->name);
+}
+
 bool mayHaveAnySign(EtcdctlOption option)
 {
     using enum EtcdctlOption;
-    return option == User || option == Password || option == CaFile || option == CertificateFile ||
-           option == KeyFile;
+    return QList{User, Password, CaFile, CertificateFile, KeyFile}.contains(option);
 }
 
 bool holdsScript(const QString &text)
@@ -100,8 +104,8 @@ void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
         const ShellWord &next = words[at + 1];
         const bool goesOn =
             open > 0 || list.text.endsWith(u',') || list.text.endsWith(u'，') || next.text.startsWith(u',');
-        if (!goesOn || next.text.startsWith(u'-') || next.text.contains(u'=') ||
-            isEtcdctlCommand(next.text) || next.text.endsWith(u"etcdctl"))
+        const bool isOption = next.text.startsWith(u'-') || next.text.contains(u'=');
+        if (!goesOn || isOption || isEtcdctlCommand(next.text) || next.text.endsWith(u"etcdctl"))
             return;
         open += next.text.count(u'[') - next.text.count(u']');
         list.text += u' ' + next.text;
@@ -231,9 +235,7 @@ private:
         qsizetype found = -1;
         for (qsizetype at = 0; at < words.size(); ++at) {
             const QString &text = words[at].text;
-            const auto flag = writtenFlag(words[at]);
-            if (found >= 0 &&
-                (isEtcdctlCommand(text) || (flag && flag->name.size() > 1 && etcdctlFlag(flag->name))))
+            if (found >= 0 && (isEtcdctlCommand(text) || isLongEtcdctlFlag(writtenFlag(words[at]))))
                 break;
             if ((text.contains(program) && !holdsScript(text)) || (at == 0 && m_aliases.contains(text)))
                 found = at;
@@ -252,8 +254,9 @@ private:
             std::ranges::find_if(head, SshCommand::isProgram, &ShellWord::text) - head.begin();
         const QString &first = words.first().text;
         const SshRoute outer = m_given.route();
-        if (ssh < head.size() && (ssh == 0 || (first.contains(wrapper) && !runsElsewhere(head.first(ssh)))) &&
-            readSsh(words, ssh))
+        const bool runsSsh =
+            ssh < head.size() && (ssh == 0 || (first.contains(wrapper) && !runsElsewhere(head.first(ssh))));
+        if (runsSsh && readSsh(words, ssh))
             return;
         SshRoute route = outer;
         if (ssh < head.size()) // as in "gcloud compute ssh"
@@ -322,7 +325,7 @@ private:
         qsizetype flags = program < 0 ? words.size() : program;
         for (qsizetype at = words.size() - 1; program < 0 && isClient && at >= 0; --at) {
             const auto flag = writtenFlag(words[at]);
-            if (flag && (at == 0 || (flag->name.size() > 1 && etcdctlFlag(flag->name))))
+            if (flag && (at == 0 || isLongEtcdctlFlag(flag)))
                 flags = at;
         }
         noteThePlace(words.first(flags));
@@ -385,9 +388,10 @@ private:
             const auto flag = isServer ? writtenFlag(word) : std::nullopt;
             const auto setting = flag ? serverSetting(flag->name) : std::nullopt;
             const bool setsVariable = word.text == u"set" && at == 0 && words.value(1).text.contains(u'=');
+            const bool isSyntax = setsVariable || (at == 0 && syntax.contains(word.text));
             const QString option = std::exchange(m_lastOption, {});
-            if (!option.isEmpty() && !isBeforeEtcdctl && unused.phrase().isEmpty() && isStray(word) &&
-                !word.text.contains(u'='))
+            const bool followsValue = !option.isEmpty() && !isBeforeEtcdctl && unused.phrase().isEmpty();
+            if (followsValue && isStray(word) && !word.text.contains(u'='))
                 return m_given.note({ProfileImport::Note::Kind::CutValue, option});
             const int before = unused.count();
             if (setting) {
@@ -397,7 +401,7 @@ private:
             } else if (word.isQuoted && readInnerScript(word.text)) {
                 isAllUnused = false;
             } else if (!readAssignment(words, at, isBeforeEtcdctl) && !readInnerScript(word.text) &&
-                       !setsVariable && !(at == 0 && syntax.contains(word.text))) {
+                       !isSyntax) {
                 unused.add(word);
                 if (const auto info = etcdctlVariable(word.text); info && words[0].text == u"unset")
                     m_given.unset(info->option);

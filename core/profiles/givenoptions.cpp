@@ -61,8 +61,8 @@ GivenOptions::Folder GivenOptions::Folder::after(const QList<ShellWord> &words, 
     const QString path = isWindows ? QString(to.text).replace(u'\\', u'/') : to.text;
     const bool isFull = isWindows && isWindowsPath(to.text);
     // The `cd` of cmd takes a path with blanks without quotes.
-    if ((program != u"cd" && program != u"pushd") || !to.complete || !(isFull || path.contains(plainPath)) ||
-        (isFull && words.size() > (changesDrive ? 3 : 2)))
+    const bool isWholePath = isFull ? words.size() <= (changesDrive ? 3 : 2) : path.contains(plainPath);
+    if ((program != u"cd" && program != u"pushd") || !to.complete || !isWholePath)
         return {};
     if (isFull || path.startsWith(u'/') || path.startsWith(u'~'))
         folder = {path, {}};
@@ -97,9 +97,9 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
         return;
     }
     const auto former = options.find(info.option);
-    if (info.option == EtcdctlOption::Endpoints && source == Source::Command && isFlag &&
-        former != options.end() && former->name.startsWith(u'-')) { // etcdctl adds them up
-        former->value.text += u',' + value.text;
+    const bool isRepeatedFlag = isFlag && former != options.end() && former->name.startsWith(u'-');
+    if (info.option == EtcdctlOption::Endpoints && source == Source::Command && isRepeatedFlag) {
+        former->value.text += u',' + value.text; // etcdctl adds them up
         if (!value.complete && std::exchange(former->value.complete, false))
             former->value.missing = value.missing;
         return;
@@ -432,9 +432,9 @@ void GivenOptions::takeRoute()
         note({NoteKind::SudoWanted});
     const bool hasPlace =
         m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv);
+    const bool impliesTls = profile.tls.isSet() && profile.api != Profile::ApiChoice::V2;
     if (!hasPlace && !m_isElsewhere && !m_isPartial) // etcdctl's default, as that host sees it
-        takeEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() ||
-                                              (profile.tls.isSet() && profile.api != Profile::ApiChoice::V2));
+        takeEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() || impliesTls);
 }
 
 void GivenOptions::noteThePlace()
@@ -442,17 +442,17 @@ void GivenOptions::noteThePlace()
     static const QRegularExpression local(uR"(^(\w+://)?(127\.|localhost\b|\[::1\]|0\.0\.0\.0)|^unixs?:)"_s);
     const Profile &profile = m_result.profile;
     const bool isLocal = !profile.endpoints.filter(local).isEmpty();
+    const bool usesDefaultEndpoint = m_hasCommand && profile.endpoints.isEmpty();
     if (isLocal && m_lastRoute.isUnknown)
         note({NoteKind::UnknownRoute});
     else if (m_isOfServer)
         note({NoteKind::ServerSettings});
-    else if (m_isElsewhere &&
-             (isLocal || profile.tls != TlsSettings() || (m_hasCommand && profile.endpoints.isEmpty())))
+    else if (m_isElsewhere && (isLocal || profile.tls != TlsSettings() || usesDefaultEndpoint))
         note({NoteKind::Elsewhere});
     if (isSet(EtcdctlOption::ClientCertificates) && profile.tls.certificateFile.isEmpty())
         note({NoteKind::CertificateWanted});
-    m_result.meansThisComputer =
-        !m_isOfServer && !m_isElsewhere && !m_hasSsh && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
+    const bool isOfLocalClient = !m_isOfServer && !m_isElsewhere && !m_hasSsh;
+    m_result.meansThisComputer = isOfLocalClient && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
 }
 
 void GivenOptions::hideSecrets()

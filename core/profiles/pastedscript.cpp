@@ -67,8 +67,9 @@ QList<int> removePromptsAndOutput(QStringList &lines)
     static const QRegularExpression runsEtcdctl(uR"((?<!grep )\betcdctl(\.exe)?\s)"_s);
     // Beside lines that count, "# export …" is a setting that was turned off.
     const bool hashIsPrompt = std::ranges::none_of(lines, [](const QString &line) {
-        return !line.trimmed().startsWith(u'#') && !line.contains(flagLine) && !line.startsWith(u'>') &&
-               mentionsSettings(line) && !line.front().isSpace();
+        const bool isContinuation = line.contains(flagLine) || line.startsWith(u'>');
+        return !line.trimmed().startsWith(u'#') && !isContinuation && mentionsSettings(line) &&
+               !line.front().isSpace();
     });
     QList<int> output;
     for (qsizetype i = 0; i < lines.size();) {

@@ -47,8 +47,8 @@ void ClockProbe::askIfDue()
     const qint64 pause = 3'000; // milliseconds; the next beat asks
     const std::optional<MemberStatus> &status = m_pulse.status();
     const bool lacksLeader = status && status->memberId != 0 && status->leaderId == 0;
-    if (!m_store.features().changes || m_read.isActive() || m_isRefused || lacksLeader ||
-        (m_asked.isValid() && m_asked.elapsed() < pause))
+    const bool isDue = !m_read.isActive() && (!m_asked.isValid() || m_asked.elapsed() >= pause);
+    if (!m_store.features().changes || !isDue || m_isRefused || lacksLeader)
         return;
     const qint64 askedAt = m_feed.clock().now();
     m_asked.start();

@@ -45,9 +45,10 @@ bool leadsTo(const EtcdLink &link, const SessionSettings &settings)
                                   EndpointSet::hostAndPort) > 0;
     };
     const EtcdLink own = linkToCluster(settings, link.isV2);
+    const bool allowsApi = !link.isV2 || settings.api != Profile::ApiChoice::V3;
+    const bool hasSamePaths = own.basePath == link.basePath && own.versionPrefix == link.versionPrefix;
     return std::ranges::any_of(settings.endpoints.urls() + settings.olderEndpoints, isLinked) &&
-           own.via == link.via && own.basePath == link.basePath && own.versionPrefix == link.versionPrefix &&
-           (!link.isV2 || settings.api != Profile::ApiChoice::V3);
+           own.via == link.via && hasSamePaths && allowsApi;
 }
 
 } // namespace etcdscope

@@ -11,7 +11,8 @@ namespace etcdscope {
 bool isSignedOut(const Session &session)
 {
     auto *const link = qobject_cast<V3Link *>(session.firstLink());
-    return link && session.state() == Session::State::Open && link->isLoginRefused() &&
+    const bool isRefused = link && session.state() == Session::State::Open && link->isLoginRefused();
+    return isRefused &&
            (!session.settings().login.token.isEmpty() || link->keys().feed().position().isValid());
 }
 

@@ -39,7 +39,8 @@ QStringList wayIn(QStringList arguments, const QString &folder)
         arguments[shell] = QStringLiteral("-N");
     arguments.removeIf([&](const QString &word) {
         const bool isExit = word.size() > 2 && (word.startsWith(u"-D") || word.startsWith(u"-W"));
-        return word.startsWith(u"-o") || (isOurs && isExit) || (!folder.isEmpty() && word.startsWith(folder));
+        const bool isOurSocket = !folder.isEmpty() && word.startsWith(folder);
+        return word.startsWith(u"-o") || (isOurs && isExit) || isOurSocket;
     });
     return arguments;
 }

@@ -114,16 +114,16 @@ public:
                                      : std::numeric_limits<int>::max())
     {
         seek(m_range.begin);
-        const bool isPlain = query.sort == ListQuery::Sort::None && query.minModRevision == 0 &&
-                             query.maxModRevision == 0 && query.minCreateRevision == 0 &&
-                             query.maxCreateRevision == 0;
+        const bool isFiltered = query.minModRevision != 0 || query.maxModRevision != 0 ||
+                                query.minCreateRevision != 0 || query.maxCreateRevision != 0;
+        const bool isPlain = query.sort == ListQuery::Sort::None && !isFiltered;
         if (isPlain && (query.at.isValid() || m_request.extent == KeyRange::Extent::Single)) {
             ask();
             return;
         }
-        // Without a revision, a page that has more is older than the revision that it names.
         const Error unsupported{.kind = ErrorKind::Unsupported,
                                 .detail = QStringLiteral("kine neither sorts nor filters")};
+        // Without a revision, a page that has more is older than the revision that it names.
         m_pinning = isPlain ? store.readPosition(query.deadline) : answered<ReadResult>(unsupported);
         m_pinning.then(this, [this](const Result<ReadResult> &now) {
             if (!now)
