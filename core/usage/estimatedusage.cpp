@@ -87,10 +87,10 @@ private:
         }
         await(withoutValue(readHistorySpan(m_keys.store(), m_choice.ranges.front(), m_span.oldest),
                            [this](const HistorySpan &span) { m_span = span; }),
-              [this] { askMember(); });
+              [this] { requestMemberStatus(); });
     }
 
-    void askMember()
+    void requestMemberStatus()
     {
         if (!m_choice.askMember) {
             scan();
